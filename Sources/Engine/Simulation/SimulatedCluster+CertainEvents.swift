@@ -1,53 +1,60 @@
 /// The search for the coming events of a protocol file (a protocol written in Python), so that they
 /// can be sent to Python together, in a single round trip.
 ///
-/// The search is a *dry run*: a copy of the cluster lists its events, but calls no handlers, and so
-/// sends none of their messages. A message takes at least `lookaheadSpan` to arrive. The events
-/// within that time are therefore *certain*: the omitted messages cannot change them.
+/// The search is a *dry run*: a copy of the cluster steps ahead, but only lists the calls of the
+/// file's handlers instead of making them. It thus omits the messages that they would send.
+/// A message takes at least `lookaheadSpan` to arrive. The calls within that time are therefore
+/// *certain*: the omitted messages cannot change them.
 extension SimulatedCluster {
     /// The coming calls of the file's handlers, in order.
-    struct CertainEvents {
-        var handlerCalls: [ExpectedEvent] = []
-        /// Entry i is the simulation's `eventCount` after `handlerCalls[i]`. The numbers need not be
+    struct CertainCalls {
+        var calls: [ExpectedEvent] = []
+        /// Entry i is the simulation's `eventCount` after `calls[i]`. The numbers need not be
         /// consecutive, because a step of the simulation may call no handler, or several.
         var eventCountAfter: [Int] = []
     }
 
-    /// Returns the certain events up to `limit`.
+    /// Returns the certain calls up to `limit`. The search stops once it has found `count`.
     ///
-    /// On Maelstrom's network, every node's `Inbox` must be *busy*, that is, waiting to deliver a
-    /// message. A busy inbox merely queues a new message, but an idle one draws a delay from a
-    /// random stream that all inboxes share. The dry run sends no messages, so it would miss that
-    /// draw, and its later event times would be wrong.
-    func certainEvents(atMost count: Int, until limit: Instant) -> CertainEvents {
-        guard let span = simulation.lookaheadSpan, let start = nextInstant else {
-            return CertainEvents()
-        }
+    /// On Maelstrom's network, the caller must have checked that every node's `Inbox` is *busy*:
+    /// waiting to deliver a message. A message to an idle inbox takes a number from a random stream
+    /// that all inboxes share, so omitting that message would change the later deliveries.
+    func certainCalls(atMost count: Int, until limit: Instant) -> CertainCalls {
+        var certain = CertainCalls()
+        guard let span = simulation.lookaheadSpan, let start = nextInstant else { return certain }
+
+        let end = min(limit, start + span)
+        let phaseAtStart = simulation.phase
+        let countsAtStart = simulation.workCounts
 
         var dryRun = self
         dryRun.beginDryRun()
 
-        var eventCountAfter: [Int] = []
-        while eventCountAfter.count < count, dryRun.step(until: min(limit, start + span)) {
+        while certain.calls.count < count, dryRun.step(until: end) {
             // A new phase, a fault or the end of a round may change any node, so stop there.
-            guard dryRun.simulation.phase == phase,
-                dryRun.simulation.workCounts.faultChangeCount
-                    == simulation.workCounts.faultChangeCount,
-                dryRun.simulation.workCounts.roundCount == simulation.workCounts.roundCount
-            else { break }
+            let counts = dryRun.simulation.workCounts
+            if dryRun.simulation.phase != phaseAtStart { break }
+            if counts.faultChangeCount != countsAtStart.faultChangeCount { break }
+            if counts.roundCount != countsAtStart.roundCount { break }
 
-            // One step may have listed any number of events.
-            let listedCount = dryRun.simulation.expectedEvents?.count ?? 0
-            while eventCountAfter.count < listedCount {
-                eventCountAfter.append(dryRun.simulation.eventCount)
+            // Keep the calls that this step has added to the list.
+            let listedCalls = dryRun.simulation.expectedEvents ?? []
+            for call in listedCalls.dropFirst(certain.calls.count) {
+                certain.calls.append(call)
+                certain.eventCountAfter.append(dryRun.simulation.eventCount)
             }
 
-            // Stop if a delivery has left the inbox of the acting node idle.
+            // All inboxes must stay busy, but the step may have emptied that of the node that
+            // acted. An ideal network, the alternative to Maelstrom's, has no inboxes.
             let node = dryRun.simulation.actingNode
             if !simulation.isNetworkIdeal, !dryRun.simulation.inboxes[node.index].isBusy { break }
         }
+        return certain
+    }
 
-        let events = (dryRun.simulation.expectedEvents ?? []).prefix(eventCountAfter.count)
-        return CertainEvents(handlerCalls: Array(events), eventCountAfter: eventCountAfter)
+    /// Makes the nodes only list their calls in `simulation.expectedEvents`.
+    private mutating func beginDryRun() {
+        simulation.isTraceMeasured = false
+        simulation.expectedEvents = []
     }
 }

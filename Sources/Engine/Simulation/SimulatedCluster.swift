@@ -1,7 +1,7 @@
 /// A simulation with its nodes: one whole run, which its owner advances with `step` or `run`. The
-/// sequence of its events is the *trace*. If the cluster `isMeasured`, the trace goes into
-/// measurements and, if it `isObserved` by the dashboard, also into a `WatchLog`. Otherwise, the
-/// events are buffered until they are taken.
+/// sequence of its events is the *trace*. The trace is either measured as it happens
+/// (`isTraceMeasured`), or buffered until the owner takes it. If the run `isObserved` by the
+/// dashboard, a measured trace also goes into a `WatchLog`.
 ///
 /// The nodes and the simulation are separate values, so that both can be mutated at once: a node
 /// changes its own state while it acts on the simulation, which is its host.
@@ -12,19 +12,19 @@
 /// - It lets the protocol's monitor (a `ProtocolMonitor`) take its periodic samples.
 /// - For a protocol file, which is written in Python, it has events computed in advance.
 struct SimulatedCluster: Sendable {
-    private(set) var simulation: Simulation
-    private(set) var nodes: SimulatedNodes
-    private let scriptedCommands: [TimedLiveCommand]
+    var simulation: Simulation
+    var nodes: SimulatedNodes
+    let scriptedCommands: [TimedLiveCommand]
     /// The course of the script so far.
-    private var scriptProgress = ScriptResult()
+    var scriptProgress = ScriptResult()
     /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
-    private var nextCommandTime = Instant.distantFuture
+    var nextCommandTime = Instant.distantFuture
     /// The state of the search for the coming events of a protocol file.
     private var lookahead = CombinedLookahead()
 
     /// Creates a cluster at time zero, with all nodes started and nothing sent yet.
-    init(_ scenario: Scenario, isTraceMeasured isMeasured: Bool, isObserved: Bool = false) {
-        simulation = Simulation(scenario, isTraceMeasured: isMeasured, isObserved: isObserved)
+    init(_ scenario: Scenario, isTraceMeasured: Bool, isObserved: Bool = false) {
+        simulation = Simulation(scenario, isTraceMeasured: isTraceMeasured, isObserved: isObserved)
         nodes = SimulatedNodes(scenario)
         scriptedCommands = scenario.scriptedCommands
         simulation.start(&nodes)
@@ -37,8 +37,8 @@ struct SimulatedCluster: Sendable {
         let nodeCount = simulation.initialScenario.nodeCount
         simulation.measurements.lateDeliveryLog = LateDeliveryLog(nodeCount: nodeCount)
 
-        // The measurements collect the latencies of each value until its first late delivery.
-        // `init` may already have broadcast a value, so begin its collection here.
+        // From now on, each new value also gets a buffer for the latencies of its timely
+        // deliveries. A value that `init` has already broadcast needs one too.
         for spread in simulation.measurements.ledger.incompleteSpreads() {
             simulation.measurements.timelyLatencyBuffer.begin(spread.value, nodeCount: nodeCount)
         }
@@ -47,13 +47,6 @@ struct SimulatedCluster: Sendable {
     var now: Instant { simulation.now }
     var eventCount: Int { simulation.eventCount }
     var phase: RunPhase { simulation.phase }
-
-    /// The course of the script so far, with the commands that still wait for their messages.
-    var scriptResult: ScriptResult {
-        var result = scriptProgress
-        result.unusedCommands = simulation.pendingMessageCommands
-        return result
-    }
 
     /// The approximate size of the nodes' protocol state and of the messages in flight, in bytes.
     var protocolBytes: Int {
@@ -127,31 +120,36 @@ struct SimulatedCluster: Sendable {
 
     /// Handles all events that are due at `instant` or before, and moves the clock there.
     mutating func run(until instant: Instant) {
-        // A protocol file handles all due events here. An observed run does not look ahead, because
-        // the user may give a command at any time.
+        // An observed run does not look ahead, because the user may give a command at any time.
         if !simulation.isObserved,
             let runner = simulation.currentScenario.broadcastProtocol.traits.file?.runner
         {
             runWithLookahead(by: runner, until: instant)
-        }
-
-        // Only the cluster's own `step` takes samples and follows the script.
-        while simulation.convergence.nextSampleTime < instant || nextCommandTime < .distantFuture {
-            guard step(until: instant) else { break }
-        }
-
-        // Any events that are still due need neither, so the simulation handles them alone. That is
-        // faster: it may deliver many messages of a flood in a single step.
-        while simulation.phase != .finished {
-            guard simulation.step(until: instant, allowsFastFlood: true, &nodes) else { break }
+        } else {
+            runWithoutLookahead(until: instant)
         }
 
         if simulation.phase == .finished { stopNodes() }
         moveClock(to: instant)
     }
 
-    /// Handles events until there have been `eventCount` or the run is finished, and moves the
-    /// clock to `instant`, even if other events are due by then.
+    private mutating func runWithoutLookahead(until instant: Instant) {
+        // Use the cluster's own `step` as long as there are samples to take or a script to follow.
+        while true {
+            let isSampleDue = simulation.convergence.nextSampleTime < instant
+            let isScriptUnfinished = nextCommandTime < .distantFuture
+            guard isSampleDue || isScriptUnfinished, step(until: instant) else { break }
+        }
+
+        // The simulation handles any remaining events alone. That is faster: it may deliver many
+        // messages of a flood in a single step.
+        while simulation.phase != .finished {
+            guard simulation.step(until: instant, allowsFastFlood: true, &nodes) else { break }
+        }
+    }
+
+    /// Runs to a point within an instant. Unlike `run(until:)`, it stops once the run has had
+    /// `eventCount` events, even if more are due. It then moves the clock to `instant`.
     mutating func run(to instant: Instant, eventCount: Int) {
         while self.eventCount < eventCount, step(until: instant) {}
         moveClock(to: instant)
@@ -185,49 +183,6 @@ struct SimulatedCluster: Sendable {
         moveClock(to: instant)
     }
 
-    // MARK: The script
-
-    /// Sets `nextCommandTime` to the time of the next command or, after the last, to the script's
-    /// end.
-    private mutating func scheduleNextCommand() {
-        let next = scriptedCommands.dropFirst(scriptProgress.givenCommandCount).first?.instant
-        nextCommandTime =
-            next ?? simulation.initialScenario.script?.lastWholeInstant ?? .distantFuture
-    }
-
-    /// Gives the script's next command, or stops the run at its end.
-    private mutating func followScript() {
-        guard let script = simulation.initialScenario.script else { return }
-        moveClock(to: nextCommandTime)
-
-        let givenCount = scriptProgress.givenCommandCount
-        if givenCount < scriptedCommands.count {
-            scriptProgress.eventCountsAtCommands.append(eventCount)
-            apply(scriptedCommands[givenCount].command)
-            scheduleNextCommand()
-        } else {
-            stopAtEnd(of: script)
-        }
-    }
-
-    /// Finishes the run at the end of `script`, whose commands have all been given.
-    ///
-    /// A stored session of the dashboard may have ended within an instant, say after two of the
-    /// five events at 3 s. This method is then called at 2.999999 s, the script's
-    /// `lastWholeInstant`, and runs just those two events.
-    private mutating func stopAtEnd(of script: Script) {
-        if let end = script.end, let eventCountAtEnd = script.eventCountAtEnd {
-            // Take the end off the schedule, or the steps of `run` would call this method again.
-            nextCommandTime = .distantFuture
-            run(to: end, eventCount: eventCountAtEnd)
-        }
-
-        // Set the phase directly. `Simulation.enter` would add an event to the trace, and the
-        // trace's digest would then differ from that of the stored session.
-        scriptProgress.endsEarly = phase != .finished
-        simulation.phase = .finished
-    }
-
     // MARK: Protocol files
 
     /// Handles the events of a protocol file. A round trip to Python is slow, so between the steps
@@ -235,25 +190,16 @@ struct SimulatedCluster: Sendable {
     /// whole cluster in `prefetch`. The `runner` computes several of them in one trip, and keeps
     /// the results until the events happen.
     private mutating func runWithLookahead(by runner: any ProtocolRunner, until instant: Instant) {
-        // The events of single nodes may be computed out of order, which is safe only if the file's
-        // handlers have no side effects.
         let allowsNodeLookahead = simulation.allowsNodeLookahead
         while step(until: instant) {
-            let shouldPrefetch = lookahead.update(
+            let advice = lookahead.update(
                 &simulation, &nodes, nextCommandTime: nextCommandTime,
                 allowsNodeLookahead: allowsNodeLookahead)
-            if shouldPrefetch {
+            if advice == .prefetchNow {
                 let beforeNextCommand = nextCommandTime - .microseconds(1)
                 lookahead.prefetch(for: self, by: runner, until: beforeNextCommand)
             }
         }
-    }
-
-    /// Makes the nodes of a protocol file only list their events in `simulation.expectedEvents`,
-    /// without handling them. Call this on a copy of the run, to find out what will happen next.
-    mutating func beginDryRun() {
-        simulation.isTraceMeasured = false
-        simulation.expectedEvents = []
     }
 
     /// Tells the nodes of a protocol file that the run is over. A second call does nothing.
@@ -262,44 +208,6 @@ struct SimulatedCluster: Sendable {
         for index in nodes.all.indices where simulation.outages.states[index] != .down {
             simulation.actingNode = NodeID(index)
             nodes.stop(NodeID(index), on: &simulation)
-        }
-    }
-}
-
-// MARK: - Control runs
-
-/// When the user changes a setting, the dashboard compares the *live* run, which it shows, with a
-/// *control run*: a copy that goes on with the old settings. `PairedRun` gives it the same requests
-/// as the live run.
-extension SimulatedCluster {
-    mutating func stopMeasuring() { simulation.stopMeasuring() }
-
-    /// Stops the cluster's own requests, apart from the final reads.
-    mutating func stopClientRequests() {
-        // Clear the schedule of paced values, the next request, and a request that waits for an
-        // idle client.
-        simulation.pacer = nil
-        simulation.nextOperationTime = nil
-        simulation.isOperationWaitingForClient = false
-        // Commands that wait to drop, delay or duplicate a message are meant for the live run.
-        simulation.pendingMessageCommands = []
-    }
-
-    /// Sends a request of another run now, unless this run is over or has sent that value itself.
-    mutating func repeatRequest(_ original: ClientOperation) {
-        guard simulation.phase != .finished,
-            let operation = simulation.clients.beginRepetition(of: original)
-        else { return }
-        simulation.invoke(operation, &nodes)
-    }
-
-    /// Gives each running node the random numbers and the batch timing of the same node in `twin`,
-    /// the run with the new settings. This is called right after the change. Otherwise chance, such
-    /// as a lucky choice of gossip peers, could decide which of the two runs looks better.
-    mutating func synchronizeNodes(with twin: SimulatedCluster) {
-        for node in twin.nodes.all where !simulation.outages.isPausedOrDown(node.id) {
-            simulation.actingNode = node.id
-            nodes.synchronize(with: node, on: &simulation)
         }
     }
 }

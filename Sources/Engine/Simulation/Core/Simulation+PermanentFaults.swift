@@ -19,22 +19,23 @@ extension Simulation {
     /// Returns true if nothing will end `fault` before the time limit.
     private func isPermanent(_ fault: ActiveFault) -> Bool {
         switch fault.cause {
-        case .schedule(let number):
-            let end = initialScenario.faults[number].end
+        case .schedule(let index):
+            let end = initialScenario.faults[index].end
             return end == nil || end == initialScenario.workload.timeLimit
         case .nemesis: return false
         case .command: return areCommandsOver
         }
     }
 
-    /// True if the run no longer waits for a command that might end a fault. That is so in two
-    /// cases:
-    ///
-    /// - The script is past its final command.
-    /// - At most one round is left until the time limit. A user could still give a command, but no
-    ///   later test for convergence would come in time to see its effect.
+    /// True if the run no longer waits for a command, such as a restart, that might end a fault.
     private var areCommandsOver: Bool {
-        if let last = initialScenario.script?.faultsPermanentAfter, now > last { return true }
+        // A scenario may have a script of timed commands. If it sets `faultsPermanentAfter`, that
+        // is the time of its final command.
+        let finalCommandTime = initialScenario.script?.faultsPermanentAfter
+        if let finalCommandTime, now > finalCommandTime { return true }
+
+        // Otherwise wait until one round before the time limit. The run is tested for convergence
+        // once a round, so no test would come in time to see the effect of a later command.
         guard let limit = initialScenario.workload.timeLimit else { return false }
         return (now + roundLength).sinceStart >= limit
     }
@@ -58,8 +59,8 @@ extension Simulation {
 
         var failing = NodeSet()
         for fault in ahead.activeFaults {
-            let pausedForGood = ahead.isPermanent(fault) ? fault.pausedGroup : nil
-            guard let group = fault.killedGroup ?? pausedForGood else { continue }
+            let groupPausedForGood = ahead.isPermanent(fault) ? fault.pausedGroup : nil
+            guard let group = fault.killedGroup ?? groupPausedForGood else { continue }
             failing = failing.union(group.nodes(nodeCount: initialScenario.nodeCount))
         }
         return failing
@@ -77,10 +78,9 @@ extension Simulation {
     ///   anyway, it is merely ended early.)
     var keepsFaultsForFinalReads: Bool {
         guard initialScenario.convergesOnLiveNodes else { return false }
-        if outages.states.contains(.down) || convergence.ending == .unreachable { return true }
-
-        // A stopped node is down or paused, and here none is down.
-        let isAnyNodePaused = outages.areAnyPausedOrDown
-        return convergence.ending == .diedOut && areFaultsPermanent && isAnyNodePaused
+        if outages.states.contains(.down) { return true }
+        if convergence.ending == .unreachable { return true }
+        return convergence.ending == .diedOut && areFaultsPermanent
+            && outages.states.contains(.paused)
     }
 }

@@ -1,8 +1,8 @@
 /// The nodes that can still reach each other despite the active faults. Tests for convergence use
 /// this to end a run whose value can get no further.
 ///
-/// A node is *live* unless it is down, and *running* if it is not paused either. A node that is not
-/// running is *stopped*. A link is *open* unless a cut blocks it.
+/// A node is *live* unless it is down, and *running* if it is not paused either. A link is *open*
+/// unless a fault, such as a partition, has cut it.
 extension Simulation {
     private var allNodes: [NodeID] { (0..<initialScenario.nodeCount).map(NodeID.init) }
 
@@ -13,9 +13,11 @@ extension Simulation {
         let usesGivenTopology = broadcastProtocol.routing == .scenarioTopology
         guard usesGivenTopology, currentScenario.overlay != .total else { return false }
 
-        // A protocol that repairs losses, as by anti-entropy, may contact any node for that, unless
-        // it `gossipsWithNeighbors`.
-        return broadcastProtocol.gossipsWithNeighbors || !broadcastProtocol.hasFullLossRepair
+        // The repair of losses, as by anti-entropy, ignores the links, unless the protocol is set
+        // to gossip only with neighbours.
+        let mayContactAnyNode =
+            broadcastProtocol.hasFullLossRepair && !broadcastProtocol.gossipsWithNeighbors
+        return !mayContactAnyNode
     }
 
     /// Returns true if `isWanted` holds for a running node that `node` may contact.
@@ -34,27 +36,31 @@ extension Simulation {
         hasPeer(node) { !network.isCut(from: node, to: $0) }
     }
 
-    /// Returns true if a value can cross from `holders` to another node in one contact. O(links).
+    /// Returns true if a value can pass from its `holders` to another node in one contact, in which
+    /// a running node, the *initiator*, sends to a running peer over an open link. O(links).
     ///
-    /// In a contact, a running node sends to a running peer over an open link, and just one of the
-    /// two is a holder. `delivers` says whether the protocol then transfers the value. `canReply`
-    /// is true if the link back is open too.
+    /// An initiator that holds the value may push it, and one that lacks it may pull it. `delivers`
+    /// says whether the protocol does so. `canReply` is true if the link back is open too.
     func canTransferValue(
-        across holders: NodeSet, where delivers: (_ senderIsHolder: Bool, _ canReply: Bool) -> Bool
+        across holders: NodeSet,
+        where delivers: (_ isInitiatorHolder: Bool, _ canReply: Bool) -> Bool
     ) -> Bool {
         let running = allNodes.filter { !outages.isPausedOrDown($0) }
-        guard !running.allSatisfy(holders.contains) else { return false }
+        if running.allSatisfy(holders.contains) { return false }
 
-        return running.contains { node in
-            let senderIsHolder = holders.contains(node)
-            // Skip the search for a peer if the contact would fail even with an open link back.
-            guard delivers(senderIsHolder, true) else { return false }
+        return running.contains { initiator in
+            let isInitiatorHolder = holders.contains(initiator)
+            func succeeds(canReply: Bool) -> Bool { delivers(isInitiatorHolder, canReply) }
 
-            return hasPeer(node) { peer in
-                guard holders.contains(peer) != senderIsHolder, !network.isCut(from: node, to: peer)
-                else { return false }
-                let canReply = !network.isCut(from: peer, to: node)
-                return delivers(senderIsHolder, canReply)
+            // Skip the search for a peer if the contact would fail even with a reply.
+            guard succeeds(canReply: true) else { return false }
+
+            return hasPeer(initiator) { peer in
+                let isJustOneHolder = holders.contains(peer) != isInitiatorHolder
+                guard isJustOneHolder, !network.isCut(from: initiator, to: peer) else {
+                    return false
+                }
+                return succeeds(canReply: !network.isCut(from: peer, to: initiator))
             }
         }
     }

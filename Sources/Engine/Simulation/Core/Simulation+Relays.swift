@@ -20,23 +20,25 @@ extension Simulation {
         let (count, digitCount) = links.countLinks(of: relay.node, excluding: relay.source)
         if count == 0 { return }
 
-        // Record all messages at once. A message names its nodes in decimal, so its size in bytes
-        // depends on their digits, which `digitCount` sums up.
+        // The run's events, its *trace*, are either measured as they happen or buffered for the
+        // caller. Measurements take the whole relay at once.
         if isTraceMeasured {
+            // Messages name their nodes in decimal, so their size in bytes depends on `digitCount`.
             let counts = RelayCounts(sentCount: count, digitCount: digitCount)
             measurements.record(counts, of: value, at: now)
         }
 
-        // `messageCount` is the number that the first of these messages will get.
-        digest.foldRelay(of: value, by: relay.node, messageCount, at: now)
+        // Mix the relay into `digest`, the running hash of the trace.
+        let firstMessageNumber = messageCount
+        digest.foldRelay(of: value, by: relay.node, firstMessageNumber, at: now)
 
         guard let latency = network.unimpairedConstantLatency else {
             return sendSeparately(relay, count)
         }
 
-        // The messages are queued together, but the dashboard and a buffered trace need each one.
-        let isTraceBuffered = !isTraceMeasured
-        if isObserved || isTraceBuffered {
+        // The messages travel together. Go through them singly only to list them for the dashboard
+        // (`isObserved`) or in the buffered trace.
+        if isObserved || !isTraceMeasured {
             forEachMessage(of: relay) { simulation, message in
                 simulation.recordSendingInRelay(of: message, value)
             }
@@ -73,6 +75,7 @@ extension Simulation {
     @inline(__always)
     private mutating func sendSeparately(_ relay: Relay, _ count: Int) {
         forEachMessage(of: relay) { simulation, message in
+            // This does nothing unless the dashboard or a buffered trace needs the message.
             simulation.recordSendingInRelay(of: message, relay.value)
             simulation.dispatch(message)
         }
@@ -88,7 +91,7 @@ extension Simulation {
         messageCount += count
     }
 
-    /// Makes each receiver's inbox begin its next delivery, unless it is already busy with one.
+    /// Wakes the simulated thread that delivers from each receiver's inbox, unless it is busy.
     private mutating func wakeReceivers(of relay: Relay) {
         for index in links.indices(of: relay.node) where links[index] != relay.source {
             if !inboxes[links[index].index].isBusy { wakeDeliveryThread(links[index]) }
@@ -97,7 +100,7 @@ extension Simulation {
 
     /// Adds the messages to a relay batch, on an ideal network.
     @inline(__always)
-    private mutating func addToBatch(_ relay: Relay, _ count: Int, due: Instant) {
+    mutating func addToBatch(_ relay: Relay, _ count: Int, due: Instant) {
         // The newest batch takes the relay only if it is due at the same time, and no other event
         // has been queued since it began. The relay could otherwise overtake that event.
         let isAdded = relayBatches.append(
@@ -118,83 +121,5 @@ extension Simulation {
         // This cannot fail, because the batch was begun for this relay.
         _ = relayBatches.append(
             relay, messageCount: count, due: due, insertionCount: insertionCount)
-    }
-
-    // MARK: Arrival
-
-    /// Delivers the next message of the relay batch that arrives now.
-    mutating func deliverNextInBatch(to nodes: inout some ClusterNodes) {
-        guard let message = relayBatches.arrivingBatch.next() else { return }
-        eventCount += 1
-        arrive(message, at: &nodes)
-    }
-
-    /// True if `deliverBatchInBulk` may deliver the arriving batch. All of these must hold:
-    ///
-    /// - The protocol is a plain flood.
-    /// - Every node is ready for a message. None is down or paused, has yet to start after a
-    ///   restart (dormant), or has missed a change of settings (outdated).
-    /// - Nothing needs to see single messages: a buffered trace, the dashboard, a pacer (which
-    ///   follows the spread of the latest value), or the tracking of duplicated messages.
-    var canDeliverBatchInBulk: Bool {
-        isTraceMeasured && !isObserved && pacer == nil && !outages.areAnyPausedOrDown
-            && dormantNodes.isEmpty
-            && nodesAwaitingSettings.isEmpty && currentScenario.broadcastProtocol.isUnbatchedFlood
-            && measurements.duplicated.isEmpty
-    }
-
-    /// Delivers the rest of the arriving batch in a plain flood. This is equivalent to calling
-    /// `deliverNextInBatch` for each message, but several times faster: it bypasses the nodes, and
-    /// counts messages with the same value together.
-    ///
-    /// Observed runs use `deliverNextInBatch`, and tests compare the two paths.
-    mutating func deliverBatchInBulk(after latency: TimeSpan) {
-        let due = now + latency
-        // The topology may have changed since the batch was sent. Its messages arrive over the old
-        // `batchLinks`, and are forwarded over the present `links`.
-        let batchLinks = relayBatches.arrivingBatch.links
-        var arrivingNumber = relayBatches.arrivingBatch.nextMessageNumber
-        eventCount += relayBatches.arrivingBatch.remainingCount
-
-        // Consecutive relays often carry the same value. Its `row`, which says which nodes hold it,
-        // is looked up once for all of them, and their `counts` are recorded together.
-        var value: ValueID?
-        var row = Holdings.Row.none
-        var counts = RelayCounts()
-        while let (relay, indices) = relayBatches.arrivingBatch.nextRelay() {
-            if relay.value != value {
-                if let value { measurements.record(counts, of: value, at: now) }
-                counts = RelayCounts()
-                value = relay.value
-                row = holdings.row(of: relay.value)
-            }
-
-            for index in indices {
-                let receiver = batchLinks[index]
-                if receiver == relay.source { continue }
-
-                // 1. The message arrives, as in `deliver`.
-                digest.addDelivery(arrivingNumber, from: relay.node, to: receiver, at: now)
-                arrivingNumber &+= 1
-                counts.arrivedCount &+= 1
-
-                // 2. The receiver learns the value if it is new, as in `learn`.
-                guard holdings.insert(row, at: receiver) else { continue }
-                counts.usefulCount &+= 1
-                digest.foldLearning(of: relay.value, by: receiver, from: relay.node, at: now)
-                measurements.recordRelayLearning(of: relay.value, at: receiver, instant: now)
-
-                // 3. The receiver forwards the value, as in `relay`.
-                let (count, digitCount) = links.countLinks(of: receiver, excluding: relay.node)
-                if count == 0 { continue }
-                counts.sentCount &+= count
-                counts.digitCount &+= digitCount  // For the size of the messages in bytes.
-                digest.foldRelay(of: relay.value, by: receiver, messageCount, at: now)
-                addToBatch(Relay(relay.value, by: receiver, excluding: relay.node), count, due: due)
-            }
-        }
-
-        if let value { measurements.record(counts, of: value, at: now) }
-        relayBatches.arrivingBatch.finish()
     }
 }

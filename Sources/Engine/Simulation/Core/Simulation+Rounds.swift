@@ -20,18 +20,20 @@ extension Simulation {
         scheduleEndOfRound()
         guard initialScenario.endsAtConvergence, !hasOwnGoal, !hasRealNodes else { return }
 
-        // With a warm-up, the value is due at its end, and its origin is drawn then.
-        let start = Instant.zero + initialScenario.workload.warmUp
-        if start > now {
-            nextOperationTime = start
-            return queue.insert(.operation, at: start)
+        // The value is due at the end of the warm-up, if there is one. Its origin, the node that
+        // gets it from the client, is drawn only then.
+        let endOfWarmUp = Instant.zero + initialScenario.workload.warmUp
+        if endOfWarmUp > now {
+            nextOperationTime = endOfWarmUp
+            queue.insert(.operation, at: endOfWarmUp)
+            return
         }
 
-        // Without one, it is broadcast now, by a client that is created for this one request.
+        // Without a warm-up, a client that is created for this one request broadcasts it now.
         broadcastFromExtraClient(drawOrigin(nodes), &nodes)
     }
 
-    /// Draws the node for a value at time zero. The faults of that instant have yet to happen, so
+    /// Draws the origin of a value at time zero. The faults of that instant have yet to happen, so
     /// it avoids the nodes that they will crash or pause for good, unless that leaves none.
     ///
     /// The first draw is among all nodes. A seed thus gives the same origin with and without
@@ -56,8 +58,8 @@ extension Simulation {
         // With rounds of 100 ms, the tests are at 99.999 ms, 199.999 ms and so on. Looking one
         // microsecond ahead makes a call at 99.999 ms schedule the test at 199.999 ms.
         let tick = TimeSpan.microseconds(1)
-        let round = (now + tick).roundIndex(interval: roundLength)
-        let roundEnd = roundLength * (round + 1) - tick
+        let roundIndex = (now + tick).roundIndex(interval: roundLength)
+        let roundEnd = roundLength * (roundIndex + 1) - tick
         queue.insert(.endOfRound, at: .zero + roundEnd)
     }
 

@@ -15,14 +15,17 @@ extension Simulation {
         let states = outages.states
         let live = (0..<initialScenario.nodeCount).lazy.filter { states[$0] != .down }
 
-        // With all nodes down, the value would count as complete, so give no verdict. Replays of
-        // old runs skip this rule: they have `convergesOnLiveNodes` false.
-        if initialScenario.convergesOnLiveNodes && live.isEmpty { return nil }
+        // With all nodes down, the value would count as complete although no node holds it. Give
+        // no verdict then, except in the replay of an old run, which must end as it did.
+        let isLegacyReplay = !initialScenario.convergesOnLiveNodes
+        if live.isEmpty && !isLegacyReplay { return nil }
+
         let isComplete = live.allSatisfy { holdings.contains(value, at: NodeID($0)) }
 
         // 1. A full repair, such as anti-entropy, or a batch may still bring the value to a node
         //    after a silence, so only completeness counts.
-        if broadcastProtocol.hasFullLossRepair || broadcastProtocol.batching != .eager {
+        let sendsBatches = broadcastProtocol.batching != .eager
+        if broadcastProtocol.hasFullLossRepair || sendsBatches {
             return isComplete ? .converged : nil
         }
 
@@ -30,18 +33,21 @@ extension Simulation {
         if broadcastProtocol.traits.sending.decidesWhenToSend,
             live.contains(where: { nodes.all[$0].maySendLater })
         {
-            // In a built-in protocol, these later messages (such as lazy repair) end by themselves,
-            // and belong to the cost of the value, so the run waits for them. The timers of a
-            // protocol file (a protocol written in Python) may never end.
-            let isFile = broadcastProtocol.traits.file != nil
-            return isComplete && isFile ? .converged : nil
+            // The timers of a protocol file (a protocol written in Python) may never end, so a
+            // complete value is enough.
+            let isProtocolFile = broadcastProtocol.traits.file != nil
+            if isProtocolFile && isComplete { return .converged }
+
+            // A built-in protocol stops sending by itself. Wait for that, because its later
+            // messages belong to the cost of the value.
+            return nil
         }
 
         // 3. A protocol such as `acked-flood` has only a partial repair: it sends a message again
         //    until it is acknowledged. Wait while a node may still do that for an incomplete value.
         let retransmits = broadcastProtocol.repair?.scope == .lostMessages
         if retransmits, !isComplete,
-            live.contains(where: { nodes.all[$0].unsent.contains(value) })
+            live.contains(where: { nodes.all[$0].hasYetToSendOrResend(value) })
         {
             return nil
         }
@@ -68,7 +74,7 @@ extension Simulation {
         // A node may stop its rounds only when replies tell it to. Under permanent faults, a node
         // that can reach no running peer might thus send for ever, so the run does not wait for it.
         let areFaultsPermanent = self.areFaultsPermanent
-        for index in live where nodes.all[index].unsent.contains(value) {
+        for index in live where nodes.all[index].hasYetToSendOrResend(value) {
             let isIsolatedForGood = areFaultsPermanent && !canReachPeer(NodeID(index))
             if !isIsolatedForGood { return false }
         }
@@ -78,4 +84,8 @@ extension Simulation {
             areFaultsPermanent && outages.isPausedOrDown($0.message.destination)
         }
     }
+}
+
+extension HostedNode {
+    fileprivate func hasYetToSendOrResend(_ value: ValueID) -> Bool { unsent.contains(value) }
 }

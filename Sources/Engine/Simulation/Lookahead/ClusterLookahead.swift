@@ -12,18 +12,18 @@
 /// The numbers below are tuned for speed, and do not change the result of a run.
 struct ClusterLookahead: Sendable {
     /// The most calls that one prefetch looks for.
-    private static let maxWantedCount = 4_096
+    private static let maxWantedCallCount = 4_096
 
     /// The `eventCount` at which the next prefetch is due.
     private var nextPrefetchEventCount = 0
     /// The `eventCount` up to which the runner has the results.
     private(set) var eventCountAtEndOfPrefetch = 0
     /// The number of events to skip after a prefetch that has not paid for its copy of the run.
-    private var backoff = 0
+    private var backoffEventCount = 0
     /// True if `requestPrefetchIfDue` has returned true, and `prefetch` has not been called since.
     private(set) var isPrefetchPending = false
     /// The number of calls that the next prefetch looks for.
-    private var wantedCount = 256
+    private var wantedCallCount = 256
 
     /// Returns true if a prefetch is due and can succeed, and then sets `isPrefetchPending`. One
     /// that cannot succeed is postponed. The simulation is `inout` only to avoid copying it.
@@ -44,38 +44,44 @@ struct ClusterLookahead: Sendable {
         return isPrefetchPending
     }
 
-    /// Gives the runner the events up to `limit` that are certain, and plans the next prefetch.
+    /// Has the runner compute the calls that are certain up to `limit`, and plans the next
+    /// prefetch.
     mutating func prefetch(
         for cluster: SimulatedCluster, by runner: any ProtocolRunner, until limit: Instant
     ) {
-        // `certain.handlerCalls` lists the calls, and `computedCount` is the number that were computed.
-        let certain = cluster.certainEvents(atMost: wantedCount, until: limit)
-        let computedCount = runner.prefetch(certain.handlerCalls)
+        let certain = cluster.certainCalls(atMost: wantedCallCount, until: limit)
+        let computedCallCount = runner.prefetch(certain.calls)
         isPrefetchPending = false
 
-        // A prefetch must yield `worthwhileCount` calls to pay for the copy, which costs more in a
-        // larger cluster. Back off exponentially while prefetches yield fewer.
-        let worthwhileCount = 6 + cluster.nodes.all.count / 32
-        let maxBackoff = 256 * worthwhileCount
-        backoff = computedCount >= worthwhileCount ? 0 : min(2 * backoff + 2, maxBackoff)
+        // A prefetch must yield enough calls to pay for its copy of the run, which costs more in a
+        // larger cluster. Back off exponentially while prefetches yield too few.
+        let worthwhileCallCount = 6 + cluster.nodes.all.count / 32
+        let maxBackoffEventCount = 256 * worthwhileCallCount
+        if computedCallCount >= worthwhileCallCount {
+            backoffEventCount = 0
+        } else {
+            backoffEventCount = min(2 * backoffEventCount + 2, maxBackoffEventCount)
+        }
 
         // The runner stops early if a handler sets a timer or changes links. If it computed all
         // calls, look twice as far next time; otherwise, about twice as far as it got.
-        let hasComputedAll = computedCount == certain.handlerCalls.count
-        let baseCount = hasComputedAll ? wantedCount : max(computedCount, worthwhileCount)
-        wantedCount = min(Self.maxWantedCount, 2 * baseCount)
+        let hasComputedAll = computedCallCount == certain.calls.count
+        let baseCallCount =
+            hasComputedAll ? wantedCallCount : max(computedCallCount, worthwhileCallCount)
+        wantedCallCount = min(Self.maxWantedCallCount, 2 * baseCallCount)
 
         // The next prefetch comes after the simulation has passed the last computed call.
         // `eventCountAfter[i]` is the simulation's `eventCount` once call i has been made.
         eventCountAtEndOfPrefetch =
-            computedCount > 0 ? certain.eventCountAfter[computedCount - 1] : cluster.eventCount
-        nextPrefetchEventCount = eventCountAtEndOfPrefetch + backoff
+            computedCallCount > 0
+            ? certain.eventCountAfter[computedCallCount - 1] : cluster.eventCount
+        nextPrefetchEventCount = eventCountAtEndOfPrefetch + backoffEventCount
     }
 }
 
 extension Simulation {
-    /// The time within which no newly sent message can arrive; nil if that is unknown. With a
-    /// latency of zero it is negative, and a prefetch finds no events.
+    /// The time within which no newly sent message can arrive: the latency minus a margin of 1 ms;
+    /// nil if that time is unknown. If it is negative, a prefetch finds no events.
     var lookaheadSpan: TimeSpan? {
         // A message on Maelstrom's network may arrive up to a millisecond early. On an ideal
         // network, the same margin keeps the end of the span before the first new arrival.

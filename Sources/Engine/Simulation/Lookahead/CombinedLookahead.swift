@@ -8,35 +8,41 @@
 ///   `ProtocolRunner`, which talks to Python. The runner adds these events to a request that it has
 ///   to make anyway, and keeps their results until they happen.
 struct CombinedLookahead: Sendable {
+    /// The caller's next move after `update`.
+    enum Advice {
+        case prefetchNow
+        case keepStepping
+    }
+
     private var clusterLookahead = ClusterLookahead()
     private var nodeLookahead = NodeLookahead()
 
-    /// Returns true if the caller should now call `prefetch`. While no prefetch is due, it
-    /// announces events instead, if `allowsNodeLookahead`. Call this after each step.
+    /// Decides whether to prefetch now. Between prefetches, it announces events if
+    /// `allowsNodeLookahead`. Call this after each step of the simulation.
     mutating func update(
         _ simulation: inout Simulation, _ nodes: inout SimulatedNodes, nextCommandTime: Instant,
         allowsNodeLookahead: Bool
-    ) -> Bool {
+    ) -> Advice {
         // Python may already have run an announced event, so that its node is ahead of the
-        // simulation there. A prefetch must start from the nodes' present states, so it waits until
-        // all announced events have happened.
+        // simulation there. A prefetch must start from the nodes' present states.
         let areNodesAhead = simulation.now <= nodeLookahead.latestAnnouncedTime
 
-        // 1. A prefetch became due at an earlier step, and must go on waiting. Announce nothing
-        //    more, or the wait might never end.
-        let isPrefetchWaiting = areNodesAhead && clusterLookahead.isPrefetchPending
-        if isPrefetchWaiting { return false }
+        // So a prefetch that was requested at an earlier step stays pending until the simulation
+        // has caught up. Announce nothing meanwhile, or it might never catch up.
+        if areNodesAhead && clusterLookahead.isPrefetchPending { return .keepStepping }
 
-        // 2. A prefetch is due. If nodes are ahead, it stays pending, and step 1 makes it wait.
-        let isPrefetchDue = clusterLookahead.requestPrefetchIfDue(in: &simulation)
-        if isPrefetchDue { return !areNodesAhead }
+        // Request a new prefetch, or renew the pending request now that no node is ahead.
+        let isPrefetchRequested = clusterLookahead.requestPrefetchIfDue(in: &simulation)
+        if isPrefetchRequested {
+            return areNodesAhead ? .keepStepping : .prefetchNow
+        }
 
-        // 3. Announce events, once the simulation has passed those of the last prefetch.
+        // No prefetch is pending. Announce events once the results of the last one are used up.
         let areResultsUsedUp = simulation.eventCount >= clusterLookahead.eventCountAtEndOfPrefetch
         if allowsNodeLookahead && areResultsUsedUp {
             nodeLookahead.update(&simulation, &nodes, nextCommandTime: nextCommandTime)
         }
-        return false
+        return .keepStepping
     }
 
     /// Has `runner` compute the coming events of the whole cluster, up to `limit`.

@@ -11,6 +11,19 @@
 ///
 /// The methods take the simulation as `inout` only to avoid copying it.
 struct NodeLookahead: Sendable {
+    /// The predicted next event of a node.
+    fileprivate struct Prediction {
+        enum Kind {
+            /// The protocol's timer fires.
+            case timer
+            /// The inbox delivers the message that it has taken.
+            case delivery
+        }
+
+        let kind: Kind
+        let instant: Instant
+    }
+
     /// The latest of the `predictedTimes`. Python may have computed events up to this time.
     private(set) var latestAnnouncedTime = Instant.zero
     /// Entry i is the time of the latest event that was predicted for node i.
@@ -29,7 +42,8 @@ struct NodeLookahead: Sendable {
         // The run is about to end with its last reply, so further events may never happen.
         guard !simulation.awaitsLastReplies else { return }
 
-        // At the horizon itself, no earlier event is left to announce.
+        // Only events before the horizon are announced. At the horizon none is left, and beyond it
+        // a new horizon is needed.
         if simulation.now == horizon { return }
         if simulation.now > horizon { horizon = min(nextCommandTime, simulation.nextDisturbance) }
 
@@ -40,34 +54,50 @@ struct NodeLookahead: Sendable {
         let earliestNewInput = Self.earliestNewInput(in: &simulation)
         for index in nodesToExamine(in: &simulation) {
             // Predict only one event ahead for each node.
-            if predictedTimes[index] > simulation.now { continue }
+            let isPredictionOutstanding = predictedTimes[index] > simulation.now
+            if isPredictionOutstanding { continue }
 
-            // The next event is the protocol's timer or the node's next input, whichever is
-            // strictly earlier. An input is known only if the inbox has taken it.
-            let isBusy = simulation.inboxes[index].isBusy
-            let inputTime = isBusy ? simulation.inboxes[index].wakeTime : earliestNewInput
-            // All timers that the Python code sets share the number `firstStrategyTimer`.
-            let timerTime =
-                simulation.timers[firstStrategyTimer, of: NodeID(index)] ?? .distantFuture
-            let isTimerNext = timerTime < inputTime
-            let isMessageNext = isBusy && inputTime < timerTime
-            let instant = min(inputTime, timerTime)
-            guard isTimerNext || isMessageNext, instant < horizon else { continue }
+            let node = NodeID(index)
+            guard let next = Self.nextEvent(of: node, in: &simulation, earliestNewInput),
+                next.instant < horizon
+            else { continue }
 
-            // An event that is due now may have been announced already.
-            if instant == predictedTimes[index] { continue }
+            // The node's last prediction may be for this very instant, and not have happened yet.
+            let isRepeat = next.instant == predictedTimes[index]
+            if isRepeat { continue }
 
-            predictedTimes[index] = instant
-            latestAnnouncedTime = max(latestAnnouncedTime, instant)
-            simulation.announceEvent(of: NodeID(index), at: instant, isTimer: isTimerNext, &nodes)
+            predictedTimes[index] = next.instant
+            latestAnnouncedTime = max(latestAnnouncedTime, next.instant)
+            simulation.announce(next, of: node, &nodes)
         }
     }
 
-    /// Returns the earliest time at which an input can reach a node with an idle inbox: a client's
-    /// next request, or a message that has yet to be sent.
+    /// Returns the next event of `node`; nil if it is uncertain.
+    @inline(__always)
+    private static func nextEvent(
+        of node: NodeID, in simulation: inout Simulation, _ earliestNewInput: Instant
+    ) -> Prediction? {
+        // All timers that the Python code sets share the number `firstStrategyTimer`.
+        let timerTime = simulation.timers[firstStrategyTimer, of: node] ?? .distantFuture
+        let timer = Prediction(kind: .timer, instant: timerTime)
+
+        // With an idle inbox, the timer is next if no new input can arrive by then.
+        guard simulation.inboxes[node.index].isBusy else {
+            return timerTime < earliestNewInput ? timer : nil
+        }
+
+        // With a busy inbox, both times are known. A tie leaves the order open.
+        let deliveryTime = simulation.inboxes[node.index].wakeTime
+        if timerTime == deliveryTime { return nil }
+        return timerTime < deliveryTime ? timer : Prediction(kind: .delivery, instant: deliveryTime)
+    }
+
+    /// Returns a lower bound on the time at which a new input reaches a node with an idle inbox: a
+    /// client's next request, or a message that has yet to be sent.
     @inline(__always)
     private static func earliestNewInput(in simulation: inout Simulation) -> Instant {
-        // Take a varying latency to be zero. This network may deliver 1 ms early.
+        // Take a varying latency to be zero, and allow for this network's delivering up to 1 ms
+        // early. The bound may thus lie in the past, which only makes it more cautious.
         let leastLatency = simulation.network.constantLatency ?? .zero
         let shortestTrip = leastLatency - .milliseconds(1)
         return min(simulation.now + shortestTrip, simulation.nextOperationTime ?? .distantFuture)
@@ -116,36 +146,34 @@ extension Simulation {
         return earliest
     }
 
-    /// Announces the next event of `node`: its timer if `isTimer`, and otherwise the message that
-    /// its inbox has taken. Does nothing if a `NodeForecast` cannot describe the event.
-    fileprivate mutating func announceEvent(
-        of node: NodeID, at instant: Instant, isTimer: Bool, _ nodes: inout SimulatedNodes
+    /// Announces the predicted event of `node`, if it is a single call of a Python handler.
+    fileprivate mutating func announce(
+        _ prediction: NodeLookahead.Prediction, of node: NodeID, _ nodes: inout SimulatedNodes
     ) {
         guard !outages.isPausedOrDown(node) else { return }
 
         var message: Message?
-        if !isTimer {
+        if prediction.kind == .delivery {
             guard let queued = inboxes[node.index].taken?.message, !queued.isRequest else { return }
-            let content = messageStore.content(queued.content)
-            // A forecast describes one call of a handler. Two kinds of message are announced:
-            //
-            // - A message with a single value, if that value is new to the node.
-            // - A control message: a message of the protocol's own, such as a request. Its handler
-            //   gets all the values of the message in one call.
-            let callsOneHandler =
-                if let value = queued.content.value {
-                    !holdings.contains(value, at: node)
-                } else {
-                    content.controlMessage != nil
-                }
-            guard callsOneHandler else { return }
+
+            // A queued message has a handle to its content: a single value, or a slot in the store.
+            let handle = queued.content
+            let content = messageStore.content(handle)
+            if let singleValue = handle.value {
+                // A value that the node already holds calls no handler.
+                if holdings.contains(singleValue, at: node) { return }
+            } else {
+                // A message of the protocol's own, such as a request, is handled in one call. The
+                // values of any other message, such as a batch, are handled one by one.
+                guard content.controlMessage != nil else { return }
+            }
             message = Message(queued, content)
         }
 
         // The node ignores the forecast if it has not yet seen the latest change of links or node
         // states, which `connectionVersion` identifies.
         let forecast = NodeForecast(
-            instant: instant, message: message, held: holdings.values(at: node),
+            instant: prediction.instant, message: message, held: holdings.values(at: node),
             connectionVersion: connectionVersion)
 
         // `strategy?.base` is the node's protocol object, which passes the event to the runner.
