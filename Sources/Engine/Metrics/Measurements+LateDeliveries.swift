@@ -1,25 +1,26 @@
-/// The calls that feed the `LateDeliveryLog`, which decides whether a fault has made the arrival of
-/// a value at a node *late*. Only a watched run, such as the dashboard's, has that log.
+/// The calls that feed the `LateDeliveryLog`. A *delivery* is the arrival of a value at a node, and
+/// the log calls it *late* if a fault has held it up. Only a watched run, such as the dashboard's,
+/// has that log.
+///
+/// The dashboard also shows the latencies of the values that had no late delivery at all. The
+/// `timelyLatencyBuffer` collects these while a value spreads, and discards them if one is late.
 ///
 /// A *period* is the part of a run between two changes of settings. The *ledger* records which
 /// nodes hold each value.
 extension Measurements {
-    /// Passes a fault, a dropped message or a change of settings to the log. Call it after the
-    /// ledger and the periods have recorded the event.
+    /// Passes a change of settings, a dropped message or a fault to the log; crashes do not come
+    /// this way. Call it after the ledger and the periods have recorded the event.
     @inline(never)
     mutating func passToLateDeliveryLog(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .changed(let change):
-            // The log must forget how long values usually take when a period begins, unless only
-            // the *load* has changed: the timing of the clients' requests.
+            // The log keeps how long values usually take. That no longer holds in a new period,
+            // unless only the *load* has changed: the timing of the clients' requests.
             let hasPeriodJustBegun = periods.current.start == instant
             if hasPeriodJustBegun, !change.changesLoad { lateDeliveryLog?.resetUsualLatency() }
         case .dropped(let message, let reason):
             lateDeliveryLog?.recordDrop(
                 of: message, reason, over: periods.current.scenario.network, ledger)
-        case .nodes(_, .killed):
-            // `Measurements.crash` has already passed the crash to the log.
-            break
         default:
             lateDeliveryLog?.record(event, at: instant, ledger)
         }
@@ -29,13 +30,12 @@ extension Measurements {
     /// holder.
     ///
     /// The first node to learn a value *accepts* it, as its origin. Any later learning is a
-    /// *delivery*, which may be late.
+    /// delivery, which may be late.
     @inline(never)
     mutating func trackLateness(
         of value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
     ) {
-        let isDelivery = value.index < ledger.valueCount && ledger.isAccepted(value)
-        if isDelivery {
+        if ledger.hasOrigin(value) {
             classifyDelivery(of: value, to: node, from: source, at: instant)
         } else {
             recordAcceptance(of: value, at: node, instant: instant)
@@ -61,7 +61,6 @@ extension Measurements {
             lateDeliveryLog?.classifyDelivery(spread, to: node, from: source, at: instant, faults)
             ?? false
 
-        // A late delivery makes the buffer discard the latencies that it has of this value.
         timelyLatencyBuffer.record(latency, of: value, isLate: isLate)
         periods.recordLateness(of: value, after: latency, isLate: isLate)
     }

@@ -20,7 +20,7 @@ extension Measurements {
     /// ledger.
     package func statistics(at now: Instant) -> RunFigures {
         var statistics = valueStatistics(
-            of: periods.current, completeBelow: incompleteSearchStart, at: now)
+            of: periods.current, completeBelow: firstPossiblyIncompleteInPeriod, at: now)
 
         // The traffic of the current period is that of the whole run without the ended periods.
         statistics.traffic = traffic.since(periods.endedTraffic)
@@ -46,6 +46,7 @@ extension Measurements {
 
     /// Returns the statistics at `now` of an earlier period.
     func statistics(of ended: PeriodLog.EndedPeriod, at now: Instant) -> RunFigures {
+        // Only the current period tracks its first incomplete value, so use that of the whole run.
         var statistics = valueStatistics(
             of: ended.period, completeBelow: ledger.firstPossiblyIncomplete, at: now)
         statistics.traffic = ended.traffic
@@ -97,16 +98,15 @@ extension Measurements {
         // Each value is due at all nodes but its origin and those that were down at its acceptance.
         var dueCount = ledger.acceptedCount * (ledger.nodeCount - 1)
         if crashCount > 0 {
-            let times = ledger.acceptanceTimes
-            for crash in faults.crashes {
-                dueCount -= times.count { crash.start <= $0 && $0 < crash.end }
+            let acceptanceTimes = ledger.acceptanceTimes
+            for downtime in faults.crashes {
+                dueCount -= acceptanceTimes.count { downtime.start <= $0 && $0 < downtime.end }
             }
         }
 
         // A node that was down at the acceptance may *catch up* after its restart. Such a delivery
         // was not due, so it is subtracted.
-        let allDeliveryCount = periods.deliveryLatencies.count
-        let deliveredCount = allDeliveryCount - deliveryLatencies.catchUpDeliveryCount
+        let deliveredCount = periods.deliveryCount - deliveryLatencies.catchUpDeliveryCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
     }
 }

@@ -18,7 +18,15 @@
 ///                        ├─ baseline ──┼── since the partition ──▶
 ///
 /// The period since the partition never ends, even at a change of settings.
+///
+/// A *delivery* is the arrival of a value at a node, and is *late* if a fault has held it up.
 struct PeriodLog: Sendable {
+    /// A reference to one of the log's periods.
+    enum PeriodID: Sendable {
+        case current
+        case ended(index: Int)
+    }
+
     /// A period that a change has ended.
     struct EndedPeriod: Sendable {
         var period: RunPeriod
@@ -62,10 +70,13 @@ struct PeriodLog: Sendable {
     /// The number of the first value of the current period.
     var firstValue: Int { current.values.lowerBound }
 
-    /// The latencies of the whole run's deliveries. A delivery is the arrival of a value at a node.
+    /// The latencies of the whole run's deliveries.
     var deliveryLatencies: LatencyHistogram {
         ended.reduce(current.deliveries) { sum, earlier in earlier.period.deliveries.adding(sum) }
     }
+
+    /// The number of the whole run's deliveries.
+    var deliveryCount: Int { deliveryLatencies.count }
 
     /// Returns the period at `index`, joined with the periods before it that differ only in their
     /// load. The current period has the index `ended.count`.
@@ -124,17 +135,39 @@ struct PeriodLog: Sendable {
         }
     }
 
-    // MARK: Values and messages
+    // MARK: Values
+
+    /// Applies `update` up to twice: to the period of `value` in this log, and to its period in
+    /// `latestPartition`.
+    @inline(__always)
+    private mutating func updateOwnAndPartitionPeriods(
+        of value: ValueID, _ update: (inout RunPeriod) -> Void
+    ) {
+        if value.index >= firstValue {
+            update(&current)
+        } else if let index = ended.index(of: value) {
+            update(&ended[index].period)
+        }
+        updateLatestPartition { $0?.updatePeriod(of: value, update) }
+    }
+
+    /// Changes `latestPartition` in place, which is faster than going through its property wrapper.
+    @inline(__always)
+    private mutating func updateLatestPartition(_ update: (inout PartitionRecovery?) -> Void) {
+        if keepsDetail { _latestPartition.update(update) }
+    }
 
     /// Records that `count` nodes got `value`.
     @inline(__always)
     mutating func recordDeliveries(_ count: Int, of value: ValueID, after latency: TimeSpan) {
-        updatePeriods(of: value) { $0.recordDeliveries(count, after: latency) }
+        updateOwnAndPartitionPeriods(of: value) { $0.recordDeliveries(count, after: latency) }
     }
 
-    /// Records whether a fault has made a delivery of `value` late.
+    /// Records whether a delivery of `value` was late.
     mutating func recordLateness(of value: ValueID, after latency: TimeSpan, isLate: Bool) {
-        updatePeriods(of: value) { $0.recordLateness(after: latency, isLate: isLate) }
+        updateOwnAndPartitionPeriods(of: value) {
+            $0.recordLateness(after: latency, isLate: isLate)
+        }
         if isLate { updateLatestPartition { $0?.recordLateDelivery(of: value, after: latency) } }
     }
 
@@ -151,64 +184,58 @@ struct PeriodLog: Sendable {
         _ completion: RunPeriod.Completion, stableLatency: TimeSpan,
         timelyLatencies: [TimeSpan]?, at instant: Instant
     ) {
-        recordInPeriodsOfBroadcast(completion, stableLatency, timelyLatencies)
-
-        // A value that was spreading when the partition began, and is not timely, also counts in
-        // the period since the partition.
-        let isTimely = timelyLatencies != nil
-        updateLatestPartition {
-            $0?.record(completion, stableLatency: stableLatency, isTimely: isTimely, at: instant)
-        }
-    }
-
-    /// Adds a complete value to its period in this log, and to its period in `latestPartition`.
-    ///
-    /// A value that was broadcast on a grid and completed on a tree is no fair sample of the grid.
-    /// So after a change of settings, an ended period does not get its timely latencies.
-    @inline(__always)
-    private mutating func recordInPeriodsOfBroadcast(
-        _ completion: RunPeriod.Completion, _ stableLatency: TimeSpan,
-        _ timelyLatencies: [TimeSpan]?
-    ) {
-        let beganUnderOldSettings = completion.value.index < firstValueOfSettings
-        updatePeriods(of: completion.value) { period in
-            // The period since the partition has not ended: it covers both settings.
-            let isUnfairSample = beganUnderOldSettings && period.hasEnded
+        // A value that was broadcast on a grid and completed on a tree is no fair sample for a
+        // period that ended on the grid.
+        let haveSettingsChanged = completion.value.index < firstValueOfSettings
+        updateOwnAndPartitionPeriods(of: completion.value) { period in
+            let isUnfairSample = haveSettingsChanged && period.hasEnded
             period.record(
                 completion, stableLatency: stableLatency,
                 timelyLatencies: isUnfairSample ? nil : timelyLatencies)
         }
+
+        let isTimely = timelyLatencies != nil
+        updateLatestPartition { partition in
+            if !isTimely {
+                partition?.addToCostIfSpreadingAtCut(completion, stableLatency: stableLatency)
+            }
+            partition?.recordProgressSinceHealing(completion, at: instant)
+        }
     }
 
-    /// Returns the index of the ended period to which a message belongs; nil for the current
-    /// period.
+    // MARK: Traffic
+
+    // The two `periodID` methods change nothing. They are marked `mutating` so that the compiler
+    // does not copy the log for each message.
+
+    /// Returns the period in which `value` was broadcast.
+    @inline(__always)
+    mutating func periodID(of value: ValueID) -> PeriodID {
+        guard value.index < firstValue, let index = ended.index(of: value) else { return .current }
+        return .ended(index: index)
+    }
+
+    /// Returns the period to which a message belongs.
     ///
     /// A message with one value or a batch of values belongs to the period of its newest value,
     /// even if it is sent as a repair. Any other message, including an empty batch, belongs to the
     /// period in which it was sent.
     @inline(__always)
-    mutating func indexOfEndedPeriod(ofMessage number: Int, with content: Message.Content) -> Int? {
-        guard let lastIndex = ended.indices.last else { return nil }
+    mutating func periodID(ofMessage number: Int, with content: Message.Content) -> PeriodID {
+        guard let lastIndex = ended.indices.last else { return .current }
         let newest: ValueID? =
             switch content.payload {
             case .one(let value): value
             case .batch(let values): values.max()
             case .all, .difference, .digest: nil
             }
-        if let newest { return indexOfEndedPeriod(of: newest) }
+        if let newest { return periodID(of: newest) }
 
         let wasSentInEndedPeriod = number < ended[lastIndex].nextMessageNumber
-        guard wasSentInEndedPeriod else { return nil }
-        return ended.firstIndex { number < $0.nextMessageNumber }
-    }
-
-    /// Returns the index of the ended period of `value`; nil for the current period.
-    ///
-    /// This method and the one above change nothing. They are marked `mutating` so that the
-    /// compiler does not copy the log for each message.
-    @inline(__always)
-    mutating func indexOfEndedPeriod(of value: ValueID) -> Int? {
-        value.index < firstValue ? ended.index(of: value) : nil
+        guard wasSentInEndedPeriod,
+            let index = ended.firstIndex(where: { number < $0.nextMessageNumber })
+        else { return .current }
+        return .ended(index: index)
     }
 
     /// Applies `count` to the traffic of the ended period at `index`. The caller also counts in the
@@ -217,23 +244,6 @@ struct PeriodLog: Sendable {
     mutating func countTraffic(inEndedPeriod index: Int, _ count: (inout TrafficCounts) -> Void) {
         count(&ended[index].traffic)
         count(&endedTraffic)
-    }
-
-    /// Applies `update` to the period of `value`, both in this log and in `latestPartition`.
-    @inline(__always)
-    private mutating func updatePeriods(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
-        if value.index >= firstValue {
-            update(&current)
-        } else if let index = indexOfEndedPeriod(of: value) {
-            update(&ended[index].period)
-        }
-        updateLatestPartition { $0?.updatePeriod(of: value, update) }
-    }
-
-    /// Changes `latestPartition` in place, which is faster than going through its property wrapper.
-    @inline(__always)
-    private mutating func updateLatestPartition(_ update: (inout PartitionRecovery?) -> Void) {
-        if keepsDetail { _latestPartition.update(update) }
     }
 }
 
@@ -254,12 +264,7 @@ extension LiveChange {
 
             var changed = scenario
             apply(to: &changed)
-            let difference = ScenarioDifference(from: scenario, to: changed)
-
-            // `isEmpty` covers all settings except added anti-entropy, which `addsAntiEntropyToSameRule` reports.
-            let keepsOtherSettings = difference.isEmpty
-            let isOnlyRepair = difference.addsAntiEntropyToSameRule && keepsOtherSettings
-            return !isOnlyRepair
+            return !ScenarioDifference(from: scenario, to: changed).onlyAddsAntiEntropy
         }
     }
 }

@@ -16,14 +16,18 @@ package struct RunPeriod: Hashable, Sendable {
         package let latency: TimeSpan
     }
 
-    /// The latencies that faults have not affected. They are empty in a run without a
-    /// `LateDeliveryLog`, which decides whether a fault has made a delivery *late*.
+    /// The latencies that faults have not affected. A delivery is *late* if a fault has held it up,
+    /// and a complete value is *undisturbed* if none of its deliveries was late.
+    ///
+    /// A `LateDeliveryLog` decides what is late. In a run without one, these latencies are empty.
     package struct TimelyLatencies: Hashable, Sendable {
         /// All deliveries that were not late, even if other deliveries of the same value were.
         package fileprivate(set) var deliveries = LatencyHistogram()
-        /// The deliveries of the *timely* values: complete values without a late delivery. The
-        /// three properties below also cover only those values.
-        fileprivate(set) var deliveriesOfTimelyValues = LatencyHistogram()
+
+        // The remaining properties cover only the undisturbed values.
+
+        /// The latencies of their deliveries.
+        fileprivate(set) var deliveriesOfUndisturbedValues = LatencyHistogram()
         /// The times until every live node had a value.
         package fileprivate(set) var propagation = LatencyHistogram(isExact: true)
         /// Maelstrom's stable latencies, without the values from a time without reads, which would
@@ -81,8 +85,8 @@ package struct RunPeriod: Hashable, Sendable {
 
         timely = TimelyLatencies(
             deliveries: earlier.timely.deliveries.adding(timely.deliveries),
-            deliveriesOfTimelyValues: earlier.timely.deliveriesOfTimelyValues.adding(
-                timely.deliveriesOfTimelyValues),
+            deliveriesOfUndisturbedValues: earlier.timely.deliveriesOfUndisturbedValues.adding(
+                timely.deliveriesOfUndisturbedValues),
             propagation: earlier.timely.propagation.adding(timely.propagation),
             stable: earlier.timely.stable.adding(timely.stable),
             slowest: Self.slower(earlier.timely.slowest, timely.slowest))
@@ -100,7 +104,7 @@ package struct RunPeriod: Hashable, Sendable {
         deliveries.record(latency, count: count)
     }
 
-    /// Counts a delivery as late or as timely. `recordDeliveries` is called separately.
+    /// Counts a delivery in `lateDeliveryCount` or in `timely`. Also call `recordDeliveries`.
     mutating func recordLateness(after latency: TimeSpan, isLate: Bool) {
         if isLate {
             lateDeliveryCount += 1
@@ -110,7 +114,7 @@ package struct RunPeriod: Hashable, Sendable {
     }
 
     /// Records a complete value. `timelyLatencies` are the latencies of its deliveries if the value
-    /// also belongs in `timely`, and otherwise nil.
+    /// is to count as undisturbed, and otherwise nil.
     mutating func record(
         _ completion: Completion, stableLatency: TimeSpan, timelyLatencies: [TimeSpan]?
     ) {
@@ -120,13 +124,15 @@ package struct RunPeriod: Hashable, Sendable {
 
         guard let timelyLatencies else { return }
 
-        // A stable latency needs reads while the value spreads. A concurrent workload, in which
-        // clients send requests at a rate, has such reads.
-        let hasReads = scenario.workload.sendsAtRandomTimes
+        // A stable latency needs reads while the value spreads. Clients that send their requests at
+        // random times do not wait for a value to spread, so they make such reads.
+        let hasReadsWhileSpreading = scenario.workload.sendsAtRandomTimes
         _timely.update {
-            for latency in timelyLatencies { $0.deliveriesOfTimelyValues.record(latency, count: 1) }
+            for latency in timelyLatencies {
+                $0.deliveriesOfUndisturbedValues.record(latency, count: 1)
+            }
             $0.propagation.record(completion.latency)
-            if hasReads { $0.stable.record(stableLatency) }
+            if hasReadsWhileSpreading { $0.stable.record(stableLatency) }
             $0.slowest = Self.slower($0.slowest, completion)
         }
     }

@@ -28,10 +28,8 @@ extension WatchedCluster {
         let deadline = now - batchInterval
 
         func status(of value: ValueID) -> CostStatus {
-            guard let isComplete = ledger.hasCompleted(value, from: start, by: deadline) else {
-                return .outOfScope
-            }
-            if isComplete { return .settled }
+            guard ledger.wasAccepted(value, since: start) else { return .outOfScope }
+            if ledger.hasCompleted(value, by: deadline) { return .settled }
 
             // If the state is unknown, as with real nodes, a cut is taken to strand the value.
             let state = states.state(of: value)
@@ -41,7 +39,7 @@ extension WatchedCluster {
 
         var cost = watchLog.costs.meanCost(
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
-            countsInMean: { status(of: $0).hasSpread })
+            role: { status(of: $0).role })
 
         let doValuesComeSingly = !current.workload.sendsAtRandomTimes
         if phase == .operating, doValuesComeSingly {
@@ -117,11 +115,11 @@ private enum CostStatus {
     case stranded
 
     /// The form in which `CostLog.meanCost` takes the status.
-    var hasSpread: Bool? {
+    var role: CostLog.ValueRole {
         switch self {
-        case .outOfScope: nil
-        case .spreading: false
-        case .settled, .stranded: true
+        case .outOfScope: .excluded
+        case .spreading: .spreading
+        case .settled, .stranded: .finished
         }
     }
 }

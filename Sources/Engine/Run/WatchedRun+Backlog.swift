@@ -60,7 +60,7 @@ extension WatchedRun {
         // The period has already summed up the undisturbed values that are complete.
         var undisturbed = UndisturbedValues(
             count: period.timely.propagation.count,
-            deliveries: period.timely.deliveriesOfTimelyValues)
+            deliveries: period.timely.deliveriesOfUndisturbedValues)
 
         // An incomplete value that began under earlier settings has met their change.
         let valuesOfPresentSettings = cluster.measurements.periods.firstValueOfSettings..<Int.max

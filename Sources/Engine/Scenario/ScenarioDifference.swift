@@ -35,6 +35,9 @@ package struct ScenarioDifference: Hashable, Sendable {
     /// True if the two scenarios are equal, so that there is nothing to compare.
     package var isEmpty: Bool { !scenarios.differs { $0 } }
 
+    /// True if the change added anti-entropy, and left nothing else to compare.
+    var onlyAddsAntiEntropy: Bool { addsAntiEntropyToSameRule && isEmpty }
+
     /// True if the topologies differ, even if only by an added or removed link.
     package var changesTopology: Bool { scenarios.differs { $0.overlay } }
 

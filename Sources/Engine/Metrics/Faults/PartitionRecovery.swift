@@ -67,25 +67,23 @@ package struct PartitionRecovery: Hashable, Sendable {
         hasDelayedEarlierValue = true
     }
 
-    /// Records a value that has become complete at `instant`.
+    /// Adds a complete value that is not timely to the changed period, if it is one of the
+    /// `valuesSpreadingAtCut`.
     ///
     /// A period keeps two latencies of a value. `completion` has the time until all live nodes held
     /// it. `stableLatency` is the clients' view: the time until their last read that lacked it.
-    mutating func record(
-        _ completion: RunPeriod.Completion, stableLatency: TimeSpan, isTimely: Bool,
-        at instant: Instant
+    mutating func addToCostIfSpreadingAtCut(
+        _ completion: RunPeriod.Completion, stableLatency: TimeSpan
     ) {
-        let isCostOfPartition = !isTimely && valuesSpreadingAtCut.contains(completion.value.index)
-        if isCostOfPartition {
-            // The nil keeps the value out of the period's separate statistics of timely values.
-            periods.changed.record(completion, stableLatency: stableLatency, timelyLatencies: nil)
-        }
-        recordProgressSinceHealing(completion, at: instant)
+        guard valuesSpreadingAtCut.contains(completion.value.index) else { return }
+
+        // The nil keeps the value out of the period's separate statistics of timely values.
+        periods.changed.record(completion, stableLatency: stableLatency, timelyLatencies: nil)
     }
 
     /// Updates `latestCompletionAt` and `slowest`, if the partition has healed and the value is
     /// from before the healing.
-    private mutating func recordProgressSinceHealing(
+    mutating func recordProgressSinceHealing(
         _ completion: RunPeriod.Completion, at instant: Instant
     ) {
         guard let countAtHealing, completion.value.index < countAtHealing else { return }

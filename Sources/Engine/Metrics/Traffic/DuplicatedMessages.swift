@@ -18,6 +18,15 @@ struct DuplicatedMessages: Sendable {
     /// Records that the network has duplicated the message with this number.
     mutating func addCopy(of number: Int) { copies[number, default: Copies()].inFlightCount += 1 }
 
+    /// Removes a copy that has arrived, and returns the outcome that earlier copies have given its
+    /// message; nil if this is the message's first arrival.
+    @inline(__always)
+    mutating func takeEarlierOutcome(of number: Int) -> MessageOutcome? {
+        guard !isEmpty else { return nil }
+        let outcome = removeCopy(of: number)
+        return outcome == .undelivered ? nil : outcome
+    }
+
     /// Records that a copy has arrived or was dropped. Returns the outcome that earlier copies have
     /// given its message; `undelivered` if there is none, or if the message was not duplicated.
     @discardableResult

@@ -7,15 +7,19 @@
 /// message with values is called a *copy*. A period consists of copies alone. Other messages take
 /// time in the uplink too, but the dashboard does not list them.
 ///
-/// A long period discards its oldest copies once they have left the uplink. Of the copies that it
-/// keeps, the dashboard lists the first `Uplink.maxListedCopyCount`. Only these *listed* copies are
-/// updated when they arrive or are lost.
+/// The copies of a long period fall into three parts:
+///
+///     oldest ├── discarded ──┼────── listed ──────┼── unlisted ──┤ newest
+///
+/// Old copies are *discarded* once they have left the uplink. The dashboard shows the next ones,
+/// the *listed* copies, of which there are at most `Uplink.maxListedCopyCount`. Only a long queue
+/// has further, unlisted copies. Arrivals and losses are recorded for the listed copies.
 struct UplinkLog: Sendable {
     /// The time from the first copy in an idle uplink until the last copy has left.
     struct BusyPeriod: Sendable {
         var start = Instant.zero
         var end = Instant.zero
-        /// The kept copies, in sending order.
+        /// The listed and the unlisted copies, in sending order.
         var copies: ArraySlice<Uplink.Copy> = []
         /// The number of copies that have been discarded from the front of `copies`.
         var discardedCount = 0
@@ -23,6 +27,11 @@ struct UplinkLog: Sendable {
         /// The indices in `copies` of the listed copies.
         fileprivate var listedIndices: Range<Int> {
             copies.indices.prefix(Uplink.maxListedCopyCount)
+        }
+
+        /// Returns the index in `copies` of a message; nil if it is not listed.
+        fileprivate func listedIndex(ofMessage number: Int) -> Int? {
+            listedIndices.first { copies[$0].message.number == number }
         }
     }
 
@@ -114,9 +123,7 @@ struct UplinkLog: Sendable {
         _ status: Uplink.Status, ofMessage number: Int, from source: NodeID, at now: Instant
     ) {
         guard source.index < periods.count else { return }
-        let index = periods[source.index].copies.prefix(Uplink.maxListedCopyCount)
-            .firstIndex { $0.message.number == number }
-        guard let index else { return }
+        guard let index = periods[source.index].listedIndex(ofMessage: number) else { return }
         periods[source.index].copies[index].status = status
         periods[source.index].copies[index].finishedAt = now
     }

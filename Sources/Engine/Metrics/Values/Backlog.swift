@@ -1,13 +1,11 @@
 /// The deliveries that have not happened yet, for some values. A *delivery* is the arrival of one
 /// value at one live node. The dashboard shows these counts with its latency histogram.
 ///
-/// Each delivery is in one of three groups. A delivery that a fault delays is on a *detour* if the
-/// value is under way, and can still reach the node while the fault lasts.
+/// Each delivery is in one of three groups:
 ///
-///     the value has stopped for good        ->  missing
-///     delayed by a fault, without a detour  ->  blocked
-///     delayed by a fault, on a detour       ->  pending, and in `detourCount`
-///     not delayed                           ->  pending
+///     pending   no fault delays it, or the value can take a *detour* around the fault
+///     blocked   a fault delays it, and there is no detour
+///     missing   the value has stopped spreading for good
 package struct Backlog: Hashable, Sendable {
     /// The size of a group. A value counts in only one group: in `missing` if it has stopped, in
     /// `blocked` if any of its deliveries is blocked, and otherwise in `pending`.
@@ -22,7 +20,7 @@ package struct Backlog: Hashable, Sendable {
     package private(set) var blocked = Count()
     /// The deliveries that will never happen.
     package private(set) var missing = Count()
-    /// The number of pending deliveries that must go around a fault. They will be late, too.
+    /// The number of pending deliveries that are on a detour. They will be late, too.
     package private(set) var detourCount = 0
     /// The number of values that have a pending delivery without a detour.
     package private(set) var spreadingValueCount = 0
@@ -34,10 +32,16 @@ package struct Backlog: Hashable, Sendable {
         blocked.valueCount + missing.valueCount + detourCount > 0
     }
 
-    /// Adds a value that `lackingCount` nodes lack. A fault delays it for `delayedCount` of those
-    /// nodes, which include `detourCount` nodes that it can reach by a detour. If the value
-    /// `hasStopped`, it will reach none of the nodes that lack it.
-    mutating func add(lackingCount: Int, delayedCount: Int, detourCount: Int, hasStopped: Bool) {
+    /// Adds the outstanding deliveries of one value.
+    ///
+    /// - Parameters:
+    ///   - lackingCount: The number of nodes that lack the value.
+    ///   - delayedCount: The number of those nodes for which a fault delays it.
+    ///   - detouredCount: The number of the delayed nodes that it can reach by a detour.
+    ///   - hasStopped: True if the value will reach none of the nodes that lack it.
+    mutating func add(
+        lackingCount: Int, delayedCount: Int, detourCount detouredCount: Int, hasStopped: Bool
+    ) {
         if hasStopped {
             missing.deliveryCount += lackingCount
             missing.valueCount += 1
@@ -46,8 +50,8 @@ package struct Backlog: Hashable, Sendable {
 
         // Of 10 lacking nodes, let 4 be delayed, 1 of them on a detour. Then 3 deliveries are
         // blocked, and 7 are pending: the 6 that are not delayed, and the detour.
-        let blockedCount = delayedCount - detourCount
-        self.detourCount += detourCount
+        let blockedCount = delayedCount - detouredCount
+        detourCount += detouredCount
         pending.deliveryCount += lackingCount - blockedCount
         blocked.deliveryCount += blockedCount
         if blockedCount > 0 { blocked.valueCount += 1 } else { pending.valueCount += 1 }

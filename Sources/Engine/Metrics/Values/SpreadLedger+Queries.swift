@@ -1,10 +1,10 @@
-/// The questions that reports and the dashboard ask about the spread of values.
+/// The questions that reports and the dashboard ask about which nodes hold which values.
 ///
-/// A value is *accepted* once its first node has learned it from a client, and *complete* while
-/// every live node holds it. Its *latency* is the time from its acceptance to its first completion.
+/// A value is *accepted* once its first node, the *origin*, has learned it from a client.
 ///
-/// A ledger that only counts the holders returns empty sets from `holders(of:)`, `values(at:)` and
-/// `spread(of:)`. Its counts and times are not affected.
+/// For speed, a ledger can be created with `keepsHolders: false`. It then records how many nodes
+/// hold each value, but not which. Its counts and times are right, but the sets from
+/// `holders(of:)`, `values(at:)` and `spread(of:)` are empty.
 extension SpreadLedger {
     // MARK: Values and their holders
 
@@ -21,12 +21,15 @@ extension SpreadLedger {
         ValueSet(entries.indices.filter { entries[$0].holders.contains(node) }.map(ValueID.init))
     }
 
-    /// True if a node accepted `value`.
+    /// True if a node has accepted `value`, whose number must be below `valueCount`.
     public func isAccepted(_ value: ValueID) -> Bool { entries[value.index].isAccepted }
 
-    /// True if every live node holds `value`.
-    public func isComplete(_ value: ValueID) -> Bool {
-        entries[value.index].holderCount == liveCount
+    /// True if a node has accepted `value`, which may have any number.
+    func hasOrigin(_ value: ValueID) -> Bool { value.index < valueCount && isAccepted(value) }
+
+    /// True if a node has accepted `value` at `start` or later.
+    func wasAccepted(_ value: ValueID, since start: Instant) -> Bool {
+        hasOrigin(value) && entries[value.index].acceptedAt >= start
     }
 
     /// Returns the spread of `value`, which some node must have accepted.
@@ -51,7 +54,12 @@ extension SpreadLedger {
         return Double(counts.reduce(0, +)) / Double(counts.count * totalCount)
     }
 
-    // MARK: Values that a live node lacks
+    // MARK: Completeness among the live nodes
+
+    /// True if every live node holds `value`.
+    public func isComplete(_ value: ValueID) -> Bool {
+        entries[value.index].holderCount == liveCount
+    }
 
     /// The first accepted value that a live node lacks; nil if there is none. If all nodes are
     /// down, every accepted value counts as missing.
@@ -68,7 +76,7 @@ extension SpreadLedger {
             .map { (ValueID($0), entries[$0].acceptedAt) }
     }
 
-    /// Returns the accepted values that some live node lacks, ascending. If the ledger only counts,
+    /// Returns the accepted values that some live node lacks, ascending. Without `keepsHolders`,
     /// pass `holdings`, the simulation's table of the holders.
     func incompleteSpreads(_ holdings: Holdings? = nil) -> [ValueSpread] {
         let candidates = firstPossiblyIncomplete..<entries.count
@@ -86,7 +94,9 @@ extension SpreadLedger {
         return entry.isAccepted && entry.holderCount < liveCount
     }
 
-    // MARK: Queries that also count nodes that are down
+    // MARK: Completeness among all nodes
+
+    // Unlike the queries above, these call a value complete only if no node at all lacks it.
 
     /// The number of values that all nodes hold, live or down. A node that is down holds nothing,
     /// so this is 0 while any node is down.
@@ -113,94 +123,5 @@ extension SpreadLedger {
     func countMissingAtDownNodes(among values: Range<Int>) -> Int? {
         guard liveCount < nodeCount else { return nil }
         return values.clamped(to: 0..<entries.count).count { entries[$0].isAccepted }
-    }
-
-    // MARK: Latencies
-
-    /// Returns true if `value` first became complete by `end`, and false if it did not. Returns nil
-    /// for a value outside the question: one that is not accepted, or was accepted before `start`.
-    func hasCompleted(_ value: ValueID, from start: Instant, by end: Instant) -> Bool? {
-        guard value.index < entries.count else { return nil }
-        let entry = entries[value.index]
-        guard entry.isAccepted, entry.acceptedAt >= start else { return nil }
-        guard let latency = entry.latency else { return false }
-        return entry.acceptedAt + latency <= end
-    }
-
-    /// The latencies of all values that every live node has held at some time, ascending.
-    public var latencies: [TimeSpan] { entries.indices.compactMap { entries[$0].latency }.sorted() }
-
-    /// The first of the values with the highest latency; nil if none has reached all live nodes.
-    package var slowestValue: ValueID? {
-        var slowest: (value: ValueID, latency: TimeSpan)?
-        for index in entries.indices {
-            guard let latency = entries[index].latency else { continue }
-            if let slowest, slowest.latency >= latency { continue }
-            slowest = (ValueID(index), latency)
-        }
-        return slowest?.value
-    }
-
-    /// Returns the number of values that were spreading at `instant` and completed later; 0 unless
-    /// one of them was *overdue*, that is, older than the longest latency up to then. That limit is
-    /// kept between 1 and 5 s, because the earlier values may be few, or delayed too.
-    ///
-    /// A report asks this for the instant at which a run ended its remaining faults. An overdue
-    /// value suggests that a fault was in the way.
-    func spreadingCountIfAnyOverdue(at instant: Instant) -> Int {
-        var longestLatency = TimeSpan.zero
-        var spreadingAges: [TimeSpan] = []
-        for index in entries.indices where entries[index].acceptedAt < instant {
-            guard let latency = entries[index].latency else { continue }
-            let age = instant - entries[index].acceptedAt
-            let wasStillSpreading = latency > age
-            if wasStillSpreading {
-                spreadingAges.append(age)
-            } else {
-                longestLatency = max(longestLatency, latency)
-            }
-        }
-
-        let shortestLimit = TimeSpan.seconds(1)
-        let longestLimit = TimeSpan.seconds(5)
-        let limit = min(max(longestLatency, shortestLimit), longestLimit)
-        let isAnyOverdue = spreadingAges.contains { $0 > limit }
-        return isAnyOverdue ? spreadingAges.count : 0
-    }
-
-    /// Returns, for each accepted value, the time until it first reached all live nodes, ascending.
-    /// With `forNearlyAll`, 99 % of them suffice. `never` is the time to use for a value that did
-    /// not get that far.
-    func propagationTimes(forNearlyAll: Bool, never: TimeSpan) -> [TimeSpan] {
-        var times: [TimeSpan] = []
-        for index in entries.indices where entries[index].isAccepted {
-            let time = forNearlyAll ? entries[index].nearlyCompleteAfter : entries[index].latency
-            times.append(time ?? never)
-        }
-        return times.sorted()
-    }
-
-    /// Returns the mean number of rounds that a value took to reach every live node; nil if none
-    /// has.
-    func meanRounds(on clock: RoundClock) -> Double? {
-        let counts = entries.indices.compactMap { index -> Double? in
-            let start = entries[index].acceptedAt
-            return entries[index].latency.map { clock.rounds(from: start, to: start + $0) }
-        }
-        return counts.isEmpty ? nil : counts.reduce(0, +) / Double(counts.count)
-    }
-
-    /// Returns the mean time, rounds and messages that an accepted value took to reach 90 % of the
-    /// live nodes, and the same for 95 %. O(values).
-    func coverages(on clock: RoundClock?) -> (ninety: Coverage, ninetyFive: Coverage) {
-        var ninety = Coverage(.ninety, clock: clock)
-        var ninetyFive = Coverage(.ninetyFive, clock: clock)
-        for index in entries.indices {
-            let entry = entries[index]
-            guard entry.isAccepted else { continue }
-            ninety.add(entry.progressTo90, since: entry.acceptedAt)
-            ninetyFive.add(entry.progressTo95, since: entry.acceptedAt)
-        }
-        return (ninety, ninetyFive)
     }
 }

@@ -5,7 +5,7 @@
 /// live node holds it. A crash can complete a value, and a restart makes it incomplete again, but
 /// its latency remains that of the first completion.
 ///
-/// This file records the changes, and `SpreadLedger+Queries.swift` reads them.
+/// This file records the changes, and the extensions read them.
 public struct SpreadLedger: Sendable {
     /// The record of one value.
     struct Entry: Sendable {

@@ -54,8 +54,9 @@ extension ValueJourney {
             return departure
         }
 
-        /// Returns the name of the protocol's own exchange to which a message belongs, such as
-        /// GossipSub's "IHAVE and IWANT"; nil for dissemination and for anti-entropy.
+        /// Returns the name of the protocol's own *exchange* to which a message belongs. An
+        /// exchange is a dialogue of control messages, such as GossipSub's "IHAVE and IWANT", which
+        /// recovers missed values. Returns nil for dissemination and for anti-entropy.
         private static func protocolExchangeName(
             of content: Message.Content, under broadcastProtocol: BroadcastProtocol
         ) -> String? {
@@ -66,9 +67,12 @@ extension ValueJourney {
             let isWrittenByUser = broadcastProtocol.traits.file != nil
             if isWrittenByUser { return "'\(verb)' messages" }
 
-            // A built-in protocol's own exchange is its repair of missed values.
+            // The verbs of anti-entropy are not among those of a built-in protocol.
             let isOwnVerb = broadcastProtocol.traits.messages.verbs.contains { $0.name == verb }
-            return isOwnVerb ? broadcastProtocol.partialRepair?.name : nil
+            guard isOwnVerb else { return nil }
+
+            // The protocol's own repair is called *partial*, as it covers only some kinds of loss.
+            return broadcastProtocol.partialRepair?.name
         }
     }
 }
