@@ -44,9 +44,10 @@ extension DefaultScenario {
             throw ValidationError(ScenarioOptions.message(for: error))
         }
 
-        // Settings that the user has not typed may not start a protocol file, a Python program.
-        let settings = options.given.markedAsTyped(false)
-        scenario = try settings.interactiveScenario(base: Self.standard.scenario)
+        // A configuration file must not start a Python program. Marking its settings as not typed
+        // by the user makes `--protocol FILE` an error.
+        let untypedSettings = options.given.markedAsTyped(false)
+        scenario = try untypedSettings.interactiveScenario(base: Self.standard.scenario)
         // A preset plays in real time, and the opening scenario in slow motion.
         speed = options.presetWasGiven ? .realTime : .opening
         fileChoosesAntiEntropy = options.choosesAntiEntropy
@@ -76,16 +77,18 @@ extension DefaultScenario {
     ///
     /// `scenario` is the result of `scenario(with:)` for the command line's `options`.
     func defersAntiEntropy(in scenario: Scenario, with options: ScenarioOptions) -> Bool {
-        // A choice of the user stands.
-        if fileChoosesAntiEntropy || options.choosesAntiEntropy { return false }
+        let hasUserChosen = fileChoosesAntiEntropy || options.choosesAntiEntropy
+        if hasUserChosen { return false }
 
-        // So does that of a protocol with its own defaults, or with its own way to repair losses.
+        // A protocol with its own defaults, or its own way to repair losses, is left as it is.
         let traits = scenario.broadcastProtocol.traits
         if traits.tuning.hasOwnDefaults || traits.recovery.hasBuiltInFullRepair { return false }
 
+        // Some settings, such as a loss of messages, need anti-entropy from the start.
         if scenario.needsAntiEntropy { return false }
 
-        // If the protocol's rule has no fanout, as in flooding, `--fanout` asks for anti-entropy.
+        // `--fanout` is the number of nodes to send to. If the protocol's rule has no such number,
+        // as in flooding, the option is meant for anti-entropy, which must then be on.
         let isFanoutForAntiEntropy =
             options.given.contains(Setting.fanout.name)
             && scenario.broadcastProtocol.rule.fanout == nil
@@ -101,10 +104,11 @@ extension ScenarioOptions {
 }
 
 extension Scenario {
-    /// Returns true if the user has chosen the pace at which clients broadcast. `options` are those
-    /// of the command line.
+    /// Returns true if the user has chosen the pace at which clients broadcast, so that the
+    /// dashboard must leave it alone. This scenario is the result of
+    /// `DefaultScenario.scenario(with:)` for the command line's `options`.
     func hasChosenPace(with options: ScenarioOptions) -> Bool {
-        // The built-in opening scenario has no value interval, so an interval is the user's choice.
+        // `DefaultScenario.standard` has no value interval, so an interval is the user's choice.
         let hasValueInterval = workload.valueInterval != nil
         return hasValueInterval || Setting.paceNames.contains(where: options.given.contains)
     }

@@ -41,14 +41,21 @@ struct TopologyExport {
         if graph.names.isEmpty { graph.names = snapshot.names.list }
 
         do throws(SystemFailure) {
-            var file = try AtomicFile(path: path, mayReplaceKinds: [], orFiles: ownFiles)
-            try file.write(Self.isDOT(path) ? graph.dotText : graph.jsonText)
-            try file.finish()
+            try save(Self.isDOT(path) ? graph.dotText : graph.jsonText, at: path)
         } catch {
             return Exports.Receipt(notice: "'\(path)' cannot be written: \(error)")
         }
         return Exports.Receipt(
             notice: "wrote \(path); --topology \(path.shellWord) opens it again", files: [path])
+    }
+
+    /// Writes `text` to a file that appears at `path` only when it is complete.
+    private func save(_ text: String, at path: String) throws(SystemFailure) {
+        // `AtomicFile` can also overwrite any file of a given kind, such as any SVG picture. The
+        // list of kinds is empty here: being a DOT or JSON file is not enough to be overwritten.
+        var file = try AtomicFile(path: path, mayReplaceKinds: [], orFiles: ownFiles)
+        try file.write(text)
+        try file.finish()
     }
 
     /// Returns true if the name ends like that of a DOT file.

@@ -12,7 +12,7 @@ package import Search
 package protocol RealRun: Sendable {
     /// Everything that has happened so far.
     var recording: Recording { get }
-    /// The folder of the run; nil before there is one.
+    /// The path of the folder that stores the run's results; nil before there is one.
     var store: String? { get }
     /// True while the programs are alive, even if they are paused.
     var isRunning: Bool { get }
@@ -20,14 +20,10 @@ package protocol RealRun: Sendable {
     var isPaced: Bool { get }
     /// True if the nodes can be started again, with a program that may have changed.
     var canBeRebuilt: Bool { get }
-    /// True if the latest `takeUpdates()` found that the nodes had just paused at a mistake.
-    var hasStopped: Bool { get }
-    /// The outcome of the latest `beginStep`: true if its event occurred, false if it reached its
-    /// time limit, and nil while it is under way.
-    var hasReachedStep: Bool? { get }
     /// The times of all mistakes, and of the first anomaly in the clients' operations.
     var mistakeTimes: [Instant] { get }
-    /// The stable latencies that Maelstrom would report; nil before the end.
+    /// The times that values took to appear in all reads, as the Maelstrom test suite would report
+    /// them; nil before the end.
     var stableLatencies: LatencyHistogram? { get }
 
     // MARK: Reading events
@@ -42,15 +38,35 @@ package protocol RealRun: Sendable {
 
     /// Applies a command, such as a partition, to the nodes.
     func apply(_ command: LiveCommand)
+    /// Ends the nodes' programs if they are still alive, and waits for their results.
+    func stop()
+
+    // MARK: Playing and pausing
+
     /// Sets the nodes' speed, in thousandths of real time. 0 pauses them. If `stopAtMistake` is
     /// true, they also pause when one of them makes a mistake.
     func run(atThousandths speed: Int, stopAtMistake: Bool)
-    /// Lets the nodes run as fast as possible until `limit`. If `isEnd` returns true for an event
-    /// before then, they run on only for the time `rest`. Returns at once; see `hasReachedStep`.
+    /// True if the nodes have just paused at a mistake, as of the latest `takeUpdates()`.
+    var hasStopped: Bool { get }
+
+    // MARK: Stepping
+
+    /// Begins a *step*: the nodes run as fast as possible up to an event, and then pause. This
+    /// method returns at once, and the caller polls `hasReachedStep`.
+    ///
+    /// - Parameters:
+    ///   - limit: The time at which the step ends at the latest, even without the event.
+    ///   - rest: The remainder of the step after the event. This extra time lets messages that
+    ///     arrive at nearly the same moment fall into one step.
+    ///   - isEnd: A test that returns true for the awaited event.
     mutating func beginStep(
         until limit: Instant, rest: TimeSpan, isEnd: @escaping @Sendable (RunEvent) -> Bool)
-    /// Ends the nodes if they still run, and waits for their results.
-    func stop()
+    /// The outcome of the latest step:
+    ///
+    ///     nil      the step is still under way
+    ///     true     it has ended, and the awaited event has occurred
+    ///     false    it has ended at its time limit, without that event
+    var hasReachedStep: Bool? { get }
 
     // MARK: Further runs
 

@@ -72,8 +72,8 @@ struct Stepper: Sendable {
     mutating func forgetSteps() { waveSteps = [] }
 
     /// Runs to the next `milestone` event, to `limit` or to the next cue, whichever comes first. A
-    /// *cue* is a lesson's command at a set time. Returns true if the event has occurred, or if a
-    /// cue takes its place.
+    /// *cue* is a lesson's command at a set time. Returns true if the event has occurred, or if the
+    /// step ends at the cue instead.
     private static func step(
         _ history: inout RunHistory, to milestone: StepUnit, until limit: Instant,
         following script: ScriptedCommands
@@ -93,25 +93,23 @@ struct Stepper: Sendable {
             if history.step(to: event, until: end) { return true }
         case .upload(let node):
             if history.stepToUpload(by: node, until: end) { return true }
-        case .time: break  // Not a milestone.
+        case .time: break  // A step by time has no event to look for.
         }
 
         // No event has occurred. Run to `end`, which applies the cue if there is one.
         script.advance(&history, to: end)
+
+        // A cue, such as the cutting of a link, is an event too, and the user should see it happen.
+        // But a user who has asked for one specific kind of event is taken past the cue.
         let hasAppliedCue = cue != nil
-        return hasAppliedCue && doesCueEndStep(to: milestone)
+        return hasAppliedCue && !isSpecificEvent(milestone)
     }
 
-    /// Returns true if a step to `milestone` also ends at a cue.
-    ///
-    /// A cue, such as the cutting of a link, is an event too. The two general steps, by wave and by
-    /// any event, stop there, so that the user sees it happen. A user who has asked for one
-    /// specific kind of event is taken past the cue to that event.
-    private static func doesCueEndStep(to milestone: StepUnit) -> Bool {
-        switch milestone {
-        case .wave, .single(.event): true
-        case .single(.delivery), .single(.batch), .upload: false
-        case .time: true  // Not a milestone.
+    /// Returns true if `unit` asks for a delivery, a batch or an upload in particular.
+    private static func isSpecificEvent(_ unit: StepUnit) -> Bool {
+        switch unit {
+        case .single(.delivery), .single(.batch), .upload: true
+        case .wave, .single(.event), .time: false
         }
     }
 
@@ -150,15 +148,16 @@ struct Stepper: Sendable {
             return true
         }
 
-        // Find the latest moment at which a node learned a value.
+        // Rewind to the latest moment at which a node learned a value.
         let limit = here - StepUnit.maxSearchSpan
         guard history.stepBackToLearnedValue(since: limit) else { return false }
+        let learnedAt = history.run.now
 
         // If that moment is part of the wave that was on the screen, skip that wave and search
         // again. Without an earlier wave, go to the start of the run.
-        let isSameWave = here - history.run.now <= history.waveDuration
+        let isSameWave = here - learnedAt <= history.waveDuration
         if isSameWave {
-            history.seek(to: max(.zero, history.run.now - history.waveDuration))
+            history.seek(to: max(.zero, learnedAt - history.waveDuration))
             if !history.stepBackToLearnedValue(since: limit) { history.seek(to: .zero) }
         }
 

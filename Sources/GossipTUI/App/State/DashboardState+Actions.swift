@@ -77,14 +77,19 @@ extension DashboardState {
             return .notice("no link is changed")
         }
 
-        // Deselect the message. After a rewind, a selected message may not have been sent yet, and
-        // is then not on the screen. The user would see no effect, so the next thing is closed too.
-        let showsMessage = run.selectedMessage != nil
-        run.views.messages.deselect()
-        if showsMessage { return .done }
+        if isSelectedMessageVisible {
+            run.views.messages.deselect()
+            return .done
+        }
 
+        // After a rewind, a selected message may not have been sent yet. Deselecting it has no
+        // visible effect, so a part of the view is closed as well.
+        run.views.messages.deselect()
         return closePartOfView()
     }
+
+    /// True if a message is selected, and has been sent by the moment shown.
+    private var isSelectedMessageVisible: Bool { run.selectedMessage != nil }
 
     /// Closes the first thing, in the order below, that is open. If nothing is, the mode decides
     /// what to close.
@@ -102,8 +107,8 @@ extension DashboardState {
             return .done
         }
 
-        // The run that a change in the past has replaced, and that the charts still show. If a
-        // comparison is shown in its place, that is closed first.
+        // The earlier run: the run as it went before the user rewound it and made a change. The
+        // charts still show it, unless they show a comparison instead, which is then closed first.
         if run.cluster.details.earlierRun != nil {
             if let comparison = run.cluster.comparison, comparison.isShownInsteadOfEarlierRun {
                 return .perform(.closeComparison(comparison.change.id))
@@ -172,8 +177,9 @@ extension DashboardState {
             input.popup = .closed
             return clusterCommands.request([.heal], notice: "healed: all links work again")
         case .broadcast(let node):
-            run.selection.highlight(node ?? run.selection.node)
-            return clusterCommands.broadcast(at: run.selection.node)
+            let origin = node ?? run.selection.node
+            run.selection.highlight(origin)
+            return clusterCommands.broadcast(at: origin)
         case .killOrRestart, .pauseOrResume:
             run.selection.isNodeHighlighted = true
             return clusterCommands.toggleOutage(
@@ -201,7 +207,7 @@ extension DashboardState {
             return .notice(
                 "a link needs two nodes: \(keys.label(for: .cluster(.addNode))) adds one")
         }
-        if let reason = refusalOfAnyCommand { return .notice(reason) }
+        if let reason = context.refusalIfOver { return .notice(reason) }
 
         // The user needs the map, to choose the other end.
         run.selection.linkStart = node
@@ -209,10 +215,6 @@ extension DashboardState {
         input.popup = .closed
         return .done
     }
-
-    /// The reason why the run takes no more commands, such as that it is over; nil if it takes
-    /// them. It is found by asking about an empty list of commands.
-    private var refusalOfAnyCommand: String? { context.performUnlessOver(.commands([])).notice }
 
     // MARK: The Pareto search and lessons
 

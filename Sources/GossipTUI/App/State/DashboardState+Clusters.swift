@@ -7,16 +7,13 @@ import Formats
 /// The steps build on each other: the snapshot comes first, then the comparison of the latest
 /// change, then the value that the map shows, and last the details about that value.
 ///
-/// A race or a lesson may have several clusters. Those beside the first are its *rivals*.
+/// * A race or a lesson may have several clusters. Those beside the first are its *rivals*.
+/// * The *comparison* measures the effect of the latest change, such as a new topology. It may need
+///   a *control run*, a hidden run without that change.
+/// * The *demonstration* is the broadcast value that shows the effect of the user's latest command.
 extension DashboardState {
-    /// Takes the latest snapshot and details from the clusters, and finishes the comparison.
-    mutating func updateState(from clusters: Clusters) {
-        var clusters = clusters
-        updateState(from: &clusters) { true }
-    }
-
-    /// Takes the latest snapshot and details from the clusters. The comparison may need a *control
-    /// run*, a hidden run without the latest change, which runs while `shouldContinue` is true.
+    /// Takes the latest snapshot and details from the clusters. A control run advances while
+    /// `shouldContinue` returns true.
     mutating func updateState(
         from clusters: inout Clusters, runningControlWhile shouldContinue: () -> Bool
     ) {
@@ -28,8 +25,7 @@ extension DashboardState {
         updateMode(from: clusters)
         updateComparison(from: &clusters, runningControlWhile: shouldContinue)
         updateFileFailure(from: clusters)
-        updateFocus(previousTime: previousTime, previousDemonstration: previousDemonstration)
-        updateShownValue()
+        updateValueOnMap(previousTime: previousTime, previousDemonstration: previousDemonstration)
         updateDetails(from: clusters)
         run.cluster.timeline = clusters.timeline
 
@@ -37,17 +33,24 @@ extension DashboardState {
         preferences.seenSteps.formUnion(TourStep.shown(in: run))
     }
 
-    /// Takes the snapshot of the first cluster. It lists enough of the newest values to draw one in
-    /// each of the terminal's `columns`, and more if the demonstration needs them.
+    /// Updates the state in the same way, but gives a control run all the time that it needs.
+    mutating func updateState(from clusters: Clusters) {
+        var clusters = clusters
+        updateState(from: &clusters, runningControlWhile: { true })
+    }
+
+    /// Takes the snapshot of the first cluster, which lists its newest values.
     private mutating func updateSnapshot(from clusters: Clusters) {
         run.cluster.snapshot = clusters.first.snapshot(
-            recentValueCount: max(columns, valueCountToIncludeDemonstration),
+            recentValueCount: max(drawableValueCount, valueCountToIncludeDemonstration),
             including: run.selection.followedValue)
     }
 
-    /// The number of newest values that reaches back to the *demonstration*, the value that shows
-    /// the effect of the user's latest command; 0 if it is no longer needed. Under load, newer
-    /// values would otherwise push it out of the snapshot.
+    /// The most values that a row of the screen can show: one in each column.
+    private var drawableValueCount: Int { columns }
+
+    /// The number of newest values that reaches back to the demonstration; 0 if that is no longer
+    /// needed. Under load, newer values would otherwise push it out of the snapshot.
     private var valueCountToIncludeDemonstration: Int {
         guard let demonstration = run.cluster.demonstration, let value = demonstration.value
         else { return 0 }
@@ -65,7 +68,8 @@ extension DashboardState {
     /// Takes the snapshots of the rivals, and the status of real nodes.
     private mutating func updateRivalsAndRealNodes(from clusters: Clusters) {
         let rivals = clusters.rivals.map {
-            $0.snapshot(recentValueCount: columns, including: run.selection.followedValue)
+            $0.snapshot(
+                recentValueCount: drawableValueCount, including: run.selection.followedValue)
         }
         // A chapter may be on the screen before its clusters have started. Until then, its rivals
         // keep the placeholder snapshots with which a new run begins.
@@ -125,35 +129,42 @@ extension DashboardState {
 
     // MARK: The value on the map
 
-    /// Chooses the *focus*, the value that the dashboard proposes for the map, and the speed for
-    /// which messages are drawn. The arguments are from the previous update.
-    private mutating func updateFocus(previousTime: Instant, previousDemonstration: Demonstration?)
-    {
-        // A paused picture of a value must not change when the user chooses another speed.
+    /// Updates `selection.value`, the one value that the map shows. It comes from one of two
+    /// properties of the selection:
+    ///
+    ///     the user follows      the map shows      which is
+    ///     no value              focus              chosen by the dashboard
+    ///     each value in turn    followedValue      copied from the focus
+    ///     one pinned value      followedValue      left as the user has set it
+    ///
+    /// The arguments are from the previous update.
+    private mutating func updateValueOnMap(
+        previousTime: Instant, previousDemonstration: Demonstration?
+    ) {
+        // Both the focus and the drawing of messages adapt to the playback speed. But a paused
+        // picture of a value must not change when the user chooses another speed.
         let isStill = run.clock.playback == .paused && run.cluster.snapshot.now == previousTime
-        if isStill, run.selection.focus != nil { return }
-
-        run.clock.pictureSpeed = run.clock.speed
-        run.selection.moveFocus(in: context, at: run.clock.speed, after: previousDemonstration)
-    }
-
-    /// Settles the value on the map. That is the focus, unless the user has asked to see the path
-    /// of a value, the `followedValue`.
-    private mutating func updateShownValue() {
-        let showsPath = run.selection.followedValue != nil
-        guard showsPath else {
-            // The mode may prefer another focus. A race, for example, picks its latest value.
-            run.selection.focus = run.mode.behavior.focus(in: run)
-            return
+        let keepsPicture = isStill && run.selection.focus != nil
+        if !keepsPicture {
+            run.clock.pictureSpeed = run.clock.speed
+            run.selection.moveFocus(in: context, at: run.clock.speed, after: previousDemonstration)
         }
 
-        // The path moves on with the focus, unless the user has pinned it to its value.
-        if !run.selection.isPinned, let focus = run.selection.focus {
+        if run.selection.followedValue == nil {
+            letModeOverrideFocus()
+        } else if !run.selection.isPinned, let focus = run.selection.focus {
             run.selection.followedValue = focus
         }
     }
 
-    /// Fetches what the visible panes need about the selected node and value.
+    /// Gives the mode the last word on the focus. A race, for example, takes its latest value.
+    private mutating func letModeOverrideFocus() {
+        run.selection.focus = run.mode.behavior.focus(in: run)
+    }
+
+    // MARK: Details
+
+    /// Fetches what the visible panes need about the selected node and the value on the map.
     private mutating func updateDetails(from clusters: Clusters) {
         run.cluster.details = clusters.first.details(for: self)
         let printed = clusters.first.printedEntries(among: run.cluster.details.entries, for: self)
@@ -171,7 +182,8 @@ extension DashboardState {
 
         // The spread view lays out a value's broadcast tree by a forecast of the finished tree.
         if run.views.showsSpread {
-            run.views.spread.updateForecasts(from: clusters, for: run.shownValue)
+            let progressOfValue = run.shownValue
+            run.views.spread.updateForecasts(from: clusters, for: progressOfValue)
         } else {
             run.views.spread.forecasts = []
         }

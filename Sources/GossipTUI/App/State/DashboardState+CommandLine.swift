@@ -9,10 +9,8 @@ import Formats
 /// `TypedCommand` turns most lines into an `Action`, like a key. If a line is wrong,
 /// `CommandCorrection` tries similar lines on a copy of the state, to suggest one that works.
 ///
-/// The dashboard changes two settings by itself, unless the user has chosen them. It switches on
-/// *anti-entropy*, the periodic repair of losses, once a fault or a setting needs it. It also
-/// adapts the *pace*, the rule by which clients send new values, to batching. `run.exploration`
-/// remembers whether the user has made those choices.
+/// The dashboard adjusts some settings by itself, until the user makes a choice about them. So
+/// commands are also reported to `run.exploration`, which remembers those choices.
 extension DashboardState {
     mutating func handleInput(_ action: InputAction) -> ActionResult {
         switch action {
@@ -68,11 +66,15 @@ extension DashboardState {
         let words = Command.words(of: line)
         try Self.checkFiles(namedBy: words)
 
-        // Confirming a present setting is a choice too, which the dashboard then leaves alone.
-        if let result = keepAntiEntropyOff(ifConfirmedBy: words) { return result }
-        if let result = keepPace(ifConfirmedBy: words) { return result }
+        // A line that only confirms a present setting changes nothing, but counts as a choice.
+        if let notice = run.exploration.noteConfirmation(words, in: context) {
+            return .notice(notice)
+        }
 
-        if let result = try changeFileSettings(by: words) { return result }
+        // A line such as `set fanout=4` changes the settings of a protocol file.
+        if let change = FileSettingsChange(words, in: run), let replay = try change.replay() {
+            return replay
+        }
 
         // Parsing the line would start the protocol file that it names. So refuse it now if the
         // protocol cannot be set anyway, as with real nodes.
@@ -93,16 +95,18 @@ extension DashboardState {
         let hasRealNodes = run.cluster.realNodes != nil
         let nodes = hasRealNodes ? NodeResolver(scenario, realNodes: snapshot.names) : nil
 
-        // A line such as `gossip-interval 200ms` would have no effect while anti-entropy is off. It
-        // is then applied to `base`, a copy of the scenario with anti-entropy on.
+        // Anti-entropy, the periodic repair of losses, may still be off. A line that tunes it, such
+        // as `gossip-interval 200ms`, then also switches it on: the line's settings are applied to
+        // a copy of the scenario that has anti-entropy.
         let activation = run.exploration.antiEntropyActivation(neededBy: words, in: context)
+        let scenarioWithAntiEntropy = activation?.scenario
         let action = try TypedCommand.action(
-            in: line, over: scenario, nodes: nodes, settingsBase: activation?.scenario)
+            in: line, over: scenario, nodes: nodes, settingsBase: scenarioWithAntiEntropy)
         // An empty line has no action.
         guard let action else { return .done }
 
         var result = try apply(action, typed: line)
-        if activation != nil { result.add(AntiEntropyActivation.shortClause) }
+        if activation != nil { result.appendToNotice(AntiEntropyActivation.shortClause) }
         return result
     }
 
@@ -136,11 +140,12 @@ extension DashboardState {
     private mutating func requestNewRun(of scenario: Scenario, typed line: String) throws
         -> ActionResult
     {
-        // Another topology, such as a graph from a file, may bring its own number of nodes. So it
-        // is refused, whatever its size, where that number is fixed, as with real nodes.
+        // Any new topology counts as a change of the number of nodes, because a topology such as a
+        // graph from a file may bring its own number. With real nodes, that number is fixed.
         let present = run.cluster.snapshot.scenario
         let changesTopology = scenario.overlay.withDefaultSeed != present.overlay.withDefaultSeed
         if changesTopology, let reason = context.refusal(of: .nodeCount) { return .notice(reason) }
+
         if let reason = context.refusal(of: .run(.restart(scenario))) { return .notice(reason) }
         return try run.mode.behavior.restart(as: scenario, typed: line, in: &self)
     }
@@ -157,77 +162,6 @@ extension DashboardState {
                 throw ValidationError("'\(nextWord)' is not a regular file: copy it into one")
             }
         }
-    }
-
-    // MARK: Lines that confirm a setting
-
-    /// Stops the dashboard from switching anti-entropy on at the first fault, if the `words` say
-    /// that it is off. Returns nil for any other words, or if the dashboard would not do that
-    /// anyway.
-    private mutating func keepAntiEntropyOff(ifConfirmedBy words: [String]) -> ActionResult? {
-        guard run.exploration.awaitsAntiEntropy(in: context), words == ["gossip-mode", "none"]
-        else { return nil }
-
-        run.exploration.enablesAntiEntropyAtFault = false
-        return .notice("anti-entropy stays off, also after a fault")
-    }
-
-    /// Stops the dashboard from changing the pace, if the `words` set the pace that the clients
-    /// already have. Returns nil for any other words.
-    ///
-    /// Batching saves messages only if values keep coming. So when the user changes the batch
-    /// interval, the dashboard may switch the clients to a steady stream, unless the user has
-    /// chosen a pace.
-    private mutating func keepPace(ifConfirmedBy words: [String]) -> ActionResult? {
-        let isNameAndValue = words.count == 2
-        guard !run.exploration.hasChosenPace, isNameAndValue, Setting.paceNames.contains(words[0])
-        else { return nil }
-
-        let scenario = run.cluster.snapshot.scenario
-        let changesNothing = (try? scenario.changed(by: words)) == scenario
-        guard changesNothing else { return nil }
-
-        run.exploration.hasChosenPace = true
-        return .notice("this load now stays when the batch interval changes")
-    }
-
-    // MARK: The settings of a protocol file
-
-    /// Returns the replay that a line like `:set fanout=4` asks for, which changes the settings of
-    /// a protocol file; nil for any other `words`, or if nothing changes. In a race, it changes
-    /// each file that has the settings.
-    ///
-    /// Throws a `ValidationError` if no file has the settings.
-    private func changeFileSettings(by words: [String]) throws -> ActionResult? {
-        let setKeyword = Setting.assignments.name
-        let assignments = words.filter { $0 != setKeyword }
-        let isSetCommand =
-            words.first == setKeyword && !assignments.isEmpty
-            && assignments.allSatisfy { $0.contains("=") }
-        let scenarios = run.cluster.snapshots.map(\.scenario)
-        guard isSetCommand, run.mode.traits.isUserRun,
-            let firstWithFile = scenarios.first(where: { $0.protocolFile != nil })
-        else { return nil }
-
-        // The words are parsed like the option `--set`, which takes a single assignment. So
-        // `set a=1 b=2` must become `set a=1 set b=2`.
-        let arguments = assignments.flatMap { [setKeyword, $0] }
-
-        // In a race, only some of the files may have the settings. So an error is ignored, unless
-        // no scenario changes.
-        let changed = scenarios.map { (try? $0.changed(by: arguments)) ?? $0 }
-        guard changed != scenarios else {
-            // Repeat the change for one file, to throw its error if there was one.
-            _ = try firstWithFile.changed(by: arguments)
-            return nil
-        }
-
-        let isRace = changed.count > 1
-        if isRace {
-            try Contenders.checkFairness(of: changed, called: run.mode.behavior.clusterNames)
-        }
-        let notice = "replayed with \(assignments.joined(separator: " "))"
-        return .perform(.replay(changed.map(\.protocolFile)), notice: notice)
     }
 
     // MARK: The menu

@@ -5,8 +5,8 @@ import Lessons
 /// The meaning of clicks, drags and the wheel.
 ///
 /// A gesture arrives as a press, any number of drags, and a release. `run.selection.drag` remembers
-/// the node that was pressed, if any, and the `pressInPicture` of a gesture in the cluster's picture. From
-/// these, the release can tell a click from a drag.
+/// the press, so that the release can tell a click from a drag: its `node` is the node that was
+/// pressed, and its `pressInPicture` is the press if that was in the picture of the cluster.
 ///
 /// The *spread* is the view that shows a value's broadcast tree in place of the map.
 extension DashboardState {
@@ -27,10 +27,7 @@ extension DashboardState {
     /// drag from one node to another adds a link, or cuts the link between them; a drag across
     /// links cuts those links.
     mutating func handleMouse(_ mouse: Mouse) -> ActionResult {
-        // The mouse highlights the selected node, except over a value: a highlighted node gets a
-        // row in the pane of values, so the rows would shift under the pointer during a click.
-        let isOverValue = geometry.value(at: mouse.point) != nil
-        if !isOverValue { run.selection.isNodeHighlighted = true }
+        highlightSelectedNode(unlessOverValue: mouse)
 
         if input.popup == .menu {
             handleMouseInMenu(mouse)
@@ -46,6 +43,13 @@ extension DashboardState {
         case .wheelDown: wheel(mouse, by: Self.linesPerWheelStep)
         }
         return .done
+    }
+
+    /// Highlights the selected node, unless the pointer is over a value. A highlighted node gets a
+    /// row in the pane of values, so the rows would shift under the pointer during a click.
+    private mutating func highlightSelectedNode(unlessOverValue mouse: Mouse) {
+        let isOverValue = geometry.value(at: mouse.point) != nil
+        if !isOverValue { run.selection.isNodeHighlighted = true }
     }
 
     /// A click selects a line, or closes the menu if it is outside. The wheel moves the selection.
@@ -72,11 +76,11 @@ extension DashboardState {
     /// view or a value.
     private mutating func press(_ mouse: Mouse) -> ActionResult {
         let node = geometry.node(at: mouse.point)
-        let isOnPicture = geometry.clusterArea?.contains(mouse.point) ?? false
+        let isInPicture = geometry.clusterArea?.contains(mouse.point) ?? false
         run.selection.drag.node = node
         // A node is also hit from a little way off, so a press just outside the picture can have a
         // `node` but no `pressInPicture`.
-        run.selection.drag.pressInPicture = isOnPicture ? mouse : nil
+        run.selection.drag.pressInPicture = isInPicture ? mouse : nil
 
         if let node {
             run.selection.node = node

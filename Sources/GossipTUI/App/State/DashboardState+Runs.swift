@@ -12,14 +12,14 @@ import Text
 /// `run.cluster.snapshot` still shows the old cluster.
 ///
 /// `run.exploration` has the user's choices so far, such as the topologies tried. A new run with
-/// `isVariation` continues the user's experiment, and so keeps them.
+/// `keepsExploration` continues the user's experiment, and so keeps them.
 extension DashboardState {
     /// Applies an `action` that the *mode*, such as a race or the playground, has not handled.
     mutating func startRun(_ action: RunAction) -> ActionResult {
         switch action {
         case .again: return runAgain(seed: run.cluster.snapshot.scenario.seed)
         case .newSeed: return runAgain(seed: run.cluster.snapshot.scenario.seed &+ 1)
-        // A typed line bypasses this case: see `restart(as:typed:)`.
+        // A restart that the user has typed goes to `restart(as:typed:)` instead.
         case .restart(let scenario): return .perform(.restart(scenario))
         // Prompt for the contenders.
         case .toggleRace: return apply(.input(.openCommandLine("race ")))
@@ -35,7 +35,7 @@ extension DashboardState {
             return .perform(open(preferences.openingCluster), notice: notice)
         case .openThousandNodes: return startWave()
         case .returnToPrevious: return .perform(.popRun())
-        // Only a mode can shrink a failing run.
+        // Shrinking, the search for a minimal run that fails, is up to the modes that offer it.
         case .shrink: return .done
         }
     }
@@ -108,8 +108,8 @@ extension DashboardState {
             .restart(scenario),
             notice: "new run: \(line)" + reductions
                 + run.cluster.snapshot.topologyWarning(in: scenario))
-        result.add(antiEntropy?.clause)
-        result.add(pace.map(SteadyLoad.clause))
+        result.appendToNotice(antiEntropy?.clause)
+        result.appendToNotice(pace.map(SteadyLoad.clause))
         return result
     }
 
@@ -271,8 +271,13 @@ extension DashboardState {
         run.mode = .lesson(lesson)
         run.clock.speed = preferences.lessonSpeed ?? shown.speed
 
-        run.views.spread.isShown = false
-        run.views.open(hasSpread ? .spread : shown.viewWithoutSpread)
+        if hasSpread {
+            run.views.open(.spread)
+        } else {
+            // The map must not keep the previous run's spread, even if another view opens first.
+            run.views.spread.isShown = false
+            run.views.open(shown.viewWithoutSpread)
+        }
         run.views.messages.scope = .all
     }
 

@@ -85,24 +85,26 @@ struct ActionContext {
 
     // MARK: The end of the run
 
-    /// Returns `effect` with its `notice`, or a refusal if the run is over. A move in a puzzle is
-    /// always allowed, because it starts the run again.
+    /// Returns `effect` with its `notice`, or a refusal if the run is over.
     func performUnlessOver(_ effect: Effect, notice: String? = nil) -> ActionResult {
-        if !cluster.isOver || mode.traits.commandsAreMoves {
-            return .perform(effect, notice: notice)
-        }
+        if let reason = refusalIfOver { return .notice(reason) }
+        return .perform(effect, notice: notice)
+    }
+
+    /// The notice that the run is over and takes no more commands; nil while it takes them. A move
+    /// in a puzzle is always allowed, because it starts the run again.
+    var refusalIfOver: String? {
+        if !cluster.isOver || mode.traits.commandsAreMoves { return nil }
 
         let hasProtocolFileFailed = cluster.fileStatus.failure != nil
         if hasProtocolFileFailed {
-            return .notice(
-                "the run has stopped at an error: save the file, or go back with "
-                    + keys.label(for: .time(.stepBack(nil))))
+            return "the run has stopped at an error: save the file, or go back with "
+                + keys.label(for: .time(.stepBack(nil)))
         }
         let reason =
             cluster.hasReachedValueLimit
             ? "the limit of \(cluster.maxValues) values is reached" : "the run is over"
-        return .notice(
-            "\(reason): \(keys.label(for: .run(.again))) runs it again, "
-                + "\(keys.label(for: .run(.newSeed))) with a new seed")
+        return "\(reason): \(keys.label(for: .run(.again))) runs it again, "
+            + "\(keys.label(for: .run(.newSeed))) with a new seed"
     }
 }

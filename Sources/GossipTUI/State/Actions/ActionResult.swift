@@ -24,7 +24,7 @@ struct ActionResult: Hashable {
 
     /// Appends `clause` to the notice, after a semicolon. A clause tells of a further consequence
     /// of the effect, such as "anti-entropy is now on", so a result without an effect ignores it.
-    mutating func add(_ clause: String?) {
+    mutating func appendToNotice(_ clause: String?) {
         guard let clause, effect != nil, let text = notice else { return }
         notice = "\(text); \(clause)"
     }
