@@ -3,9 +3,11 @@ package import Engine
 /// Facts that the map and its captions derive from a snapshot: how far values have spread, and how
 /// far they can still spread while faults block links.
 ///
-/// Entry i of `sides` is the part of a partition that node i is in, counted from 0. Anti-entropy is
-/// the periodic exchange with a random peer that repairs losses. That peer may be any node, unless
-/// the protocol `gossipsWithNeighbors`.
+/// A partition divides the nodes into *sides*, and entry i of `sides` is the side of node i. Sides
+/// are numbered from 0 in order of their lowest node, so node 0 is on side 0.
+///
+/// A one-way cut blocks only the messages from its sources to its destinations. It also makes
+/// sides, although messages may still pass between them in the reverse direction.
 extension ClusterSnapshot {
     /// The number of nodes that are not down.
     package var liveCount: Int { nodeStates.count { $0 != .down } }
@@ -17,41 +19,44 @@ extension ClusterSnapshot {
         return recentValues.last { $0.value == value }
     }
 
-    /// True if faults divide the nodes into at least two sides. Messages may still pass between the
-    /// sides in one direction.
+    /// True if faults divide the nodes into at least two sides, if only by a one-way cut.
     var hasSeveralSides: Bool { sides.contains(1) }
 
     /// True if the cluster has sides between which no message passes, in either direction.
     package var isPartitioned: Bool {
         guard hasSeveralSides else { return false }
-        return !faults.contains(where: leavesWayBackOpen)
+        let canMessagesCross = faults.contains(where: isOneWayCutWithOpenReverse)
+        return !canMessagesCross
     }
 
-    /// Returns true if `fault` is a one-way cut between sides, against whose direction a message
-    /// can still pass.
-    private func leavesWayBackOpen(_ fault: Fault) -> Bool {
+    /// Returns true if `fault` is a one-way cut, and one of its destinations can still send to one
+    /// of its sources on another side.
+    private func isOneWayCutWithOpenReverse(_ fault: Fault) -> Bool {
         guard case .cut(let links) = fault, !links.isMutual else { return false }
 
         // Checking all pairs of a large cut would take too long for a frame, so only the first
         // nodes at each end of the cut are checked.
         let sampleSize = 200
         let sources = links.sources.nodes(nodeCount: sides.count).prefix(sampleSize)
-        let receivers = links.destinations.nodes(nodeCount: sides.count).prefix(sampleSize)
-        return receivers.contains { receiver in
+        let destinations = links.destinations.nodes(nodeCount: sides.count).prefix(sampleSize)
+        return destinations.contains { destination in
             sources.contains { source in
-                sides[source.index] != sides[receiver.index]
-                    && !blockedLinks.contains(from: receiver, to: source)
+                sides[source.index] != sides[destination.index]
+                    && !blockedLinks.contains(from: destination, to: source)
             }
         }
     }
 
-    /// True if links are cut, but anti-entropy still connects all nodes, since it ignores the
-    /// topology. The screen then tells the user that gossip goes around the cut.
+    /// True if links are cut, but anti-entropy still connects all nodes: it repairs losses with
+    /// random peers, which need not be neighbours. The screen then says that gossip goes around
+    /// the cut.
     package var gossipBypassesCut: Bool {
-        let broadcast = scenario.broadcastProtocol
-        return !blockedLinks.isEmpty && !hasSeveralSides && broadcast.antiEntropy != nil
-            && !broadcast.gossipsWithNeighbors
+        let hasAntiEntropy = scenario.broadcastProtocol.antiEntropy != nil
+        return !blockedLinks.isEmpty && !hasSeveralSides && hasAntiEntropy && mayPickAnyPeer
     }
+
+    /// True if random peers are drawn from all nodes, and not just from a node's neighbours.
+    private var mayPickAnyPeer: Bool { !scenario.broadcastProtocol.gossipsWithNeighbors }
 
     /// The numbers of the sides from and to which messages still pass in a one-way cut; nil if
     /// both directions are blocked, or if there are not exactly two sides.
@@ -60,7 +65,7 @@ extension ClusterSnapshot {
         let hasThirdSide = sides.contains(2)
         if hasThirdSide { return nil }
 
-        // Node 0 stands for side 0, and the first node of side 1 for that side.
+        // Test one pair of nodes: the lowest node of each side.
         let onSide0 = NodeID(0)
         let onSide1 = NodeID(firstOnSide1)
         if !blockedLinks.contains(from: onSide0, to: onSide1) { return (from: 0, to: 1) }
@@ -70,23 +75,25 @@ extension ClusterSnapshot {
 
     /// Returns the live nodes that have a value or can still get it despite the current cuts.
     package func reachableNodes(of spread: ValueSpread) -> NodeSet {
-        // A message that was under way at the cut may still arrive, so its receiver counts as a
+        // A message that was in flight at the cut may still arrive, so its receiver counts as a
         // holder.
-        let receivers = valueStates.incomplete.last { $0.value == spread.value }?
-            .receiversOfMessagesInFlight
-        let holders = spread.holders.union(receivers ?? NodeSet())
+        let entry = valueStates.incomplete.last { $0.value == spread.value }
+        let holders = spread.holders.union(entry?.receiversOfMessagesInFlight ?? NodeSet())
 
-        let mustSearchLinks = valuesNeedListedLinks && !blockedLinks.isEmpty
+        let mustSearchLinks = valuesPassOnlyBetweenNeighbors && !blockedLinks.isEmpty
         if mustSearchLinks { return nodesReachable(from: holders) }
         return liveNodesOnSides(reachedBy: holders)
     }
 
-    /// True if a value can travel only over the links in `neighbors`.
-    private var valuesNeedListedLinks: Bool {
-        if valuesIgnoreOverlayLinks || hasImplicitLinks { return false }
+    /// True if a value can travel only over the links that are listed in `neighbors`.
+    private var valuesPassOnlyBetweenNeighbors: Bool {
+        // The protocol may send over other links than those of the topology.
+        if valuesIgnoreOverlayLinks { return false }
+        // The links of a large complete graph are implicit: `neighbors` does not list them.
+        if hasImplicitLinks { return false }
 
-        let broadcast = scenario.broadcastProtocol
-        let repairsWithAnyPeer = broadcast.hasFullLossRepair && !broadcast.gossipsWithNeighbors
+        // Losses may be repaired by anti-entropy, or by a repair that is built into the protocol.
+        let repairsWithAnyPeer = scenario.broadcastProtocol.hasFullLossRepair && mayPickAnyPeer
         return !repairsWithAnyPeer
     }
 
@@ -125,8 +132,8 @@ extension ValueArrivals {
     /// The time until the latest arrival; nil if there is none.
     package var duration: TimeSpan? { arrivals.last.map { $0.at - acceptedAt } }
 
-    /// Returns the latest arrival at each node; nil if it has none, or has lost the value because
-    /// it is down.
+    /// Returns the latest arrival at each node. An entry is nil if the value has not reached the
+    /// node, or if the node is down and has thus lost it.
     package func latestAtLiveNodes(by nodeStates: [NodeState]) -> [(arrival: Arrival, hop: Int)?] {
         zip(latest(nodeCount: nodeStates.count), nodeStates).map { arrival, state in
             state == .down ? nil : arrival

@@ -6,43 +6,43 @@ package import Engine
 /// make them one area, so each of the last hops has its own colour, and the earlier hops share one.
 /// `ArrivalMap` colours the nodes by these hops, and `HopBar` shows their counts.
 struct HopCounts: Hashable, Sendable {
-    /// Entry i is the hop in which node i got the value; 0 for the origin, and for a node that the
-    /// value has not reached.
-    private let hops: [UInt8]
-    /// Entry i is the number of nodes that hop i + 1 has reached, without those that were late.
+    /// The hop in which each node got the value, indexed by node; 0 for the origin, and for a node
+    /// that the value has not reached.
+    private let hopOfNode: [UInt8]
+    /// The numbers of nodes that got the value on time in hop 1, in hop 2, and so on.
     private(set) var newNodeCounts: [Int] = []
     /// The number of nodes that got the value late, because a fault delayed it.
     let lateCount: Int
-    /// The hops that each have their own colour of `ArrivalColor.onTime`, the colours for arrivals
-    /// on time. Earlier hops share the first colour, and later hops the last.
+    /// The hops that have their own colours, one for each entry of the palette
+    /// `ArrivalColor.onTime`. Earlier hops share the first colour, and later hops the last.
     let coloredHops: ClosedRange<Int>
 
-    /// Counts the hops of a value that should reach all nodes within `expectedCount` hops.
-    init(_ path: ValueArrivals, nodeCount: Int, expectedHopCount expectedCount: Int) {
+    /// Counts the hops of a value that should reach all nodes within `expectedHopCount` hops.
+    init(_ value: ValueArrivals, nodeCount: Int, expectedHopCount: Int) {
         // The last colour belongs to the last expected hop, unless there are fewer hops than
         // colours.
         let colorCount = ArrivalColor.onTime.count
-        let firstColored = max(1, expectedCount - colorCount + 1)
-        coloredHops = firstColored...(firstColored + colorCount - 1)
-        lateCount = path.lateNodes.count
+        let firstColoredHop = max(1, expectedHopCount - colorCount + 1)
+        coloredHops = firstColoredHop...(firstColoredHop + colorCount - 1)
+        lateCount = value.lateNodes.count
 
         // A node's hop is one more than that of the node from which it got the value.
-        var hops = [UInt8](repeating: 0, count: nodeCount)
-        for arrival in path.arrivals {
+        var hopOfNode = [UInt8](repeating: 0, count: nodeCount)
+        for arrival in value.arrivals {
             guard let source = arrival.source, source.index < nodeCount else { continue }
-            hops[arrival.node.index] = UInt8(clamping: Int(hops[source.index]) + 1)
+            hopOfNode[arrival.node.index] = UInt8(clamping: Int(hopOfNode[source.index]) + 1)
         }
-        self.hops = hops
+        self.hopOfNode = hopOfNode
 
         // Count the nodes by hop, without the late ones. Drop hop 0 and the empty hops at the end.
-        var counts = [Int](repeating: 0, count: Int(UInt8.max) + 1)
-        for hop in hops { counts[Int(hop)] += 1 }
-        for node in path.lateNodes { counts[Int(hops[node.index])] -= 1 }
-        let lastHop = counts.lastIndex { $0 > 0 } ?? 0
-        newNodeCounts = Array(counts[...lastHop].dropFirst())
+        var countOfHop = [Int](repeating: 0, count: Int(UInt8.max) + 1)
+        for hop in hopOfNode { countOfHop[Int(hop)] += 1 }
+        for node in value.lateNodes { countOfHop[Int(hopOfNode[node.index])] -= 1 }
+        let lastHop = countOfHop.lastIndex { $0 > 0 } ?? 0
+        newNodeCounts = Array(countOfHop[...lastHop].dropFirst())
     }
 
-    func hop(of node: Int) -> Int { Int(hops[node]) }
+    func hop(of node: Int) -> Int { Int(hopOfNode[node]) }
 
     /// Returns the colour of a hop as an index into `ArrivalColor.onTime`.
     func colorIndex(ofHop hop: Int) -> Int {
@@ -51,7 +51,7 @@ struct HopCounts: Hashable, Sendable {
 }
 
 extension ClusterSnapshot {
-    /// The smallest tree whose hops are too many to be counted by eye.
+    /// The number of nodes in the smallest tree whose hops are too many to be counted by eye.
     package static let smallestLargeTree = 64
 
     /// The number of children per node if the map shows the links of a tree whose nodes are
@@ -66,8 +66,8 @@ extension ClusterSnapshot {
         return hasOriginalSize ? arity : nil
     }
 
-    /// True if the map is about hops: they decide its colours, and a bar counts their nodes. That
-    /// needs a large tree over which values are broadcast, and no latency map.
+    /// True if values are broadcast over a large tree, and there is no latency map. The map then
+    /// colours the nodes by hop, and a bar counts the nodes of each hop.
     package var isLargeTreeTopology: Bool {
         guard neighbors.count >= Self.smallestLargeTree, treeArity != nil else { return false }
         guard hasSpreadingWorkload, scenario.network.latencyMap == nil else { return false }
@@ -81,14 +81,17 @@ extension ClusterSnapshot {
     func treeHopCount(from origin: NodeID) -> Int {
         let levels = ClusterLayout.Region.layers(nodeCount: neighbors.count, arity: treeArity ?? 2)
 
-        // In the directed `heap` topology, node i sends to 2i+1 and 2i+2, modulo the node count.
-        // From any origin, hop k thus covers 2^k consecutive nodes. With as many hops as levels,
-        // that is more than all nodes: 25 nodes have 5 levels, and 5 hops cover 32.
-        let isHeap = !drawnOverlay.base.isUndirected
-        if isHeap { return levels.count }
+        // Of the topologies that are drawn as trees, only `heap` is directed.
+        let isTrueTree = drawnOverlay.base.isUndirected
+        if isTrueTree {
+            // The value climbs to the root, and descends from there to the last level.
+            let hopsToRoot = levels.firstIndex { $0.contains(origin.index) } ?? 0
+            return hopsToRoot + levels.count - 1
+        }
 
-        // In a true tree, the value climbs to the root, and descends from there to the last level.
-        let hopsToRoot = levels.firstIndex { $0.contains(origin.index) } ?? 0
-        return hopsToRoot + levels.count - 1
+        // In `heap`, node i sends to 2i+1 and 2i+2, modulo the node count. From any origin, hop k
+        // thus covers 2^k consecutive nodes. With as many hops as levels, that is more than all
+        // nodes: 25 nodes have 5 levels, and 5 hops cover 32.
+        return levels.count
     }
 }

@@ -27,32 +27,34 @@ extension ClusterLayout {
         func sizes(nodeCount: Int, in area: Rect) -> [NodeSize] {
             // The default names are `n0`, `n1` and so on, of which the last is the longest.
             let defaultNameColumns = NodeID(nodeCount - 1).description.columns
-            let widest = max(defaultNameColumns, nameColumns)
+            let widestName = max(defaultNameColumns, nameColumns)
             let withValueSets =
-                hasValues ? NodeSize.withValueSet(widest, nodeCount: nodeCount, in: area) : []
+                hasValues ? NodeSize.withValueSet(widestName, nodeCount: nodeCount, in: area) : []
 
-            // For longer names, first try the sizes that hold them in full. The sizes for the
-            // default names come last, and shorten them.
+            // Longer names first get sizes that hold them in full, which `.number` does not: it
+            // drops the first letter. The sizes for the default names come last, and shorten them.
+            let hasLongNames = nameColumns > defaultNameColumns
             let forLongNames =
-                nameColumns > defaultNameColumns ? NodeSize.sizesForNameColumns(nameColumns) : []
-            let withWholeNames = forLongNames.filter { $0.columns >= nameColumns }
-            let sizes =
-                withValueSets + withWholeNames + NodeSize.sizesForNameColumns(defaultNameColumns)
+                hasLongNames
+                ? NodeSize.sizesForNameColumns(nameColumns).filter { $0 != .number } : []
+            let forDefaultNames = NodeSize.sizesForNameColumns(defaultNameColumns)
+
+            let sizes = withValueSets + forLongNames + forDefaultNames
             return hasOnlyNames ? sizes.filter { $0.rows == 1 } : sizes
         }
     }
 
-    /// The choices that the screen which shows the picture makes for its layout.
+    /// The demands of the screen on which the cluster is shown.
     package struct Options: Hashable, Sendable {
         /// True if the nodes get no room for their values.
         var hasOnlyNames = false
-        /// True if other clusters are beside this one. If nodes are mere patches of colour, all
-        /// then get equal areas, so that the eye can compare how far a value has spread.
+        /// True if other clusters are shown beside this one. Nodes that are drawn as patches of
+        /// colour then have equal areas, so that the eye can compare how far a value has spread.
         var isSideBySide = false
 
-        package init(hasOnlyNames: Bool = false, isSideBySide hasRivals: Bool = false) {
+        package init(hasOnlyNames: Bool = false, isSideBySide: Bool = false) {
             self.hasOnlyNames = hasOnlyNames
-            self.isSideBySide = hasRivals
+            self.isSideBySide = isSideBySide
         }
     }
 
@@ -64,7 +66,7 @@ extension ClusterLayout {
         private let names: NodeNames
         private let latencyMap: LatencyMap?
         private let serviceCount: Int
-        private let ignoresLinks: Bool
+        private let valuesIgnoreOverlayLinks: Bool
         private let hasValues: Bool
         private let options: Options
         private let bounds: Rect
@@ -77,7 +79,7 @@ extension ClusterLayout {
             names = snapshot.names
             latencyMap = snapshot.scenario.network.latencyMap
             serviceCount = snapshot.services.count
-            ignoresLinks = snapshot.valuesIgnoreOverlayLinks
+            valuesIgnoreOverlayLinks = snapshot.valuesIgnoreOverlayLinks
             hasValues = snapshot.hasSpreadingWorkload
             self.bounds = bounds
         }

@@ -2,44 +2,45 @@ import Engine
 
 /// The layout of a topology to which the user has added nodes, or from which nodes were removed.
 ///
-/// As far as possible, edits leave the other nodes where they are: a removed node leaves a gap, and
-/// `AddedNodePlacer` finds each added node a place near its first neighbours.
+/// The unedited topology, `overlay.base`, is laid out first, and the edits are then replayed on
+/// that layout. As far as possible, the other nodes stay where they are: a removed node leaves a
+/// gap, and `AddedNodePlacer` finds each added node a place near its first neighbours.
 ///
 /// Removing a node changes the IDs of later nodes, so edits name nodes by "edit numbers", which
-/// never change: first the nodes of the unedited base, then the added nodes in order.
-///
-/// In a fixed shape such as a grid, all nodes have one size, and the layout's `widths` and `labels`
-/// are empty. In a free graph, a `NodeForm` derives each node's width from its label, and both
-/// arrays have an entry per node (except that dots, nodes of one cell, have no labels).
+/// never change: first the nodes of the unedited topology, then the added nodes in order.
 extension ClusterLayout {
     /// The largest number of added nodes for which places are searched.
     private static let maxAddedNodes = 200
 
-    /// Applies the edits of a topology to layouts of its base, which the caller offers with ever
-    /// smaller nodes until one has room for the added nodes.
+    /// Applies the edits to *candidates*: layouts of the unedited topology. The caller offers
+    /// candidates with ever smaller nodes, until one has room for the added nodes.
     struct EditApplier {
         private let overlay: Overlay
-        private let area: Rect
-        /// The first layout that was offered, which is what the user saw before the edits.
-        private var original: ClusterLayout?
+        private let picture: Rect
+        /// The candidate with the largest nodes, which the user saw before the edits.
+        private var firstCandidate: ClusterLayout?
 
         init(overlay: Overlay, area: Rect) {
             self.overlay = overlay
-            self.area = area
+            picture = area
         }
 
-        /// Returns `base` with the edits; nil if an added node has no room. `form` is that of a
-        /// free graph, and nil for a fixed shape.
-        mutating func tryEdits(on base: ClusterLayout, form: NodeForm?) -> ClusterLayout? {
-            if let original {
-                // Rather than move the nodes, first let them shrink at their original positions.
-                let inPlace = base.withPositions(of: original)?
-                    .applyingEdits(of: overlay, form: form, in: area)
-                if let inPlace { return inPlace }
-            } else {
-                original = base
+        /// Returns `candidate` with the edits; nil if an added node has no room.
+        ///
+        /// `form` is the rule by which each node's width follows from its label. It is nil in a
+        /// fixed shape such as a grid, where all nodes have one size.
+        mutating func tryEdits(on candidate: ClusterLayout, form: NodeForm?) -> ClusterLayout? {
+            guard let firstCandidate else {
+                firstCandidate = candidate
+                return candidate.applyingEdits(of: overlay, form: form, in: picture)
             }
-            return base.applyingEdits(of: overlay, form: form, in: area)
+
+            // Prefer to shrink the nodes where the user saw them. Move them only if that fails.
+            let shrunkInPlace = candidate.withPositions(of: firstCandidate)
+            if let edited = shrunkInPlace?.applyingEdits(of: overlay, form: form, in: picture) {
+                return edited
+            }
+            return candidate.applyingEdits(of: overlay, form: form, in: picture)
         }
     }
 
@@ -55,23 +56,24 @@ extension ClusterLayout {
         return layout
     }
 
-    /// Returns the layout of `overlay`, given that this is the layout of its base; nil if an added
-    /// node has no room.
-    private func applyingEdits(of overlay: Overlay, form: NodeForm?, in area: Rect)
+    /// Returns this unedited layout with the edits of `overlay`; nil if an added node has no room.
+    private func applyingEdits(of overlay: Overlay, form: NodeForm?, in picture: Rect)
         -> ClusterLayout?
     {
         let edits = overlay.edits
-        guard let nodeCount = overlay.requiredNodeCount, edits.contains(where: \.changesNodes)
-        else {
-            return self
-        }
+        // Edits of links leave the layout as it is.
+        guard edits.contains(where: \.changesNodes) else { return self }
+        // A topology with added or removed nodes dictates the size of the cluster.
+        guard let nodeCountAfterEdits = overlay.requiredNodeCount else { return self }
         guard edits.count(where: { $0 == .addNode }) <= Self.maxAddedNodes else { return nil }
-        // Entry i is the edit number of node i, after all edits.
-        let survivors = (0..<nodeCount).map { overlay.editNumber(of: NodeID($0)) }
 
-        // Replay the edits. During the loop, the layout's arrays are indexed by edit number.
+        // The edit numbers of the nodes that are left after all edits, in the order of their IDs.
+        let survivors = (0..<nodeCountAfterEdits).map { overlay.editNumber(of: NodeID($0)) }
+
+        // Append the added nodes. Removed nodes stay in `layout` until the end, so that a node's
+        // index in it is its edit number.
         var layout = self
-        var placer = AddedNodePlacer(self, of: overlay.base, in: area)
+        var placer = AddedNodePlacer(self, of: overlay.base, in: picture)
         for (index, edit) in edits.enumerated() {
             if case .removeNode(let number) = edit { placer.remove(number) }
             guard edit == .addNode else { continue }
@@ -79,14 +81,8 @@ extension ClusterLayout {
             let number = layout.positions.count
             var width = nodeSize.columns
             if let form {
-                // A free graph stores the label and the width of each node.
-                if nodeSize != .dot {
-                    let name = Self.name(ofNumber: number, in: overlay, survivors: survivors)
-                    let label = Self.shortened(name, to: form.labelColumns)
-                    width = form.width(of: label)
-                    layout.labels.append(label)
-                }
-                layout.widths.append(width)
+                width = layout.appendLabelAndWidth(
+                    ofNumber: number, in: overlay, survivors: survivors, form: form)
             }
 
             let neighbors = Self.firstNeighbors(of: number, in: edits[(index + 1)...])
@@ -99,6 +95,24 @@ extension ClusterLayout {
 
         layout.keepOnly(survivors)
         return layout
+    }
+
+    /// Records the label and the width of the node with this edit number, and returns the width.
+    private mutating func appendLabelAndWidth(
+        ofNumber number: Int, in overlay: Overlay, survivors: [Int], form: NodeForm
+    ) -> Int {
+        // A dot is a node of a single cell, without a label.
+        if nodeSize == .dot {
+            widths.append(nodeSize.columns)
+            return nodeSize.columns
+        }
+
+        let name = Self.name(ofNumber: number, in: overlay, survivors: survivors)
+        let label = Self.shortened(name, to: form.labelColumns)
+        let width = form.width(of: label)
+        labels.append(label)
+        widths.append(width)
+        return width
     }
 
     /// Shortens a single name by the rules for a graph's labels, which work on a whole list.
@@ -123,9 +137,10 @@ extension ClusterLayout {
         return linkEdits.flatMap(\.editNumbers).filter { $0 < number }
     }
 
-    /// Drops the removed nodes, so that the arrays are indexed by node, and not by edit number.
+    /// Drops the removed nodes, so that the arrays are indexed by node ID, and not by edit number.
     private mutating func keepOnly(_ survivors: [Int]) {
         positions = survivors.map { positions[$0] }
+        // A fixed shape has neither labels nor widths, and dots have no labels.
         if !labels.isEmpty { labels = survivors.map { labels[$0] } }
         if !widths.isEmpty { widths = survivors.map { widths[$0] } }
     }

@@ -8,6 +8,11 @@ import Text
 /// wide as its label. The caller tries the `NodeForm`s in order, until `withFreeOutline` accepts
 /// one. If none fits, the cluster becomes a "territory": patches of colour without links.
 extension ClusterLayout {
+    /// The size of the largest graph that is laid out. Larger graphs are territories.
+    private static let maxLaidOutNodeCount = 2_000
+    /// The size from which a graph's layout takes long enough to delay the response to a key press.
+    private static let minSlowNodeCount = 200
+
     /// A way to draw the nodes of a graph.
     struct NodeForm: Hashable {
         /// The smallest size of a node.
@@ -39,8 +44,9 @@ extension ClusterLayout {
         /// Returns the forms whose width suits a *value set*, a second row such as `{0-4}`. Labels
         /// are shortened to leave a blank cell on either side.
         private static func fixedWidthForms(sizes: [NodeSize], nodeCount: Int) -> [NodeForm] {
-            // The narrowest size just holds a name, without those two cells.
-            let sizesWithRoomForBlanks = sizes.filter(\.hasValueSet).dropLast()
+            // The last size with a value set is made for a bare name, and has no room for blanks.
+            let valueSetSizes = sizes.filter(\.hasValueSet)
+            let sizesWithRoomForBlanks = valueSetSizes.dropLast()
             let maxCoverage = nodeCount <= maxSmallClusterNodeCount ? 0.5 : 0.35
             return sizesWithRoomForBlanks.map { size in
                 NodeForm(
@@ -49,7 +55,7 @@ extension ClusterLayout {
             }
         }
 
-        /// Returns the form that also has two rows, but grows with its label.
+        /// Returns the form that has a row for a value set, and grows with its label.
         private static func twoRowForm(for graph: GraphPlacement.Key) -> NodeForm {
             // A graph with few links needs less room for lines, so its nodes may cover more.
             NodeForm(
@@ -58,10 +64,11 @@ extension ClusterLayout {
         }
 
         private static func isSmallAndSparse(_ graph: GraphPlacement.Key) -> Bool {
-            let nodeCount = graph.nodeCount
-            guard nodeCount < smallestSlowGraph else { return false }
-
+            let maxNodeCount = 199
             let maxMeanDegree = 5
+
+            let nodeCount = graph.nodeCount
+            guard nodeCount <= maxNodeCount else { return false }
             let degreeSum = graph.overlay.neighbors(nodeCount: nodeCount).joined().count
             return degreeSum <= maxMeanDegree * nodeCount
         }
@@ -89,10 +96,6 @@ extension ClusterLayout {
         let area: Rect
     }
 
-    /// The largest graph that is laid out. Larger graphs are territories.
-    private static let largestLaidOut = 2_000
-    /// The smallest graph whose layout takes long enough to delay the response to a key.
-    private static let smallestSlowGraph = 200
     private static let graphs = Cache<GraphKey, ClusterLayout?>()
 
     /// True in a thread that must not wait. A slow graph is then drawn as a territory until another
@@ -101,7 +104,7 @@ extension ClusterLayout {
 
     /// True if the thread must not wait, and the topology's layout is slow and not yet known.
     static func shouldSkipSlowLayout(_ overlay: Overlay, nodeCount: Int) -> Bool {
-        guard nodeCount >= smallestSlowGraph, nodeCount <= largestLaidOut, skipsSlowLayouts,
+        guard nodeCount >= minSlowNodeCount, nodeCount <= maxLaidOutNodeCount, skipsSlowLayouts,
             overlay.base.outline == .free
         else { return false }
         return !GraphPlacement.cache.contains(
@@ -114,9 +117,9 @@ extension ClusterLayout {
     static func withFreeOutline(_ key: GraphPlacement.Key, as form: NodeForm, in area: Rect)
         -> ClusterLayout?
     {
-        // Do not compute a placement, which is slow, if not even dots would fit.
+        // Do not compute a placement, which is slow, if not even dots (one cell each) would fit.
         let maxDotCount = area.columns * area.rows / 2
-        guard key.nodeCount <= min(largestLaidOut, maxDotCount) else { return nil }
+        guard key.nodeCount <= min(maxLaidOutNodeCount, maxDotCount) else { return nil }
 
         let placement = GraphPlacement.placement(for: key)
         let labels = form.size == .dot ? [] : placement.labels.abbreviated(to: form.labelColumns)

@@ -1,16 +1,15 @@
-/// The layout of the line topology: rows of alternating directions, so that neighbours stay next to
-/// each other.
+/// The layout of the line topology. The nodes form horizontal *runs* of alternating directions, so
+/// that neighbours stay next to each other.
 ///
 /// ```
-/// spaced rows         rows that touch
+/// spaced runs         runs that touch
 /// n0───n1───n2         n0───n1───n2╮
 ///           │         ╭n5───n4───n3╯
 /// n5───n4───n3        ╰n6───n7───n8
 /// ```
 ///
-/// A `Region` has the nodes' `nodeSize`. Its `columns` and `rows` count the cells at which a node's top
-/// left corner may be. A node may show a "value set", such as `{0-4}`, in a second row. A "dot" is
-/// a node of a single cell. A "run" is a row of nodes, as opposed to a row of cells.
+/// A `Region` is the room for the nodes. Its `startColumnCount` and `startRowCount` count the
+/// columns and rows of cells in which a node's top left corner may be.
 extension ClusterLayout.Region {
     /// Returns the top left cells of the nodes, in as few runs as leave room for the links.
     func serpentine() -> [Point] {
@@ -20,7 +19,7 @@ extension ClusterLayout.Region {
         // Tall nodes get as many runs as they need. The caller rejects them if they are too close.
         if nodeSize.rows > 1 { return winding(inAtMost: maxRuns) }
 
-        // Nodes of one row first try spaced runs, with a free row of cells between them.
+        // Nodes one cell high first try spaced runs, with a free row of cells between the runs.
         let maxSpacedRuns = (maxRuns + 1) / 2
         let isTooNarrowForSideTurns = startColumnCount <= 2
         if fits(inRuns: maxSpacedRuns) || isTooNarrowForSideTurns {
@@ -36,9 +35,8 @@ extension ClusterLayout.Region {
 
     /// The columns that a link between two nodes of a run should have.
     ///
-    /// Nodes with value sets in a large cluster ask for links on which a message can be seen to
-    /// move. If they do not get them, `withFixedOutline` rejects their size, and a smaller one is
-    /// tried.
+    /// In a large cluster, nodes that show a value set such as `{0-4}` need links on which a
+    /// message can be seen to move.
     private var preferredGap: Int {
         let needsLongLinks =
             nodeSize.hasValueSet && nodeCount > ClusterLayout.maxSmallClusterNodeCount
@@ -48,13 +46,13 @@ extension ClusterLayout.Region {
     /// Returns the nodes in runs, `preferredGap` apart. If that would take more than `limit` runs,
     /// the nodes move closer together instead.
     private func winding(inAtMost limit: Int) -> [Point] {
-        let count = min(limit, runCount(gap: preferredGap))
-        let nodesPerRun = (nodeCount + count - 1) / count
+        let usedRunCount = min(limit, runCount(gap: preferredGap))
+        let nodesPerRun = (nodeCount + usedRunCount - 1) / usedRunCount
         return inRows(of: nodesPerRun, turning: true)
     }
 
-    /// Returns true if `limit` runs hold the nodes without moving them too close together. Dots
-    /// may be as close as one column; other nodes need their `preferredGap`.
+    /// Returns true if `limit` runs hold the nodes without moving them too close together. Dots,
+    /// nodes of a single cell, may be one column apart; other nodes need their `preferredGap`.
     private func fits(inRuns limit: Int) -> Bool {
         let leastGap = nodeSize == .dot ? 1 : preferredGap
         return runCount(gap: leastGap) <= limit
@@ -74,13 +72,13 @@ extension ClusterLayout {
     /// The least length of a link of the line: it stays visible even if another link crosses it.
     fileprivate static let shortestLineLink = 3
 
-    /// False if the nodes of a line are one row high, wider than a short name such as `n10`, and
-    /// closer than `shortestLineLink`. The caller then tries narrower nodes.
+    /// True if the links of a line are long enough; otherwise the caller tries narrower nodes. Tall
+    /// nodes, and nodes no wider than a short name such as `n10`, pass with links of any length.
     var isLegibleLine: Bool {
         let shortNameColumns = 3
         guard nodeSize.rows == 1, nodeSize.columns > shortNameColumns else { return true }
 
-        // The nodes of a row are evenly spaced, so the first link stands for all horizontal links.
+        // The nodes of a run are evenly spaced, so the first link stands for all horizontal links.
         guard positions.count > 1, positions[0].row == positions[1].row else { return true }
         let linkLength = positions[1].column - positions[0].column - nodeSize.columns
         return linkLength >= Self.shortestLineLink

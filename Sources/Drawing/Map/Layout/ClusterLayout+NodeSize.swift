@@ -2,9 +2,10 @@ extension ClusterLayout {
     /// The size of a node in cells, and the lists of sizes that a layout tries.
     ///
     /// ```
-    ///  n10         █n10█     n10     10       ●
-    /// {0-3}
-    /// value set   padded     bare   number   dot
+    ///  n10        ███████     █████
+    /// {0-3}       ██n10██     █n10█   █n10█    n10    10       ●
+    ///             ███████     █████
+    /// value set   wide tall   tall    padded   bare   number   dot
     /// ```
     ///
     /// Widths and heights are odd, so that a node has a middle cell for its links. The exceptions
@@ -12,8 +13,8 @@ extension ClusterLayout {
     struct NodeSize: Hashable {
         let columns: Int
         let rows: Int
-        /// True if the node is meant to show the set of values that it holds below its name. Small
-        /// tiles have none, because a second row would leave the links no room for messages.
+        /// True if the node is meant to show, below its name, the set of values that it holds.
+        /// Small nodes do not, because a second row would leave the links no room for messages.
         var hasValueSet = false
 
         /// A node without room for its name.
@@ -24,25 +25,27 @@ extension ClusterLayout {
         /// Returns the sizes of nodes without value sets whose longest name has this width, largest
         /// first.
         static func sizesForNameColumns(_ nameColumns: Int) -> [NodeSize] {
-            let bare = roundedUpToOdd(nameColumns)
-            let withName = [
-                NodeSize(columns: bare + 4, rows: 3), NodeSize(columns: bare + 2, rows: 3),
-                NodeSize(columns: bare + 2, rows: 1), NodeSize(columns: bare, rows: 1),
-            ]
+            let width = roundedUpToOdd(nameColumns)
+            let wideTall = NodeSize(columns: width + 4, rows: 3)
+            let tall = NodeSize(columns: width + 2, rows: 3)
+            let padded = NodeSize(columns: width + 2, rows: 1)
+            let bare = NodeSize(columns: width, rows: 1)
+            let withName = [wideTall, tall, padded, bare]
+
             let fitsWithoutFirstLetter = nameColumns - 1 == number.columns
             return fitsWithoutFirstLetter ? withName + [number] : withName
         }
 
         /// Returns the sizes of nodes with value sets that suit `area`, largest first.
         static func withValueSet(_ nameColumns: Int, nodeCount: Int, in area: Rect) -> [NodeSize] {
-            let bare = roundedUpToOdd(nameColumns)
-            let padded = bare + 2
+            let bareWidth = roundedUpToOdd(nameColumns)
+            let paddedWidth = bareWidth + 2
             let maxColumns = maxValueSetColumns(nodeCount: nodeCount, in: area)
-            let roomyWidths = [17, 13, 11, 9, 7, 5].filter { $0 > padded && $0 <= maxColumns }
+            let roomyWidths = [17, 13, 11, 9, 7, 5].filter { $0 > paddedWidth && $0 <= maxColumns }
 
             // The two widths that just hold the name are offered in an area of any size.
             let leastColumns = 3  // As in `{0}`.
-            return (roomyWidths + [padded, max(leastColumns, bare)]).map {
+            return (roomyWidths + [paddedWidth, max(leastColumns, bareWidth)]).map {
                 NodeSize(columns: $0, rows: 2, hasValueSet: true)
             }
         }
@@ -56,10 +59,10 @@ extension ClusterLayout {
                 return min(usualLimit, area.columns / 10)
             }
 
-            // Few nodes: a sixth of the picture's width, but no less than a fixed limit.
-            let limitInNarrowPicture = 9
-            let isNarrow = area.columns < 4 * usualLimit
-            return max(isNarrow ? limitInNarrowPicture : usualLimit, area.columns / 6)
+            // Few nodes: a sixth of the picture's width, but at least `leastLimit`.
+            let isNarrowPicture = area.columns < 4 * usualLimit
+            let leastLimit = isNarrowPicture ? 9 : usualLimit
+            return max(leastLimit, area.columns / 6)
         }
 
         private static func roundedUpToOdd(_ columns: Int) -> Int { columns | 1 }

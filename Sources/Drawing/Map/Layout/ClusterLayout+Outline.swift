@@ -24,16 +24,15 @@ extension ClusterLayout {
     private static let minRowsForMargins = 24
 
     /// Returns the layout of a topology with a fixed outline; nil if nodes of this size do not fit.
-    static func withFixedOutline(_ topology: GraphPlacement.Key, size: NodeSize, in area: Rect)
+    static func withFixedOutline(_ overlay: Overlay, nodeCount: Int, size: NodeSize, in area: Rect)
         -> ClusterLayout?
     {
-        let overlay = topology.overlay
         let outline = overlay.outline
 
         // 1. Give up early if the nodes alone would fill the picture. Only dots may do that.
-        let nodeCells = topology.nodeCount * size.columns * size.rows
+        let nodeCells = nodeCount * size.columns * size.rows
         guard size == .dot || nodeCells < area.columns * area.rows,
-            var region = Region(nodeCount: topology.nodeCount, size: size, area: area)
+            var region = Region(nodeCount: nodeCount, size: size, area: area)
         else { return nil }
 
         // 2. Spread the nodes.
@@ -145,11 +144,9 @@ extension ClusterLayout {
         }
     }
 
-    /// True if the nodes have the size of `█n10█`: one row, with a name and a cell on either side.
+    /// True if the nodes look like `█n10█`: a short name, padded to five columns in one row.
     private var hasPaddedShortNames: Bool {
-        let hasThatSize = nodeSize.rows == 1 && nodeSize.columns == 5
-        // Widths are rounded up to odd numbers, so `n100` takes five columns without any padding.
-        let hasShortNames = positions.count <= 100
-        return hasThatSize && hasShortNames
+        let shortNameCount = 100  // The names `n0` to `n99` have at most three columns.
+        return nodeSize.rows == 1 && nodeSize.columns == 5 && positions.count <= shortNameCount
     }
 }

@@ -10,17 +10,17 @@ extension ClusterLayout {
     struct Region {
         let nodeCount: Int
         let nodeSize: NodeSize
-        /// The numbers of columns and rows in which a node can start and still be inside the
-        /// picture. For nodes of 3 rows in a picture of 10, `rows` is 8.
+        /// The number of columns in which a node can start and still be inside the picture.
         var startColumnCount: Int
+        /// The number of rows in which a node can start: 8 for nodes of 3 rows in a picture of 10.
         let startRowCount: Int
-        /// True if up to three rows or columns of nodes keep a distance from the picture's edges;
-        /// false to spread them from edge to edge.
+        /// True if a few nodes should keep a margin from the picture's edges (see `evenly`); false
+        /// to spread them from edge to edge.
         var prefersMargins = true
         /// True to leave rows below the leaves of a tree, for labels that stand for links: `→n6`.
         var hasLabels = false
 
-        /// Nil if the area has no room for a single node.
+        /// Creates the region; nil if the area has no room for a single node.
         init?(nodeCount: Int, size: NodeSize, area: Rect) {
             self.nodeCount = nodeCount
             self.nodeSize = size
@@ -39,7 +39,7 @@ extension ClusterLayout {
                 case .star: [center] + ellipse(of: nodeCount - 1)
                 case .circle, .free: nodeCount == 1 ? [center] : ellipse(of: nodeCount)
                 }
-            return points.map(middle)
+            return points.map(middle(ofNodeWithTopLeft:))
         }
 
         /// Returns the middle cell of a node whose top left cell is `corner`.
@@ -64,17 +64,9 @@ extension ClusterLayout {
         /// Returns rows of `length` nodes, left to right; with `turning`, every second row goes
         /// right to left.
         func inRows(of length: Int, turning: Bool = false) -> [Point] {
-            // One or two nodes in a row always keep their margins.
-            let hasSideMargins = prefersMargins || length <= 2
-            let across = Self.evenly(length, over: startColumnCount, hasMargins: hasSideMargins)
-
-            // A turning line needs cells between its rows for the turns. It gives up the margins
-            // above and below unless there are three cells for each row of nodes.
             let rowCount = (nodeCount + length - 1) / length
-            let isTightLine = turning && startRowCount < 3 * rowCount
-            let down = Self.evenly(
-                rowCount, over: startRowCount, hasMargins: prefersMargins && !isTightLine)
-
+            let across = startColumns(forRowOf: length)
+            let down = startRows(count: rowCount, turning: turning)
             return (0..<nodeCount).map { index in
                 let (row, position) = index.quotientAndRemainder(dividingBy: length)
                 let isTurned = turning && row % 2 == 1
@@ -83,21 +75,37 @@ extension ClusterLayout {
             }
         }
 
-        /// The largest number of positions that keep a margin; more extend to the ends.
+        /// Returns the columns in which the `length` nodes of a row start.
+        private func startColumns(forRowOf length: Int) -> [Int] {
+            // One or two nodes keep their margins even if the region prefers none.
+            Self.evenly(
+                length, over: startColumnCount, prefersMargins: prefersMargins || length <= 2)
+        }
+
+        /// Returns the rows of cells in which `count` rows of nodes start.
+        private func startRows(count: Int, turning: Bool) -> [Int] {
+            // A turning line needs cells between its rows for the turns. With fewer than three
+            // cells for each row of nodes, it takes them from the margins.
+            let isTightLine = turning && startRowCount < 3 * count
+            return Self.evenly(
+                count, over: startRowCount, prefersMargins: prefersMargins && !isTightLine)
+        }
+
         private static let maxCountWithMargins = 3
 
-        /// Returns `count` evenly spaced positions in `0..<length`.
+        /// Returns `count` evenly spaced positions in `0..<length`. With `prefersMargins`, up to
+        /// three positions keep a margin at both ends; more than three get none.
         ///
         /// ```
         /// ···●····●···   2 in 12 cells, with margins
         /// ·●··●··●··●·   4 in 12 cells: steps are whole and equal, and the rest is at the ends
         /// ```
-        static func evenly(_ count: Int, over length: Int, hasMargins: Bool = true) -> [Int] {
+        static func evenly(_ count: Int, over length: Int, prefersMargins: Bool = true) -> [Int] {
             // With too few cells, some positions share a cell.
             guard length >= count else { return (0..<count).map { $0 * length / count } }
 
             // A margin is half of the cells that each position has to itself.
-            let keepsMargins = hasMargins && count <= maxCountWithMargins
+            let keepsMargins = prefersMargins && count <= maxCountWithMargins
             let margin = keepsMargins ? length / (2 * max(1, count)) : 0
             let step = max(0, length - 1 - 2 * margin) / max(1, count - 1)
 

@@ -20,8 +20,8 @@ extension ClusterLayout {
     }
 
     /// Creates a ring whose links are horizontal or vertical, clockwise from the middle of the top
-    /// row; nil if some link would have no room. `region.columns` and `region.rows` count the cells
-    /// at which a node's top left corner may be.
+    /// row; nil if some link would have no room. The region's `startColumnCount` and
+    /// `startRowCount` count the columns and rows in which a node's top left corner may be.
     init?(rectangularRingIn region: Region) {
         let count = region.nodeCount
         let size = region.nodeSize
@@ -44,8 +44,9 @@ extension ClusterLayout {
         guard let sideCount = sideCounts.max(by: { shortestLink($0) < shortestLink($1) }) else {
             return nil
         }
-        // A link needs two columns, or one between nodes that are themselves only two columns wide.
-        let minLinkColumns = min(2, size.columns - 1)
+        // A link needs two columns. One will do for nodes that show only their numbers, which is
+        // the last size that is tried before the nodes lose their text altogether.
+        let minLinkColumns = size == .number ? 1 : 2
         guard shortestLink(sideCount) >= minLinkColumns else { return nil }
 
         /// Returns the top left cells of `length` nodes that span a row from edge to edge.
@@ -54,19 +55,19 @@ extension ClusterLayout {
                 Point(column: $0 * (region.startColumnCount - 1) / (length - 1), row: row)
             }
         }
-        let rows = Region.evenly(sideCount + 2, over: region.startRowCount, hasMargins: false)
+        let rows = Region.evenly(sideCount + 2, over: region.startRowCount, prefersMargins: false)
         let top = edge(of: topCount(sideCount), inRow: rows[0])
         let bottom = edge(of: bottomCount(sideCount), inRow: rows[sideCount + 1])
         let sideRows = rows[1..<sideCount + 1]
 
         // Clockwise: the right half of the top, the right side, the bottom, the left side, and the
         // left half of the top.
-        var points = Array(top[(top.count / 2)...])
-        points += sideRows.map { Point(column: region.startColumnCount - 1, row: $0) }
-        points += bottom.reversed()
-        points += sideRows.reversed().map { Point(column: 0, row: $0) }
-        points += top[..<(top.count / 2)]
-        self.init(size: size, positions: points.map(region.middle))
-        isInRows = false
+        var topLeftCells = Array(top[(top.count / 2)...])
+        topLeftCells += sideRows.map { Point(column: region.startColumnCount - 1, row: $0) }
+        topLeftCells += bottom.reversed()
+        topLeftCells += sideRows.reversed().map { Point(column: 0, row: $0) }
+        topLeftCells += top[..<(top.count / 2)]
+        self.init(size: size, positions: topLeftCells.map(region.middle(ofNodeWithTopLeft:)))
+        isInRows = false  // The arrow keys go by direction here, and not row by row.
     }
 }

@@ -46,7 +46,7 @@ extension ClusterLayout.Region {
         let isShallow = count <= Self.maxShallowLayers
         let layersShareRows = step <= 0
         if isShallow || layersShareRows {
-            return Self.evenly(count, over: startRowCount, hasMargins: prefersMargins)
+            return Self.evenly(count, over: startRowCount, prefersMargins: prefersMargins)
         }
 
         // Layers are `step` rows apart, and each of the last `spare` layers one row more. Five

@@ -90,7 +90,9 @@ package struct ClusterLayout: Hashable, Sendable {
         let isGrid = outline == .square
         if isGrid, unedited.nodeCount > largestNamedGrid { return nil }
         for size in isGrid ? sizes : sizes + [.dot] {
-            guard let base = withFixedOutline(unedited, size: size, in: area) else { continue }
+            let base = withFixedOutline(
+                unedited.overlay, nodeCount: unedited.nodeCount, size: size, in: area)
+            guard let base else { continue }
             if let layout = applier.tryEdits(on: base, form: nil) { return layout }
         }
         return nil
