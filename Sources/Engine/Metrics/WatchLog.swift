@@ -18,7 +18,7 @@ struct WatchLog: Sendable {
     /// The messages of each node in the present period.
     private(set) var loads: [NodeLoad]
     private(set) var arrivals = ArrivalLog()
-    /// The outgoing queues of the nodes under a bandwidth limit.
+    /// The *uplinks*: the outgoing queues of the nodes under a bandwidth limit.
     private(set) var uplinks = UplinkLog()
     /// The messages that it took to spread each value.
     private(set) var costs = CostLog()
@@ -26,18 +26,13 @@ struct WatchLog: Sendable {
     /// The scenario in force, which tells whether a change begins a period.
     @Indirect var scenario = Scenario()
     /// The links that the nodes have used; nil except in a small simulated cluster whose protocol
-    /// file ignores the topology.
+    /// file ignores the topology. Only `recordSending` updates it, since the simulation reports
+    /// its messages there.
     var usedLinks: UsedLinks?
-    /// The latest suspicions.
+    /// The latest beliefs of nodes about each other's failures, and the actual outages.
     private(set) var suspicions: SuspicionLog
-    /// The latest message delivered, which brought the values learned next. Its initial value
-    /// is a placeholder for the time before the first delivery.
-    private var carrier = (
-        number: -1, kind: Message.Kind.dissemination, sentAt: Instant.zero,
-        transmission: Transmission()
-    )
-    /// The value whose cost includes `carrier`; nil while that message has brought nothing new.
-    private var creditedValue: ValueID?
+    /// The latest message delivered. The learnings that follow it are of its values.
+    private var latestDelivery = Delivery()
     /// The number of batches sent, including empty ones.
     private(set) var batchCount = 0
     /// The latest lines that a protocol file has printed, each with the number of the next event.
@@ -46,6 +41,16 @@ struct WatchLog: Sendable {
     /// The first `maxWarnings` printed lines that are warnings.
     private(set) var warnings: [String] = []
     private static let maxWarnings = 8
+
+    /// The facts about a delivered message that its learnings need. The defaults stand in for the
+    /// time before the first delivery.
+    private struct Delivery: Sendable {
+        var number = -1
+        var kind = Message.Kind.dissemination
+        var sentAt = Instant.zero
+        /// The time that the message spent in its sender's uplink.
+        var transmission = Transmission()
+    }
 
     /// Creates an empty log of a cluster of `nodeCount` nodes.
     init(nodeCount: Int) {
@@ -151,18 +156,19 @@ struct WatchLog: Sendable {
             redundancy.countDelivery(of: content, to: destination)
         }
 
-        // A message counts as redundant until `learn` finds a new value in it. The transmission is
-        // nil without a bandwidth limit.
+        // A message counts as redundant until `learn` finds a new value in it.
         let transmission = uplinks.finish(message: message.number, as: .redundant, at: instant)
-        if transmission != nil {
-            // A *notice*, such as GossipSub's IDONTWANT, says that its sender already has a value.
-            // Other messages are ignored here.
-            uplinks.recordNotice(message, at: instant)
+        let wasSentUnderBandwidthLimit = transmission != nil
+        if wasSentUnderBandwidthLimit {
+            // A *notice*, such as GossipSub's IDONTWANT, declines values. They may already be in
+            // its receiver's uplink.
+            uplinks.recordIfNotice(message, at: instant)
         }
 
-        // The learnings that follow belong to this message.
-        carrier = (message.number, content.kind, message.sentAt, transmission ?? Transmission())
-        creditedValue = nil
+        latestDelivery = Delivery(
+            number: message.number, kind: content.kind, sentAt: message.sentAt,
+            transmission: transmission ?? Transmission())
+        costs.beginDelivery()
         repairs.recordDelivery(of: message, at: instant)
     }
 
@@ -179,44 +185,18 @@ struct WatchLog: Sendable {
         }
 
         var arrival = ValueArrivals.Arrival(
-            node: node, source: source, kind: carrier.kind, sentAt: carrier.sentAt, at: instant)
-        arrival.transmission = carrier.transmission
+            node: node, source: source, kind: latestDelivery.kind, sentAt: latestDelivery.sentAt,
+            at: instant)
+        arrival.transmission = latestDelivery.transmission
         arrivals.recordArrival(value, by: arrival)
 
         redundancy.countUseful(value, at: node)
         repairs.recordLearning(of: value, by: node)
-        let isFirstNewValue = creditedValue == nil
+        let isFirstNewValue = !costs.isDeliveryUseful
         if isFirstNewValue {
-            uplinks.setStatus(.useful, ofMessage: carrier.number, from: source, at: instant)
+            uplinks.setStatus(.useful, ofMessage: latestDelivery.number, from: source, at: instant)
         }
-        countCost(ofNewValue: value)
-    }
-
-    /// Adds a new value that `carrier` has brought to `costs`.
-    ///
-    /// A useful message and all its new values are *credited* to the first of those values. If a
-    /// batch goes on from an earlier period into the present one, it is credited once in each.
-    /// Suppose that the present period begins with value 9:
-    ///
-    ///     new values   credited to 7         credited to 9
-    ///     7, 8         1 message, 2 values   nothing
-    ///     7, 8, 9      1 message, 2 values   1 message, 1 value
-    ///     9, 7         nothing               1 message, 2 values
-    @inline(__always)
-    private mutating func countCost(ofNewValue value: ValueID) {
-        if let credited = creditedValue {
-            let boundary = costs.firstValueSinceChange
-            let entersPresentPeriod = credited < boundary && value >= boundary
-            if !entersPresentPeriod {
-                costs.countNewValue(inMessageOf: credited)
-                return
-            }
-        }
-
-        // `value` is the message's first new value, or its first of the present period.
-        creditedValue = value
-        costs.countUsefulMessage(value)
-        costs.countNewValue(inMessageOf: value)
+        costs.countNewValue(value)
     }
 
     /// Returns true for a node, and false for one of Maelstrom's services, such as a key-value

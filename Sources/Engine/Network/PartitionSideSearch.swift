@@ -2,13 +2,22 @@
 /// reach each other in both directions, so the sides are the strongly connected components of the
 /// unblocked links.
 ///
-/// It works on equivalence classes of nodes that the blocked links treat alike, and searches the
-/// graph of those classes. There are usually few classes, however large the cluster is: a cut
-/// between two halves has two.
+/// The search first groups the nodes into *classes*. Nodes are in one class if they are blocked
+/// from hearing the same senders, and from sending to the same receivers. It then searches the
+/// graph of the classes. There are usually few, however large the cluster is:
+///
+///     blocked links              classes   sides
+///     those between two halves   2         2
+///     all                        1         one for each node
+///
+/// As the second row shows, the nodes of a class need not reach each other. Such a class is
+/// *scattered*.
 struct PartitionSideSearch {
-    /// For each node, the index in `sourceSets` of its blocked sources; -1 for none.
-    private let sourceSetIndex: [Int32]
-    private let sourceSets: [NodeSet]
+    /// The sets of senders whose messages to some node are blocked. Nodes can share a set.
+    private let blockedSenderSets: [NodeSet]
+    /// For each node, the index in `blockedSenderSets` of the senders that it cannot hear; -1 if it
+    /// hears all.
+    private let setIndexOfReceiver: [Int32]
     /// The class of each node, numbered from 0 in order of the lowest node.
     private var classOfNode: [Int]
     private var classCount: Int
@@ -19,13 +28,13 @@ struct PartitionSideSearch {
     /// Creates a search with one node per entry of `sourceSetIndex`. The links from
     /// `sourceSets[sourceSetIndex[i]]` to node i are blocked; an index of -1 blocks nothing.
     init(sourceSets: [NodeSet], sourceSetIndex: [Int32]) {
-        self.sourceSets = sourceSets
-        self.sourceSetIndex = sourceSetIndex
+        blockedSenderSets = sourceSets
+        setIndexOfReceiver = sourceSetIndex
         classOfNode = Array(repeating: 0, count: sourceSetIndex.count)
         classCount = 1
 
         // All nodes start in one class. First separate those that differ as receivers: they have
-        // different source sets. Adding 1 turns the index -1 into key 0.
+        // different blocked senders. Adding 1 turns the index -1 into key 0.
         splitClasses(into: sourceSets.count + 1) { node in Int(sourceSetIndex[node]) + 1 }
 
         // Then separate those that differ as senders: one is in a set, and the other is not.
@@ -54,13 +63,14 @@ struct PartitionSideSearch {
 
     /// The side of each node, numbered from 0 in order of the lowest node. O(nodes + classes²).
     ///
-    /// A component of the graph of classes is one side, unless it is a *scattered* class: a class
-    /// whose nodes cannot reach each other. Each node of such a class is a side of its own.
+    /// A component of the graph of classes is one side, unless it is a scattered class. Each node
+    /// of such a class is a side of its own.
     var sides: [Int] {
-        let representatives = representatives
+        let representatives = findRepresentatives()
         let componentOfClass = StronglyConnectedComponents(vertexCount: classCount) {
             source, destination in
-            isOpen(fromClassOf: representatives[source], toClassOf: representatives[destination])
+            areLinksOpen(
+                fromClassOf: representatives[source], toClassOf: representatives[destination])
         }.componentOfVertex
         let isScattered = findScatteredClasses(representatives, componentOfClass: componentOfClass)
 
@@ -87,12 +97,12 @@ struct PartitionSideSearch {
 
         return zip(representatives, componentOfClass).map { node, component in
             let isOnlyClass = classCountOfComponent[component] == 1
-            return isOnlyClass && !isOpen(fromClassOf: node, toClassOf: node)
+            return isOnlyClass && !areLinksOpen(withinClassOf: node)
         }
     }
 
-    /// The lowest node of each class.
-    private var representatives: [Int] {
+    /// Returns the lowest node of each class. Any node can stand for its class in a test of links.
+    private func findRepresentatives() -> [Int] {
         var representatives: [Int] = []
         for (node, nodeClass) in classOfNode.enumerated() {
             // Classes are numbered in order of their lowest node, so a new class has the next
@@ -102,11 +112,16 @@ struct PartitionSideSearch {
         return representatives
     }
 
-    /// True if messages pass from the class of the node `source` to the class of the node
-    /// `destination`. For one and the same class, it tests the links between its nodes.
-    private func isOpen(fromClassOf source: Int, toClassOf destination: Int) -> Bool {
-        let index = sourceSetIndex[destination]
-        let hasBlockedSources = index >= 0
-        return !hasBlockedSources || !sourceSets[Int(index)].contains(NodeID(source))
+    /// Returns true if the nodes in the class of `node` can send directly to each other.
+    private func areLinksOpen(withinClassOf node: Int) -> Bool {
+        areLinksOpen(fromClassOf: node, toClassOf: node)
+    }
+
+    /// Returns true if the nodes in the class of `source` can send directly to those in the class
+    /// of `destination`.
+    private func areLinksOpen(fromClassOf source: Int, toClassOf destination: Int) -> Bool {
+        let index = setIndexOfReceiver[destination]
+        let hearsAll = index < 0
+        return hearsAll || !blockedSenderSets[Int(index)].contains(NodeID(source))
     }
 }

@@ -14,7 +14,10 @@ extension BroadcastProtocol {
     // MARK: The links that values take
 
     /// True if the rule supports `gossipsWithNeighbors`, the setting with which a node draws its
-    /// random peers from its neighbours, and not from all nodes.
+    /// random peers from its neighbours, and not from all nodes. Some rules do not, because their
+    /// design is that every node knows all others, and so has no neighbours to prefer.
+    ///
+    /// `switchRule` turns an unsupported setting off, but a caller can turn it on again.
     package var canGossipWithNeighbors: Bool { !traits.sending.knowsAllNodes }
 
     /// The links that values take. They are the rule's choice, except that random peers which are
@@ -34,7 +37,7 @@ extension BroadcastProtocol {
     /// True if choosing another topology can change how values spread.
     package var usesTopology: Bool {
         let disseminationUsesIt = routing == .scenarioTopology && !fileIgnoresTopology
-        // The peers of anti-entropy are drawn without regard to `canGossipWithNeighbors`.
+        // Anti-entropy follows `gossipsWithNeighbors` even if the rule does not support it.
         let antiEntropyUsesIt = gossipsWithNeighbors && antiEntropy != nil
         return disseminationUsesIt || antiEntropyUsesIt
     }
@@ -50,12 +53,30 @@ extension BroadcastProtocol {
     /// but the sender, without batching.
     var isUnbatchedFlood: Bool { rule.floods && batching == .eager }
 
+    /// True if the strategy times its batches itself.
+    var strategyTimesBatches: Bool { traits.sending.strategyTimesBatches?(rule) ?? false }
+
+    /// The period of the node's batch timer; nil if it does not batch, or if its strategy times the
+    /// batches itself.
+    package var batchTimerInterval: TimeSpan? {
+        if strategyTimesBatches { return nil }
+        if let interval = batching.interval { return interval }
+
+        // The batching is `eager`: values are to be sent at once. A rule that sends only on a timer
+        // approximates that with a very short period.
+        return traits.sending.alwaysBatches ? .milliseconds(1) : nil
+    }
+
+    /// True if the gaps between batches are exponentially distributed. The batch interval is then
+    /// the mean time that a value waits for a batch, and no longer an upper limit.
+    package var hasPoissonBatches: Bool { batchTimerInterval != nil && batchClock == .poisson }
+
     /// True if a node with a strategy calls its `flush` after each input, to send the queued
     /// values. Otherwise the values wait for a timer.
     var flushesAfterEachInput: Bool { batching == .eager && !traits.sending.alwaysBatches }
 
     /// True if no batch interval, round or timer of a protocol file holds a value back. The 1 ms
-    /// timer of a rule that `alwaysBatches` does not count.
+    /// timer that approximates eager batching counts as forwarding at once.
     package var forwardsAtOnce: Bool {
         batching == .eager && intervalIfOnlyRounds == nil && !fileMaySetTimers
     }
@@ -76,28 +97,11 @@ extension BroadcastProtocol {
     /// The time for which a node checks a value from another node before it forwards it.
     package var validationTime: TimeSpan { traits.sending.validationTime?(rule) ?? .zero }
 
-    /// True if the strategy times its batches itself.
-    var strategyTimesBatches: Bool { traits.sending.strategyTimesBatches?(rule) ?? false }
-
-    /// The period of the node's batch timer; nil if it does not batch, or if its strategy times the
-    /// batches itself.
-    package var batchTimerInterval: TimeSpan? {
-        if strategyTimesBatches { return nil }
-        if let interval = batching.interval { return interval }
-
-        // Batching is eager. A rule that cannot send at once approximates that with a fast timer.
-        return traits.sending.alwaysBatches ? .milliseconds(1) : nil
-    }
-
-    /// True if the gaps between batches are exponentially distributed. The batch interval is then
-    /// the mean time that a value waits for a batch, and no longer an upper limit.
-    package var hasPoissonBatches: Bool { batchTimerInterval != nil && batchClock == .poisson }
-
     // MARK: Repair
 
     /// True if nodes keep version vectors, which summarize the values that a node has from each
-    /// origin. That takes messages that carry each value's origin, and a strategy to hold the
-    /// vector. `hub` always has both; `direct` has a strategy only with `antiEntropy.usesVectors`.
+    /// origin (the node that got them from a client). That takes messages that carry each value's
+    /// origin, and a strategy to hold the vector.
     package var keepsVersionVectors: Bool { traits.recovery.carriesOrigins && strategyType != nil }
 
     /// True if a restarted node tells the others, without waiting for a message.

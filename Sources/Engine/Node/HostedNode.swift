@@ -48,7 +48,7 @@ package struct HostedNode: Sendable {
         }
 
         if protocolInUse.batchTimerInterval != nil {
-            batcher.startTimer(under: protocolInUse, using: &sampler, on: &host)
+            batcher.startTimer(under: protocolInUse, random: &sampler.random, on: &host)
         }
         if protocolInUse.antiEntropy != nil {
             gossip.startTimer(under: protocolInUse, using: &sampler, on: &host)
@@ -91,7 +91,7 @@ package struct HostedNode: Sendable {
         case .batch:
             strategy?.flush(on: &host)
             batcher.send(under: protocolInUse, using: &sampler, on: &host)
-            batcher.rearmTimer(using: &sampler, on: &host)
+            batcher.rearmTimer(random: &sampler.random, on: &host)
 
         case .antiEntropy:
             exchangeWithRandomPeers(on: &host)
@@ -235,7 +235,7 @@ extension HostedNode {
 
         // A timer that the change does not affect keeps its phase.
         if change.affectsBatchTimer {
-            batcher.startTimer(under: protocolInUse, using: &sampler, on: &host)
+            batcher.startTimer(under: protocolInUse, random: &sampler.random, on: &host)
         }
         if change.affectsAntiEntropyTimer {
             gossip.startTimer(under: protocolInUse, using: &sampler, on: &host)

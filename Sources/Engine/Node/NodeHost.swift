@@ -23,12 +23,13 @@ package protocol NodeHost {
     mutating func learn(_ value: ValueID, from source: NodeID?) -> Bool
     /// Sends a message to a node, which may be the sender itself.
     mutating func send(_ content: Message.Content, to destination: NodeID)
-    /// Sends a new value to all neighbours but `source`, as `Flood` describes.
+    /// Sends a new value to all neighbours but `source`: one step of a flood.
     mutating func relay(_ value: ValueID, excluding source: NodeID?)
     /// Sets a timer to fire at the deadline, or as soon after it as possible; nil cancels the
     /// timer.
     ///
-    /// The node chooses the timer numbers, which should be dense and start at 0.
+    /// The timers 0 and 1 are the raw values of `NodeTimer`. A protocol with timers of its own
+    /// numbers them from 2 on, and should leave no gaps.
     mutating func set(_ timer: Int, at deadline: Instant?)
     /// Tells the client that its value was accepted.
     mutating func acknowledge(_ request: RequestID)
@@ -43,8 +44,9 @@ package protocol NodeHost {
     /// Persists a client's value if the node is durable. On failure, it replies to the client with
     /// an error and returns false.
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool
-    /// Returns the sequence number (see `OriginLog`) of a value that the node persisted before its
-    /// latest restart; nil for any other value. The number stays the same after later restarts.
+    /// Returns the sequence number of a value that the node persisted before its latest restart;
+    /// nil for any other value. Protocols with version vectors identify each of a node's broadcasts
+    /// by such a number. It stays the same after later restarts.
     mutating func sequenceNumber(ofStored value: ValueID) -> Int?
 
     // MARK: Protocols that announce values, limit their bytes or meet deadlines
@@ -75,7 +77,7 @@ package protocol NodeHost {
     /// Sends a message over an open stream, where it is neither lost nor duplicated.
     mutating func stream(_ content: Message.Content, to destination: NodeID)
 
-    // MARK: The failure detector of memberlist
+    // MARK: The failure detector of HashiCorp's memberlist
 
     /// The settings of the failure detector.
     var membership: MembershipSettings { mutating get }
@@ -84,7 +86,8 @@ package protocol NodeHost {
 
     /// Returns true if `node` is running and the links to and from it are open.
     mutating func canReach(_ node: NodeID) -> Bool
-    /// Draws whether an attempt to open a stream to another node is lost, in either direction.
+    /// Decides at random whether an attempt to open a stream to `node` is lost, in either
+    /// direction.
     mutating func losesHandshake(with node: NodeID) -> Bool
     /// Records that this node now believes `node` to have `status`.
     mutating func note(_ status: MemberStatus, of node: NodeID)
@@ -120,7 +123,7 @@ public struct RequestID: Hashable, Sendable {
     }
 }
 
-/// The timers of every node. Setting a timer again replaces its deadline.
+/// The two timers that all protocols share. Setting a timer again replaces its deadline.
 public enum NodeTimer: Int, CaseIterable, Hashable, Sendable {
     /// The next batch is due.
     case batch

@@ -33,24 +33,32 @@ struct OriginLog: Sendable {
         }
     }
 
-    /// Adds a value that node `id` got from a client, and returns its entry.
+    /// Adds a value that this node, `id`, got from a client, and returns its entry.
     ///
-    /// The first sequence number is the host's clock in microseconds. A restarted node therefore
-    /// never reuses a number, unless it accepted over a million values per second.
-    ///
-    /// A value that the node kept on disk through a restart has a fixed `storedNumber` instead.
-    /// With a new number after each restart, all nodes would keep one more entry for it each time.
+    /// A new value gets the node's next sequence number. A value that the node reads from its disk
+    /// after a restart gets `storedNumber`, which the host supplies. That number is the same after
+    /// later restarts, so that they do not add further entries for the value.
     mutating func addOwnValue(
         _ value: ValueID, at id: NodeID, now: Instant, storedNumber: Int? = nil
     ) -> SequencedValue {
-        // Stored values advance `nextNumber` too, because their numbers may also start at the
-        // clock. If they are 5000 and 5001 after a restart at 5000 µs, a new value must get 5002.
-        let newNumber = nextNumber ?? Int(now.microseconds)
-        nextNumber = newNumber + 1
+        // A stored value uses up a number too. The simulator numbers it at the first restart after
+        // it was stored, and counts from the clock, as `takeNextNumber` does. So after a restart at
+        // 5000 µs, two stored values may have 5000 and 5001, and a new value must get 5002.
+        let newNumber = takeNextNumber(now: now)
 
         let entry = SequencedValue(origin: id, number: storedNumber ?? newNumber, value: value)
         _ = insert(entry)
         return entry
+    }
+
+    /// Returns this node's next sequence number, and advances the counter.
+    ///
+    /// A crash erases the counter, so it starts at the clock in microseconds. A restarted node then
+    /// reuses no number, unless it accepted over a million values per second.
+    private mutating func takeNextNumber(now: Instant) -> Int {
+        let number = nextNumber ?? Int(now.microseconds)
+        nextNumber = number + 1
+        return number
     }
 
     /// Adds an entry. Returns false if it was already known.
@@ -88,10 +96,11 @@ struct OriginLog: Sendable {
         }
     }
 
-    /// Returns the entry of a broadcast, which must be in `vector`.
+    /// Returns the entry of a broadcast by a known origin; nil if no segment contains `number`.
     private func entry(numbered number: Int, of origin: NodeID) -> SequencedValue? {
         guard let index = segmentIndex(for: number, of: origin) else { return nil }
         let segment = segments[origin.index][index]
+        guard number < segment.end else { return nil }
         return SequencedValue(
             origin: origin, number: number, value: segment.values[number - segment.start])
     }

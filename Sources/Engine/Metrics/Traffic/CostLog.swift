@@ -50,7 +50,13 @@ struct CostLog: Sendable {
     /// The number of values that nodes had accepted before the last change.
     private(set) var acceptedCountBeforeChange = 0
     /// The first value since the last change.
-    private(set) var firstValueSinceChange = ValueID(0)
+    private var firstValueSinceChange = ValueID(0)
+    /// The value in whose entry the latest delivered message counts as useful; nil while that
+    /// message has brought nothing new.
+    private var creditedValue: ValueID?
+
+    /// True once the latest delivered message has brought a new value.
+    var isDeliveryUseful: Bool { creditedValue != nil }
 
     // MARK: Counting
 
@@ -72,14 +78,33 @@ struct CostLog: Sendable {
         }
     }
 
-    /// Counts a useful message whose first new value is `value`.
-    mutating func countUsefulMessage(_ value: ValueID) {
-        update(value) { $0.usefulCount += 1 }
+    /// Notes that a message was delivered. Call `countNewValue` next for each new value in it.
+    @inline(__always)
+    mutating func beginDelivery() { creditedValue = nil }
+
+    /// Counts a new value that the latest delivered message has brought.
+    ///
+    /// The message and all its new values are *credited* to the first of those values. But if that
+    /// value is from before the last change, the first value from after the change starts a second
+    /// credit. Suppose that `firstValueSinceChange` is 9:
+    ///
+    ///     new values   credited to 7         credited to 9
+    ///     7, 8         1 message, 2 values   nothing
+    ///     7, 8, 9      1 message, 2 values   1 message, 1 value
+    ///     9, 7         nothing               1 message, 2 values
+    @inline(__always)
+    mutating func countNewValue(_ value: ValueID) {
+        if startsCredit(value) {
+            creditedValue = value
+            update(value) { $0.usefulCount += 1 }
+        }
+        update(creditedValue) { $0.newValueCount += 1 }
     }
 
-    /// Counts one of the new values in a useful message whose first new value is `value`.
-    mutating func countNewValue(inMessageOf value: ValueID) {
-        update(value) { $0.newValueCount += 1 }
+    @inline(__always)
+    private func startsCredit(_ value: ValueID) -> Bool {
+        guard let creditedValue else { return true }
+        return creditedValue < firstValueSinceChange && value >= firstValueSinceChange
     }
 
     /// Records that a node has accepted `value`. A value counts only once.

@@ -128,16 +128,16 @@ struct UplinkLog: Sendable {
         periods[source.index].copies[index].finishedAt = now
     }
 
-    /// Records a *notice*: a control message with which a peer declines values, such as GossipSub's
-    /// IDONTWANT ("I have these already"). The dashboard shows it with the copies for which it came
-    /// too late.
+    /// Records `message` if it is a *notice*: a control message with which a peer declines values,
+    /// such as GossipSub's IDONTWANT ("I have these already"). The dashboard shows it with the
+    /// copies for which it came too late.
     ///
     /// A listed copy from the node to the peer gets the notice if
     ///
     /// * it has no notice yet;
     /// * it had not arrived when the peer sent the control message; and
     /// * the control message names all its values.
-    mutating func recordNotice(_ message: Message, at now: Instant) {
+    mutating func recordIfNotice(_ message: Message, at now: Instant) {
         guard let control = message.content.controlMessage else { return }
         let peer = message.source
         let node = message.destination

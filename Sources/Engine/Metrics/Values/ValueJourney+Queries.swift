@@ -1,11 +1,12 @@
 /// The answers that a journey derives from the events so far: which nodes hold its value, by which
 /// path the value came, and why the other nodes lack it.
+///
+/// A `Carrier` is a message with the value. A `Learning` is the event in which a node got the
+/// value, from a carrier or from a client. A node forgets the value when it crashes, and may learn
+/// it again later.
 extension ValueJourney {
     /// The number of nodes in the cluster.
     public var nodeCount: Int { nodes.count }
-
-    /// The number of nodes that hold the value now.
-    public var heldCount: Int { holderCount }
 
     /// True if `node` holds the value now.
     public func isHeld(by node: NodeID) -> Bool {
@@ -18,8 +19,8 @@ extension ValueJourney {
         NodeSet((0..<nodes.count).lazy.map(NodeID.init).filter(isHeld))
     }
 
-    /// The reads that decide Maelstrom's verdict on the value.
-    public var reads: ValueReads { checker.reads(holders: findHolders) }
+    /// The clients' reads by which the checker judges the value.
+    public var reads: ValueReads { checker.reads(holders: { findHolders() }) }
 
     /// The time at which a node accepted the value from its client; nil before.
     public var acceptedAt: Instant? { learnings.first?.at }
@@ -31,15 +32,15 @@ extension ValueJourney {
         return completion.at - acceptedAt
     }
 
-    /// Returns the events by which the value reached the node of `learnings[index]`, starting with
-    /// the node that accepted it.
+    /// Returns the chain of learnings that ends with `learnings[index]`, one for each node that the
+    /// value passed. It starts at the node that accepted the value.
     public func path(to index: Int) -> [Learning] {
         var path = [learnings[index]]
         while let parent = path[path.count - 1].parent { path.append(learnings[parent]) }
         return path.reversed()
     }
 
-    /// Returns the time that clogs (faults that slow links) added to the latency of the message.
+    /// Returns the time that clogs (faults that slow links) added to the latency of `carrier`.
     public func delay(of carrier: Carrier) -> TimeSpan {
         clogs.delay(ofMessage: carrier.number, from: carrier.source, to: carrier.destination)
     }

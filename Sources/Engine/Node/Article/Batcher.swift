@@ -3,14 +3,15 @@
 /// A link then carries at most one message per interval, however many values there are. In return,
 /// a value waits up to one interval at each hop. Each `HostedNode` has one batcher.
 struct Batcher: Sendable {
-    /// A value that waits for the next batch, and its sender; nil for a client.
+    /// A value that waits for the next batch.
     struct PendingValue: Hashable, Sendable {
         let value: ValueID
+        /// The node that sent the value; nil if a client did.
         let source: NodeID?
     }
 
     private(set) var pending: [PendingValue] = []
-    /// Nil if the node has no batch timer.
+    /// The schedule of the batches; nil if the node has no batch timer.
     private var ticker: Ticker?
 
     /// Keeps a new value for the next batch.
@@ -30,8 +31,9 @@ struct Batcher: Sendable {
             // As without batches, a flood does not send a value back to where it came from.
             let values = settings.rule.floods ? values(notFrom: receiver) : pending.map(\.value)
 
-            // With `sendsEmpty`, even an empty batch is sent, as in the article. The number of
-            // messages then does not depend on the load.
+            // With `sendsEmpty`, even an empty batch is sent, as in Lakshya Singh's article
+            // "Efficient Gossip in Distributed Systems". The number of messages then does not
+            // depend on the load.
             guard sendsEmpty || !values.isEmpty else { continue }
             host.send(Message.Content(kind: .dissemination, payload: .batch(values)), to: receiver)
         }
@@ -50,11 +52,11 @@ struct Batcher: Sendable {
 
     /// Sets the timer for the first batch, or cancels it if the protocol needs none.
     mutating func startTimer(
-        under settings: BroadcastProtocol, using sampler: inout PeerSampler,
+        under settings: BroadcastProtocol, random: inout RandomStream,
         on host: inout some NodeHost
     ) {
         ticker = settings.batchTimerInterval.map {
-            Ticker(every: $0, clock: settings.batchClock, start: host.now, random: &sampler.random)
+            Ticker(every: $0, clock: settings.batchClock, start: host.now, random: &random)
         }
         host.set(NodeTimer.batch.rawValue, at: ticker?.deadline)
     }
@@ -70,7 +72,7 @@ struct Batcher: Sendable {
     }
 
     /// Sets the timer for the next batch.
-    mutating func rearmTimer(using sampler: inout PeerSampler, on host: inout some NodeHost) {
-        ticker?.rearm(.batch, random: &sampler.random, on: &host)
+    mutating func rearmTimer(random: inout RandomStream, on host: inout some NodeHost) {
+        ticker?.rearm(.batch, random: &random, on: &host)
     }
 }

@@ -1,0 +1,126 @@
+/// The recording of what happens to nodes in the journey of one value: they learn the value, and
+/// they pause, resume, crash and restart.
+///
+/// A *carrier* is a message with the value. A `Learning` is the event in which a node gets the
+/// value. Its *parent* is the learning by which the carrier's sender had got it.
+extension ValueJourney {
+    /// The state of one node.
+    struct NodeRecord: Sendable {
+        /// The index in `learnings` of the node's latest learning; nil if it has none.
+        var latestLearningIndex: Int?
+        /// The number of carriers in flight to the node, duplicates included.
+        var underWayCount = 0
+        /// The latest receipt of messages, with or without the value; nil before the first.
+        var latestReceipt: Receipt?
+    }
+
+    /// An instant at which messages reached a node, and the first of those messages.
+    struct Receipt: Sendable {
+        let at: Instant
+        let firstNumber: Int
+        let firstSource: NodeID
+    }
+
+    // MARK: Learning the value
+
+    /// Records that `node` has learned the value: from the node `source` or, if that is nil, from
+    /// a client.
+    mutating func recordLearning(at node: NodeID, from source: NodeID?) {
+        // In the trace, a learning follows the arrival of the carrier that caused it.
+        let isFromClient = source == nil
+        let carrier = isFromClient ? nil : latestCarrier
+        let parent = carrier.flatMap { learningIndex(of: $0.source, asOf: $0.sentAt) }
+        let mayHaveWaitedBehind = forerunner(of: carrier, at: node)
+        let learning = Learning(
+            node: node, at: now, carrier: carrier, parent: parent,
+            hop: parent.map { learnings[$0].hop + 1 } ?? 0,
+            behind: mayHaveWaitedBehind)
+        nodes[node.index].latestLearningIndex = learnings.count
+        learnings.append(learning)
+
+        if carrier != nil { carriers.usefulCount += 1 }
+        checker.learn(at: node)
+        heldCount += 1
+
+        // The curve begins with the first learning.
+        if curve == nil {
+            let clock = scenario.flatMap { RoundClock($0.broadcastProtocol) }
+            curve = SpreadCurve(start: now, clock: clock)
+        }
+        extendCurve()
+        if heldCount == liveCount { recordCompletion(byLearning: learnings.count - 1) }
+    }
+
+    /// Returns the index in `learnings` of the one by which `node` knew the value at `instant`.
+    /// A node that has crashed since then may have a later learning too.
+    private func learningIndex(of node: NodeID, asOf instant: Instant) -> Int? {
+        guard let latest = nodes[node.index].latestLearningIndex else { return nil }
+        if learnings[latest].at <= instant { return latest }
+        return learnings[..<latest].lastIndex { $0.node == node && $0.at <= instant }
+    }
+
+    /// Returns the message that may have held up `carrier`; nil if there is none.
+    ///
+    /// In Maelstrom's network, each receiver has one queue. A slow message at its head holds up
+    /// those behind it, and they all arrive at one instant. So the suspect is the first message
+    /// that reached `node` at this instant, unless that is `carrier` itself.
+    private func forerunner(of carrier: Carrier?, at node: NodeID) -> Forerunner? {
+        guard let receipt = nodes[node.index].latestReceipt, receipt.at == now,
+            receipt.firstNumber != carrier?.number
+        else { return nil }
+        let delay = clogs.delay(ofMessage: receipt.firstNumber, from: receipt.firstSource, to: node)
+        return Forerunner(source: receipt.firstSource, delay: delay)
+    }
+
+    // MARK: Outages
+
+    /// Records that nodes have crashed, paused, resumed or restarted.
+    ///
+    /// An outage that ends before the broadcast cannot have delayed the value, so `outages` keeps
+    /// past ones only from the broadcast on.
+    mutating func recordChange(_ change: NodeChange, of changed: NodeSet) {
+        switch change {
+        case .killed: crash(changed)
+        case .paused: outages.begin(changed, .paused, at: now, keepsPast: isBroadcast)
+        case .resumed: outages.end(changed, at: now, keepsPast: isBroadcast)
+        case .restarted:
+            liveCount += changed.count
+            extendCurve()
+            outages.end(changed, at: now, keepsPast: isBroadcast)
+        }
+    }
+
+    /// Records that nodes crashed and lost the value.
+    private mutating func crash(_ crashed: NodeSet) {
+        outages.begin(crashed, .down, at: now, keepsPast: isBroadcast)
+        // The checker gets the function `findHolders`, for the holders from before the crash.
+        checker.crash(crashed, holders: findHolders)
+        liveCount -= crashed.count
+        for node in crashed where isHeld(by: node) {
+            if let index = nodes[node.index].latestLearningIndex {
+                learnings[index].forgottenAt = now
+            }
+            heldCount -= 1
+        }
+        extendCurve()
+
+        // The crashed nodes may have been the last ones that lacked the value.
+        if heldCount == liveCount && heldCount > 0 { recordCompletion(byCrashOf: crashed) }
+    }
+
+    // MARK: Progress
+
+    /// Adds the present numbers of holders and of live nodes to the curve of the spread.
+    private mutating func extendCurve() {
+        curve?.record(informedCount: heldCount, liveCount: liveCount, at: now)
+    }
+
+    /// Records that every live node holds the value, unless that has happened before.
+    private mutating func recordCompletion(
+        byLearning learning: Int? = nil, byCrashOf crashed: NodeSet = NodeSet()
+    ) {
+        guard completion == nil else { return }
+        completion = Completion(
+            at: now, learning: learning, crashed: crashed, downNodes: outages.downNodes)
+    }
+}
