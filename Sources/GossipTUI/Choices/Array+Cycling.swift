@@ -7,4 +7,7 @@ extension Array where Element: Equatable {
         guard let index = firstIndex(of: element) else { return self[0] }
         return self[(index + step + count) % count]
     }
+
+    /// Returns the element that follows `current`, wrapping around.
+    func next(after current: Element) -> Element { element(1, after: current) }
 }

@@ -4,24 +4,44 @@
 /// The difficulty is that Esc is a key, the prefix of Alt keys, and the start of escape sequences.
 /// Only the timing tells them apart:
 ///
-///     input                       keys
-///     Esc q, together             Alt-q
-///     Esc, and later q            Esc, q
-///     Esc, and 75 ms later [A     Up
-///     Esc, and 400 ms later [A    Esc, Up
+///     input                             keys
+///     Esc q, together                   Alt-q
+///     Esc, and later q                  Esc, q
+///     Esc, and 75 ms later [A           Up
+///     Esc, and 400 ms later [A          Esc, Up
+///     Esc, and 400 ms later [           Esc, [
+///     Esc, [ and q, each 75 ms apart    Esc, [, q
+///     Esc [, and 75 ms later q          q
 ///
 /// A lone Esc is *held* for `holdTime`, because a slow connection may bring the rest of a sequence
-/// later. Then it is *released*: reported as a key. If the rest still arrives within `maxGap`, it
-/// is read as the sequence's key, and not as letters that would run commands.
+/// later. Then it is *released*: reported as a key. If the rest still arrives in one piece within
+/// `maxGap`, it is read as the sequence's key, and not as letters that would run commands.
 ///
 /// An *opener* is the `[` or `O` that follows Esc in a sequence. A person can type those too, so an
 /// opener that arrives alone after a held Esc is held with it.
 struct KeyReader {
     typealias Inputs = ArraySlice<CursesScreen.Input>
 
+    /// The kinds of input that may wait in `unfinished` for more.
+    private enum State {
+        case empty
+        /// Esc, which has not been reported yet.
+        case heldEscape
+        /// Esc, which has been reported as a key.
+        case releasedEscape
+        /// Esc within pasted text.
+        case pastedEscape
+        /// Esc and an opener that arrived one by one, so that a person may have typed them.
+        case heldOpener
+        /// Esc and an opener that arrived together, or within pasted text.
+        case terminalOpener
+        /// The start of a longer sequence or of a mouse report, which only a terminal sends.
+        case sequence
+    }
+
     /// The longest pause within one key or mouse report.
     private static let maxGap = Duration.milliseconds(500)
-    /// The longest pause after Esc and an opener that does not suggest a person typing.
+    /// The longest pause after a `terminalOpener` within which any input continues the sequence.
     private static let maxBurstGap = Duration.milliseconds(50)
     /// The time for which Esc is held back, after the 25 ms that curses waits.
     private static let holdTime = Duration.milliseconds(125)
@@ -36,9 +56,19 @@ struct KeyReader {
     private var pasted: String.UnicodeScalarView?
 
     private var isPasting: Bool { pasted != nil }
-    private var hasLoneEscape: Bool { unfinished == [.escape] }
-    /// True if `unfinished` is Esc and an opener. After Esc, any other input completes a key.
-    private var hasEscapeAndOpener: Bool { unfinished.count == 2 && unfinished.first == .escape }
+
+    private var state: State {
+        if unfinished.isEmpty { return .empty }
+        if unfinished == [.escape] {
+            if isPasting { return .pastedEscape }
+            return isHolding ? .heldEscape : .releasedEscape
+        }
+
+        // After Esc, any input but an opener would have completed a key.
+        let isEscapeAndOpener = unfinished.count == 2 && unfinished.first == .escape
+        if isEscapeAndOpener { return isHolding ? .heldOpener : .terminalOpener }
+        return .sequence
+    }
 
     /// The time at which `keys(in:at:)` must be called even without input; nil if no key is held.
     var deadline: ContinuousClock.Instant? {
@@ -53,27 +83,28 @@ struct KeyReader {
         guard !inputs.isEmpty else { return releaseHeldKeys(ifDueAt: now) }
 
         let pause = lastArrival.map { now - $0 } ?? .zero
+        lastArrival = now
         let continuesKey = isContinued(by: inputs, after: pause)
-        let isOpenerAfterHeldEscape =
-            isHolding && hasLoneEscape && continuesKey && Self.isLoneOpener(inputs)
 
-        // 1. Unrelated input ends the unfinished key, which is released if held, or else dropped.
+        // A lone opener joins a held Esc, and both stay held.
+        if continuesKey, state == .heldEscape, Self.isLoneOpener(inputs) {
+            unfinished += inputs
+            return []
+        }
+
+        // Unrelated input ends the unfinished key, which is released if held, or else dropped.
         var keys: [Key] = []
         if !continuesKey {
             keys = heldKeys
             unfinished = []
         }
 
-        // 2. Decode all complete keys, and keep the rest for the next call.
+        // Decode all complete keys, and keep the rest for the next call.
         var rest = (unfinished + inputs)[...]
         if isPasteAbandoned(before: rest, after: pause) { keys += endPaste() }
         keys += takeKeys(from: &rest)
         unfinished = Array(rest)
-        lastArrival = now
-
-        // 3. Hold the rest if a person may have typed it.
-        let mayBeTyped = hasLoneEscape || isOpenerAfterHeldEscape
-        isHolding = mayBeTyped && !isPasting
+        isHolding = unfinished == [.escape] && !isPasting
         return keys
     }
 
@@ -87,7 +118,7 @@ struct KeyReader {
 
         // A lone Esc stays in `unfinished`, because the rest of its sequence may still arrive.
         let released = heldKeys
-        if hasEscapeAndOpener { unfinished = [] }
+        if state == .heldOpener { unfinished = [] }
         isHolding = false
         return released
     }
@@ -98,27 +129,16 @@ struct KeyReader {
     private func isContinued(by inputs: [CursesScreen.Input], after pause: Duration) -> Bool {
         guard pause <= Self.maxGap else { return false }
 
-        if hasLoneEscape { return continuesEscape(inputs) }
-        if hasEscapeAndOpener { return continuesOpener(inputs, after: pause) }
-
-        // Any other unfinished key is a sequence or a mouse report that only a terminal sends.
-        return true
-    }
-
-    /// Returns true if `inputs` continue a lone Esc.
-    private func continuesEscape(_ inputs: [CursesScreen.Input]) -> Bool {
-        if inputs.count > 1 { return looksLikeSequence(with: inputs) }
-
-        // Once Esc has been released, a lone opener is just the next typed key.
-        let isEscapeReleased = !isHolding && !isPasting
-        return Self.isLoneOpener(inputs) && !isEscapeReleased
-    }
-
-    /// Returns true if `inputs`, which follow a `pause`, continue Esc and an opener.
-    private func continuesOpener(_ inputs: [CursesScreen.Input], after pause: Duration) -> Bool {
-        let mayBeTyped = isHolding || pause > Self.maxBurstGap
-        if mayBeTyped { return looksLikeSequence(with: inputs) }
-        return true
+        switch state {
+        case .empty, .sequence: return true
+        case .heldEscape, .pastedEscape:
+            return inputs.count == 1 ? inputs[0].opensSequence : looksLikeSequence(with: inputs)
+        case .releasedEscape:
+            // A single input is just the next typed key, even if it is an opener.
+            return inputs.count > 1 && looksLikeSequence(with: inputs)
+        case .heldOpener: return looksLikeSequence(with: inputs)
+        case .terminalOpener: return pause <= Self.maxBurstGap || looksLikeSequence(with: inputs)
+        }
     }
 
     /// Returns true if the unfinished key and `inputs`, together at least three inputs, begin as a

@@ -179,7 +179,7 @@ extension DashboardModel {
 
         let previous = racing.race.loadTestScenarios
         let scenarios = zip(previous, files).map { $0.replacingProtocolFile(with: $1) }
-        racing.race.names = racing.race.names(changing: previous, to: scenarios)
+        racing.race.names = racing.race.updatedNames(changing: previous, to: scenarios)
         racing.race.loadTestScenarios = scenarios
         racing.race.loadTests = []
         racing.race.course = RaceCourse(scenarios)

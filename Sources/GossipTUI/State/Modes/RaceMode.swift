@@ -93,7 +93,7 @@ struct RaceMode: ModeBehavior, Hashable {
         try Contenders.checkFairness(of: scenarios, called: race.names)
 
         let previous = state.run.cluster.snapshots.map(\.scenario)
-        return start(scenarios, race.names(changing: previous, to: scenarios), in: &state)
+        return start(scenarios, race.updatedNames(changing: previous, to: scenarios), in: &state)
     }
 
     /// Switches the chart between the nodes that have the value and those that lack it. This uses

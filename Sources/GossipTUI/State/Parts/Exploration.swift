@@ -47,13 +47,9 @@ struct Exploration: Hashable {
     func antiEntropyActivation(neededBy words: [String], in context: ActionContext)
         -> AntiEntropyActivation?
     {
-        guard Setting.isChoiceOfAntiEntropy(words) else { return nil }
-
-        let switchesItOnOrOff = words.contains("gossip-mode") || words.contains("preset")
-        let setsUpRival = words.contains("race")
-        if switchesItOnOrOff || setsUpRival { return nil }
-
-        guard awaitsAntiEntropy(in: context) else { return nil }
+        guard Setting.onlyTunesAntiEntropy(words), awaitsAntiEntropy(in: context) else {
+            return nil
+        }
         return AntiEntropyActivation(
             for: context.cluster.snapshot.scenario, isRequiredByCommand: true)
     }
@@ -61,8 +57,8 @@ struct Exploration: Hashable {
     /// Records the choices that the `words` of an accepted command make about anti-entropy and the
     /// pace. From then on, the dashboard leaves that setting alone.
     ///
-    /// The choices belong to the whole experiment, and not to one cluster. So a setting counts
-    /// wherever it is named in `words`, even if it is for the rival in a race.
+    /// The choices belong to the whole experiment, so a setting counts even if `words` name it for
+    /// just one of the clusters in a race.
     mutating func noteCommand(_ words: [String]) {
         if Setting.isChoiceOfAntiEntropy(words) { enablesAntiEntropyAtFault = false }
         if words.contains(where: Setting.paceNames.contains) { hasChosenPace = true }
@@ -77,13 +73,11 @@ struct AntiEntropyActivation {
     /// The scenario with anti-entropy.
     @Indirect private(set) var scenario: Scenario
 
-    /// Adds anti-entropy to `base` if a command or a setting calls for it. Returns nil otherwise,
-    /// and also if `base` repairs losses already, or does not accept anti-entropy.
-    ///
-    /// - Parameter isNeeded: True if a command calls for anti-entropy, such as a cut.
-    init?(for base: Scenario, isRequiredByCommand isNeeded: Bool = false) {
-        // Some settings call for it too, such as a loss of messages.
-        guard isNeeded || base.needsAntiEntropy else { return nil }
+    /// Adds anti-entropy to `base` if a command requires it, as a cut does, or if the settings need
+    /// it, as a loss of messages does. Returns nil otherwise, and also if `base` repairs losses
+    /// already, or does not accept anti-entropy.
+    init?(for base: Scenario, isRequiredByCommand: Bool = false) {
+        guard isRequiredByCommand || base.needsAntiEntropy else { return nil }
         guard base.acceptsDeferredAntiEntropy, !base.broadcastProtocol.hasFullLossRepair else {
             return nil
         }
@@ -119,5 +113,13 @@ extension Setting {
     static func isChoiceOfAntiEntropy(_ words: [String]) -> Bool {
         // A flag is switched off by its name with the prefix `no-`.
         words.contains { antiEntropyNames.contains(String($0.trimmingPrefix("no-"))) }
+    }
+
+    /// Returns true if the `words` of a typed command adjust the anti-entropy of the present
+    /// cluster, without saying whether it is on.
+    fileprivate static func onlyTunesAntiEntropy(_ words: [String]) -> Bool {
+        let switchesItOnOrOff = words.contains("gossip-mode") || words.contains("preset")
+        let startsRace = words.contains("race")
+        return isChoiceOfAntiEntropy(words) && !switchesItOnOrOff && !startsRace
     }
 }

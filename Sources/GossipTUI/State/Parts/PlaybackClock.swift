@@ -60,19 +60,19 @@ struct PlaybackClock: Hashable {
             return .notice("speed \(speed.label)")
         case .stopAtMistake: return toggleStopAtMistake(of: cluster.realNodes)
         case .nextStepUnit:
-            let unit = StepUnit.all.element(1, after: preferences.stepUnit)
+            let unit = StepUnit.all.next(after: preferences.stepUnit)
             preferences.stepUnit = unit
             if let event = unit.eventName { return .notice("a step is one \(event)") }
             return .notice("a step is \(unit.name)")
-        // A unit that the user names also becomes the unit of later steps.
         case .step(let unit):
+            // A unit that the user names also becomes the unit of later steps.
             preferences.stepUnit = unit ?? preferences.stepUnit
             return step(by: preferences.effectiveStepUnit(in: cluster), in: context)
         case .stepBack(let unit):
             playback = .paused
             preferences.stepUnit = unit ?? preferences.stepUnit
             return .perform(.stepBack(preferences.effectiveStepUnit(in: cluster)))
-        case .skip(let span): return seek(to: (jumpTarget ?? cluster.now) + span, in: context)
+        case .skip(let span): return seek(to: (pendingPauseTime ?? cluster.now) + span, in: context)
         case .seek(let instant): return seek(to: instant, in: context)
         case .goLive:
             playback = .playing
@@ -83,10 +83,10 @@ struct PlaybackClock: Hashable {
     }
 
     private mutating func step(by unit: StepUnit, in context: ActionContext) -> ActionResult {
-        // During a jump, a step of a fixed length counts from the jump's target. Three quick
-        // presses then go three whole steps, even if the simulation lags behind.
-        if let jumpTarget, case .time(let span) = unit {
-            return seek(to: jumpTarget + span, in: context)
+        // During a jump, a step of a fixed length counts from where the jump will pause. Three
+        // quick presses then go three whole steps, even if the simulation lags behind.
+        if let pendingPauseTime, case .time(let span) = unit {
+            return seek(to: pendingPauseTime + span, in: context)
         }
         playback = .paused
         return context.performUnlessOver(.step(unit))
@@ -100,14 +100,13 @@ struct PlaybackClock: Hashable {
         return context.performUnlessOver(.advance(Waypoint(limit: instant)))
     }
 
-    /// The instant at which an unfinished jump will pause; nil if there is no such jump.
-    private var jumpTarget: Instant? {
+    /// The time at which the present jump will pause. Nil if there is no jump, if it ends at an
+    /// event whose time is not known yet, or if playback resumes after it.
+    private var pendingPauseTime: Instant? {
         guard case .runningTo(let waypoint) = playback else { return nil }
 
-        // A jump to an event, its `milestone`, may end at any time before its `limit`.
-        let endsAtKnownTime = waypoint.milestone == nil
-        let pausesAtEnd = !waypoint.resumesPlayback
-        return endsAtKnownTime && pausesAtEnd ? waypoint.limit : nil
+        let endsAtEvent = waypoint.milestone != nil
+        return endsAtEvent || waypoint.resumesPlayback ? nil : waypoint.limit
     }
 
     // MARK: Steps through an uplink

@@ -23,7 +23,7 @@ struct Preferences: Hashable {
     /// `measure(of:in:)` returns the kind that is really shown.
     var latencyMeasure: LatencyMeasure?
     /// The distance by which the step keys move through time, as the user has chosen it.
-    /// `stepUnit(in:)` returns the unit that is really used.
+    /// `effectiveStepUnit(in:)` returns the unit that is really used.
     var stepUnit = StepUnit.wave
     /// The steps of the tour, a series of suggested experiments, that the user has seen already.
     /// They are not suggested again.

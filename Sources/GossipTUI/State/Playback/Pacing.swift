@@ -27,12 +27,17 @@ struct Pacing {
     /// The wall time at which the latest pause for reading ends; nil if there has been no pause,
     /// or if it was cancelled.
     var readingPauseEnd: ContinuousClock.Instant?
-    /// The newest value that the repair has yet to deliver; nil if playback must not fast-forward.
+    /// True if the speed is a slow motion that the dashboard has chosen. A speed that the user has
+    /// chosen is not overridden by a fast-forward.
+    private var mayFastForward = false
+    /// The newest value that a repair has yet to deliver; nil if no repair is under way.
     private var newestUnrepairedValue: ValueID?
 
     /// Plans the next pause and the next fast-forward for what `state` shows.
     mutating func plan(for state: DashboardState) {
-        newestUnrepairedValue = Self.newestUnrepairedValue(in: state)
+        mayFastForward =
+            state.preferences.hasAutomaticSpeed && !state.run.clock.speed.isAtLeastRealTime
+        newestUnrepairedValue = Self.newestUnrepairedValue(in: state.run.cluster)
         readingStop = Self.readingStop(in: state.run)
     }
 
@@ -51,23 +56,17 @@ struct Pacing {
 
     // MARK: Fast-forwarding to a repair
 
-    /// Returns true if playback should fast-forward: a repair is under way, and none of the values
-    /// that it has yet to deliver spreads by itself.
+    /// Returns true if playback should fast-forward: a repair is under way, and all values that it
+    /// has yet to deliver are *stranded*, which means that they spread no further by themselves.
     func awaitsRepair(in snapshot: ClusterSnapshot) -> Bool {
-        guard let newestUnrepairedValue else { return false }
-        let unrepaired = snapshot.valueStates.incomplete.prefix {
-            $0.value <= newestUnrepairedValue
-        }
+        guard mayFastForward, let newestUnrepairedValue else { return false }
+
+        let incompleteOldestFirst = snapshot.valueStates.incomplete
+        let unrepaired = incompleteOldestFirst.prefix { $0.value <= newestUnrepairedValue }
         return !unrepaired.isEmpty && unrepaired.allSatisfy(\.state.isStranded)
     }
 
-    private static func newestUnrepairedValue(in state: DashboardState) -> ValueID? {
-        // Fast-forward only out of a slow motion that the dashboard has chosen, not the user.
-        guard state.preferences.hasAutomaticSpeed, !state.run.clock.speed.isAtLeastRealTime
-        else { return nil }
-
-        // The fast-forward ends when all nodes agree, or no repair is left to wait for.
-        let cluster = state.run.cluster
+    private static func newestUnrepairedValue(in cluster: ClusterState) -> ValueID? {
         guard cluster.demonstration?.isBeingRepaired == true, let healing = cluster.latestHealing
         else { return nil }
         return healing.unrepairedValues.incomplete.last?.value
@@ -122,11 +121,6 @@ extension ClusterState {
 }
 
 extension ClusterSnapshot {
-    /// True if clients will broadcast further values.
-    var hasActiveClients: Bool {
-        phase == .operating && scenario.workload.rate > 0 && !scenario.endsAtConvergence
-    }
-
     /// The time from a value's last arrival to the pause; nil unless clients send one value at a
     /// time, and rest in between.
     ///

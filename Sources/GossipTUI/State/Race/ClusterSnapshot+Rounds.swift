@@ -13,24 +13,27 @@ extension [ClusterSnapshot] {
 }
 
 extension ClusterSnapshot {
-    /// Returns the number of rounds until the latest arrival of `path`; nil unless values spread in
-    /// rounds that all nodes begin together.
-    func roundCount(of path: ValueArrivals) -> Int? {
-        guard let length = scenario.synchronousRoundLength, let last = path.arrivals.last else {
+    /// Returns the number of rounds until the latest arrival of a value; nil unless values spread
+    /// in rounds that all nodes begin together.
+    func roundCount(of spread: ValueArrivals) -> Int? {
+        guard let length = scenario.synchronousRoundLength, let last = spread.arrivals.last else {
             return nil
         }
-        return path.round(at: last.at, length: length)
+        return spread.round(at: last.at, length: length)
     }
 }
 
 extension Scenario {
-    /// The length of a round; nil unless values spread only in rounds that all nodes begin
-    /// together. They do if the protocol's own rule has rounds, or if its anti-entropy runs on a
-    /// common clock.
+    /// The length of a round; nil unless values spread only in rounds, and all nodes begin each
+    /// round together.
     fileprivate var synchronousRoundLength: TimeSpan? {
-        let ruleHasRounds = broadcastProtocol.rule.roundInterval != nil
-        let hasCommonClock = broadcastProtocol.antiEntropy?.clock == .synchronous
-        return ruleHasRounds || hasCommonClock ? broadcastProtocol.intervalIfOnlyRounds : nil
+        guard let length = broadcastProtocol.intervalIfOnlyRounds else { return nil }
+
+        // The rounds are either those of the protocol's rule for forwarding values, which all nodes
+        // begin together, or those of anti-entropy, whose clock is a setting.
+        let forwardsInRounds = broadcastProtocol.rule.roundInterval != nil
+        let isAntiEntropySynchronous = broadcastProtocol.antiEntropy?.clock == .synchronous
+        return forwardsInRounds || isAntiEntropySynchronous ? length : nil
     }
 
     /// The approximate time in which gossip alone reaches all n nodes, which is 2 log2 n rounds;

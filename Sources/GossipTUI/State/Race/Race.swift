@@ -22,8 +22,8 @@ struct Race: Hashable {
     var latestValueRequestTime: Instant?
     /// The time that the slowest cluster is expected to need for a value.
     var expectedTime = TimeSpan.zero
-    /// The number of complete laps when a value was last due to start. If `course` counts more laps
-    /// when the next value is due, a lap has just ended, and the race pauses on its result.
+    /// The lap count of `course`, as noted whenever a value is due to start. If the count has grown
+    /// by the next time, a lap has just ended, and the race pauses on its result.
     var lapCountAtLastValue = 0
     /// The time at which the race has paused on the result of a lap; nil if it has not.
     var lapPauseTime: Instant?
@@ -36,8 +36,8 @@ struct Race: Hashable {
     /// True if some cluster spreads values only in rounds of gossip, and not by forwarding them.
     var hasGossip: Bool { scenarios.contains { $0.estimatedGossipTime > .zero } }
 
-    /// Returns the mode of gossip of the cluster at `index`; nil unless gossip alone spreads its
-    /// values, or if the race lacks its scenarios.
+    /// Returns the mode of gossip of the cluster at `index`, if gossip alone spreads its values.
+    /// Returns nil otherwise, and also while the race lacks its scenarios.
     func gossipOnlyMode(of index: Int) -> AntiEntropy.Mode? {
         guard scenarios.count == names.count else { return nil }
         let spreading = scenarios[index].broadcastProtocol
@@ -58,7 +58,7 @@ struct Race: Hashable {
 
     /// Returns the names after a change of the scenarios. If the names were derived from the
     /// `previous` scenarios, they are derived again. If the user has given any, they all stay.
-    func names(changing previous: [Scenario], to scenarios: [Scenario]) -> [String] {
+    func updatedNames(changing previous: [Scenario], to scenarios: [Scenario]) -> [String] {
         let unnamed: [String?] = previous.map { _ in nil }
         let areDerived = names == Self.names(of: previous, given: unnamed)
         return areDerived ? Self.names(of: scenarios, given: unnamed) : names
@@ -71,7 +71,7 @@ struct Race: Hashable {
     /// twice, all scenarios get `placeholders`.
     static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
         let phrases = describingPhrases(of: scenarios)
-        let names = scenarios.indices.map { index -> String in
+        let fullNames = scenarios.indices.map { index -> String in
             if let name = given[index] {
                 // The user types `total` for the topology that links all nodes. Show its title.
                 return name == Overlay.total.name ? Overlay.total.title : name
@@ -83,7 +83,7 @@ struct Race: Hashable {
             return distinctive.joined(separator: " ")
         }
 
-        let short = names.map { $0.shortened(to: maxNameLength) }
+        let short = fullNames.map { $0.shortened(to: maxNameLength) }
         let areDistinct = Set(short).count == short.count
         return areDistinct && !short.contains("") ? short : placeholders(count: short.count)
     }
@@ -99,10 +99,9 @@ struct Race: Hashable {
     /// Returns the settings of `scenario` in a few words each.
     private static func briefPhrases(of scenario: Scenario) -> [String] {
         scenario.phrases(isBrief: true).map { phrase in
-            // Some protocols bring their own way to repair lost values. The protocol's name implies
-            // that repair, so it is treated as no repair, and does not lengthen the cluster's name.
-            let shown = phrase.topic == .ownRepair ? .noRepair : phrase
-            return shown.text
+            // A protocol's own way to repair lost values is implied by the protocol's name. So it
+            // gets the phrase of a cluster without repair, and does not set the two apart.
+            phrase.topic == .ownRepair ? ScenarioPhrase.noRepair.text : phrase.text
         }
     }
 

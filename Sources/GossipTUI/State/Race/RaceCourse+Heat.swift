@@ -9,10 +9,10 @@ extension RaceCourse {
     /// A fault *interrupts* a heat if it changes the conditions while the value is spreading. The
     /// heat then does not count, and its origin gets another turn.
     ///
-    ///     the heat                      ├──────────────┤
-    ///     a fault that begins in it            ├──────────────┤    interrupts at its start
-    ///     a fault that ends in it   ├──────────┤                   interrupts at its end
-    ///     a fault that outlasts it  ├─────────────────────────┤    does not interrupt
+    ///     the heat                           ├──────────────┤
+    ///     a new fault, which begins in it           ├──────────────┤    interrupts at its start
+    ///     an old fault that ends in it    ├─────────┤                   interrupts at its end
+    ///     an old fault that outlasts it   ├────────────────────────┤    does not interrupt
     struct Heat: Hashable {
         let value: ValueID
         let origin: NodeID
@@ -22,11 +22,11 @@ extension RaceCourse {
         /// The time at which a fault interrupted the heat; nil if none has.
         private var interruption: Instant?
 
-        /// Creates a heat that is not measured yet, with the origin and the start of `path`.
-        init(of value: ValueID, along path: ValueArrivals, clusterCount: Int) {
+        /// Creates a heat that is not measured yet, with the origin and the start of `arrivals`.
+        init(of value: ValueID, along arrivals: ValueArrivals, clusterCount: Int) {
             self.value = value
-            origin = path.origin
-            start = path.acceptedAt
+            origin = arrivals.origin
+            start = arrivals.acceptedAt
             runs = Array(repeating: Run(), count: clusterCount)
         }
 
@@ -43,7 +43,8 @@ extension RaceCourse {
         }
 
         /// Returns true if the heat must be measured again: some run has not finished, or the
-        /// latest arrival is not yet in the past, as after a rewind.
+        /// latest arrival is not in the past. The measurements survive a rewind, so they can lie
+        /// ahead of `now`.
         func mayChange(at now: Instant) -> Bool {
             !isFinishedInAllClusters || latestArrivalTime >= now
         }
@@ -53,77 +54,77 @@ extension RaceCourse {
 // MARK: Following the clusters
 
 extension RaceCourse.Heat {
-    /// The later events of the race that limit which faults can interrupt a heat. Each is
-    /// `distantFuture` until it has happened.
-    struct Horizon {
+    /// The times at which the race went on after a heat. Each is `distantFuture` until then.
+    struct LaterEvents {
         let nextHeatStart: Instant
-        /// The end of the heat's lap, the series of heats in which each node is the origin once.
+        /// The end of the heat's *lap*, the series of heats in which each node is the origin once.
         let lapEnd: Instant
     }
 
-    /// Measures the runs again, and looks for an interruption by one of the `faults`. `arrivals`
-    /// returns the path of a value on one side.
+    /// Measures the runs again, and looks for an interruption by one of the `faults`.
+    /// `arrivalsOnSide` looks up where and when a value has arrived in one cluster.
     mutating func update(
-        from clusters: [ClusterSnapshot], faults: [FaultLog.Period], within horizon: Horizon,
-        _ arrivals: (Int, ValueID) -> ValueArrivals?
+        from clusters: [ClusterSnapshot], faults: [FaultLog.Period], _ later: LaterEvents,
+        _ arrivalsOnSide: (_ side: Int, _ value: ValueID) -> ValueArrivals?
     ) {
         let wasScored = isScored
-        measureRuns(in: clusters, arrivals)
+        measureRuns(in: clusters, arrivalsOnSide)
 
         // The log of faults forgets old faults, so a known interruption might not be found again.
         // Keep it, unless a rewind has gone back to before it.
         if let interruption, interruption <= clusters[0].now { return }
 
-        interruption = faults.compactMap { fault in
-            fault.start > start
-                ? interruptionTime(byStartOf: fault, within: horizon, wasScored: wasScored)
-                : interruptionTime(byEndOf: fault, within: horizon)
-        }.min()
+        interruption = faults.compactMap { interruptionTime(by: $0, later, wasScored: wasScored) }
+            .min()
     }
 
     /// Updates the run in each cluster that knows the arrivals of the value.
     private mutating func measureRuns(
-        in clusters: [ClusterSnapshot], _ arrivals: (Int, ValueID) -> ValueArrivals?
+        in clusters: [ClusterSnapshot],
+        _ arrivalsOnSide: (_ side: Int, _ value: ValueID) -> ValueArrivals?
     ) {
         for side in clusters.indices {
-            guard let path = arrivals(side, value) else { continue }
+            guard let arrivals = arrivalsOnSide(side, value) else { continue }
             var run = RaceCourse.Run.measure(
-                value, along: path, in: clusters[side], previous: runs[side])
+                value, along: arrivals, in: clusters[side], previous: runs[side])
             if run.isFinished, let length = clusters.commonRoundLength {
-                let finish = path.acceptedAt + run.timeToLatestArrival
-                run.roundCount = path.round(at: finish, length: length)
+                let finish = arrivals.acceptedAt + run.timeToLatestArrival
+                run.roundCount = arrivals.round(at: finish, length: length)
             }
             runs[side] = run
         }
     }
 
-    /// Returns the start of a fault that began after the heat's start; nil if it is too late to
-    /// interrupt. `wasScored` is true if an earlier update has scored the heat.
-    private func interruptionTime(
-        byStartOf fault: FaultLog.Period, within horizon: Horizon, wasScored: Bool
-    ) -> Instant? {
-        // A new fault cannot take a result away.
-        guard !wasScored, isDuringHeat(fault.start, within: horizon) else { return nil }
-
-        // A jump in time can skip the update that would have scored the heat. So a fault is also
-        // too late once the value has had its latest arrival and the next heat has started.
-        let isTooLate = fault.start >= max(latestArrivalTime, horizon.nextHeatStart)
-        return isTooLate ? nil : fault.start
+    /// Returns true if `time` lies in the heat.
+    ///
+    /// If all runs have finished, the heat ends with the latest arrival. Otherwise it lasts to the
+    /// end of its lap, because even a stopped value may go on when a fault ends.
+    private func isDuringHeat(_ time: Instant, _ later: LaterEvents) -> Bool {
+        guard start < time, time < later.lapEnd else { return false }
+        if isFinishedInAllClusters { return time <= latestArrivalTime }
+        return true
     }
 
-    /// Returns the end of a fault that had begun by the heat's start; nil unless it ended during
-    /// the heat. This can interrupt even a scored heat, because a stopped value may then go on.
-    private func interruptionTime(byEndOf fault: FaultLog.Period, within horizon: Horizon)
+    /// Returns the time at which `fault` interrupts the heat; nil if it does not.
+    ///
+    /// - Parameter wasScored: True if an earlier update has scored the heat.
+    private func interruptionTime(by fault: FaultLog.Period, _ later: LaterEvents, wasScored: Bool)
         -> Instant?
     {
-        isDuringHeat(fault.end, within: horizon) ? fault.end : nil
-    }
+        // An old fault interrupts by ending, even if the heat has been scored.
+        let isOldFault = fault.start <= start
+        if isOldFault { return isDuringHeat(fault.end, later) ? fault.end : nil }
 
-    /// Returns true if `time` lies in the heat. A heat ends with its latest arrival if all runs
-    /// have finished, and at the latest with its lap.
-    private func isDuringHeat(_ time: Instant, within horizon: Horizon) -> Bool {
-        guard start < time, time < horizon.lapEnd else { return false }
-        return !isFinishedInAllClusters || time <= latestArrivalTime
+        // A new fault interrupts by beginning, but it cannot take a result away.
+        if wasScored { return nil }
+
+        // A jump in time can skip the update that would have scored the heat. The result then
+        // stands if the value had come to rest, and the next heat had started, before the fault.
+        let hadComeToRest = latestArrivalTime <= fault.start
+        let hadNextHeatStarted = later.nextHeatStart <= fault.start
+        if hadComeToRest && hadNextHeatStarted { return nil }
+
+        return isDuringHeat(fault.start, later) ? fault.start : nil
     }
 }
 

@@ -8,7 +8,7 @@ extension RaceCourse {
         Dictionary(heats.filter { !$0.isInterrupted }.map { ($0.origin, 1) }, uniquingKeysWith: +)
     }
 
-    /// Returns the number of laps: the turns that every running node has had as the origin.
+    /// Returns the number of complete laps, which is the fewest turns of any running node.
     func lapCount(in cluster: ClusterSnapshot) -> Int {
         guard cluster.nodeStates.contains(.running) else { return 0 }
         // The next origin is a running node with the fewest turns.
@@ -32,15 +32,15 @@ extension RaceCourse {
 
     /// Returns the first running node with the fewest turns.
     ///
-    /// The order begins with the origin of the `worstCase`, or with n1 if there is none. It then
-    /// advances by a fixed stride, and wraps around. With 25 nodes the stride is 11, which gives
-    /// n1, n12, n23, n9 and so on.
+    /// The order begins with the origin that is expected to be slowest, the `worstCase`, or by
+    /// default with n1. It then advances by a fixed stride, and wraps around. With 25 nodes the
+    /// stride is 11, which gives n1, n12, n23, n9 and so on.
     func nextOrigin(in cluster: ClusterSnapshot) -> NodeID {
         let nodeCount = cluster.neighbors.count
         let stride = Self.stride(nodeCount: nodeCount)
-        let first = worstCase?.origin.index ?? 1
+        let firstOrigin = worstCase?.origin ?? NodeID(1)
         let order = (0..<nodeCount).lazy
-            .map { place in NodeID((first + place * stride) % nodeCount) }
+            .map { place in NodeID((firstOrigin.index + place * stride) % nodeCount) }
             .filter { cluster.nodeStates[$0.index] == .running }
 
         let counts = turnCounts
@@ -54,12 +54,11 @@ extension RaceCourse {
 
     /// Returns the distance between the numbers of successive origins.
     ///
-    /// The stride is roughly two fifths of the node count, so the order jumps back and forth
-    /// across the cluster. It is then raised until it is coprime to the node count, so that the
-    /// order visits every node before it repeats any.
+    /// The stride starts just above 41.4 % of the node count. Such a long stride makes the order
+    /// jump back and forth across the cluster. It is then raised until it is coprime to the node
+    /// count, so that the order visits every node before it repeats any.
     private static func stride(nodeCount: Int) -> Int {
-        let shareInThousandths = 414
-        var stride = nodeCount * shareInThousandths / 1_000 + 1
+        var stride = nodeCount * 414 / 1_000 + 1
         while stride > 1 && gcd(of: stride, nodeCount) > 1 { stride += 1 }
         return stride
     }

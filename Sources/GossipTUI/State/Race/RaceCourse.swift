@@ -23,7 +23,8 @@ struct RaceCourse: Hashable {
         case tie
     }
 
-    /// A cluster, and the origin from which its last node is farthest.
+    /// The cluster whose topology is predicted to be slowest, and the origin from which a value
+    /// needs the most hops there. The race begins at that origin, and the commentary points it out.
     struct WorstCase: Hashable {
         let side: Int
         let origin: NodeID
@@ -35,8 +36,7 @@ struct RaceCourse: Hashable {
 
     /// The heats so far, in order.
     private(set) var heats: [Heat] = []
-    /// The cluster whose links make it slowest, and its worst origin; nil if no cluster has links
-    /// that lead to every node.
+    /// The worst case of this race; nil if no cluster's topology predicts one.
     private(set) var worstCase: WorstCase?
 
     /// The times at which laps have ended. The results of a finished lap are final: a later fault
@@ -45,8 +45,14 @@ struct RaceCourse: Hashable {
 
     /// Creates the course of a race between `scenarios`.
     init(_ scenarios: [Scenario] = []) {
+        worstCase = Self.findWorstCase(among: scenarios)
+    }
+
+    /// Returns the worst case among the scenarios that use all their links, and are connected.
+    private static func findWorstCase(among scenarios: [Scenario]) -> WorstCase? {
+        var worstCase: WorstCase?
         var slowest = (time: TimeSpan.zero, diameter: 0)
-        for (side, scenario) in scenarios.enumerated() where Self.usesAllLinks(scenario) {
+        for (side, scenario) in scenarios.enumerated() where usesAllLinks(scenario) {
             // The profile predicts a flood, in which each node forwards a value to its neighbours.
             let profile = FloodProfile(scenario)
             guard let hops = profile.hops, let time = profile.worstLatency else { continue }
@@ -57,6 +63,7 @@ struct RaceCourse: Hashable {
                 worstCase = WorstCase(side: side, origin: hops.longest.origin)
             }
         }
+        return worstCase
     }
 
     /// Returns true if values travel over all links of the topology, so that it predicts the worst
@@ -71,10 +78,11 @@ struct RaceCourse: Hashable {
 
     // MARK: Following the clusters
 
-    /// Updates the heats from all clusters. `arrivals` returns the path of a value on one side.
+    /// Updates the heats from all clusters. `arrivalsOnSide` looks up where and when a value has
+    /// arrived in one cluster.
     mutating func updateHeats(
         _ clusters: [ClusterSnapshot], faults: [FaultLog.Period],
-        _ arrivals: (Int, ValueID) -> ValueArrivals?
+        _ arrivalsOnSide: (_ side: Int, _ value: ValueID) -> ValueArrivals?
     ) {
         let now = clusters[0].now
         let valueCount = clusters[0].valueCount
@@ -86,21 +94,21 @@ struct RaceCourse: Hashable {
         let firstNew = heats.last.map { $0.value.index + 1 } ?? 0
         for index in firstNew..<valueCount {
             let value = ValueID(index)
-            guard let path = arrivals(0, value) else { continue }
-            heats.append(Heat(of: value, along: path, clusterCount: clusters.count))
+            guard let arrivals = arrivalsOnSide(0, value) else { continue }
+            heats.append(Heat(of: value, along: arrivals, clusterCount: clusters.count))
         }
 
         // Update the heats that are not final.
         for index in heats.indices where heats[index].mayChange(at: now) {
-            let horizon = horizon(ofHeat: index)
-            heats[index].update(from: clusters, faults: faults, within: horizon, arrivals)
+            let laterEvents = laterEvents(afterHeat: index)
+            heats[index].update(from: clusters, faults: faults, laterEvents, arrivalsOnSide)
         }
     }
 
-    /// Returns the later events that limit which faults can interrupt a heat.
-    private func horizon(ofHeat index: Int) -> Heat.Horizon {
+    /// Returns the times at which the next heat started and the lap ended, after a given heat.
+    private func laterEvents(afterHeat index: Int) -> Heat.LaterEvents {
         let start = heats[index].start
-        return Heat.Horizon(
+        return Heat.LaterEvents(
             nextHeatStart: heats.dropFirst(index + 1).first?.start ?? .distantFuture,
             lapEnd: lapEnds.first { $0 > start } ?? .distantFuture)
     }

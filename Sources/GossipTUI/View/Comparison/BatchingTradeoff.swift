@@ -37,8 +37,8 @@ struct BatchingTradeoff {
     /// True if switching batching off has changed the load too, so that the sides cannot show what
     /// batches save.
     ///
-    /// Clients with a `pauseAfterSpread` send one value at a time, which leaves nothing to batch.
-    /// While batching is on, they therefore send a *burst* of several values at a time.
+    /// This happens with clients that pause after each spread. They send several values at a time
+    /// while batching is on, and single values once it is off.
     var didUnbatchingChangeLoad: Bool {
         let isBatchingOff = interval == .zero
         return isBatchingOff && snapshot.scenario.workload.pauseAfterSpread != nil
@@ -97,10 +97,8 @@ struct BatchingTradeoff {
     // MARK: Time
 
     /// Returns the effect on the latency: the two sides' maximum latencies once they are known, and
-    /// until then the wait at each hop.
-    ///
-    /// - Parameter followsMessageEffect: True to begin with "In return".
-    func latencyEffectWordings(followsMessageEffect: Bool) -> [String] {
+    /// until then the wait at each hop. If the longer interval was no slower, calls that luck.
+    func latencyEffectWordings(startsWithInReturn: Bool) -> [String] {
         let clauses: [String]
         if let maxima {
             let isLongerIntervalSlower =
@@ -113,7 +111,7 @@ struct BatchingTradeoff {
             clauses = waitAtEachHopClauses
         }
 
-        if followsMessageEffect { return clauses.map { "In return, \($0)." } }
+        if startsWithInReturn { return clauses.map { "In return, \($0)." } }
         return clauses.map { $0.prefix(1).uppercased() + "\($0.dropFirst())." }
     }
 

@@ -3,13 +3,28 @@ import Engine
 import Formats
 import Text
 
-/// The summary of a change of the batch interval. Batching is a trade-off: the bars and the first
-/// sentence show its effect on the messages, and the second sentence its effect on the latency.
+/// The summary of a change of the batch interval, which trades latency for fewer messages:
+///
+///     batches save messages                         titles
+///     messages per value, at 50 values a second     headings
+///     (old interval) ■■■■■■■■■■■■■■■■ 56            bars
+///     (new interval) ■■■■             14
+///     14 messages, not 56                           mainFigure
+///     Values that wait together share a message.    reasonWordings
+///     In return, the slowest value needs …          consequenceWordings
+///
 /// Each `[String]` is one text in several lengths, longest first.
 ///
 /// The two *sides* are the old interval and the new one. The bars come from a *control run*, a
 /// second simulation that repeats the same values with the old interval.
 extension ChangeSummary {
+    /// The effect of the longer interval on the number of messages, according to the bars.
+    private enum BatchingOutcome {
+        case saving
+        case noSaving
+        case unknown
+    }
+
     /// Fills in the summary, with the sentences of `BatchingTradeoff`.
     mutating func compareBatches(
         in comparison: Comparison, by measure: LatencyMeasure, with commands: ClusterCommands
@@ -19,49 +34,51 @@ extension ChangeSummary {
         let costBars = addCostBars(of: comparison, tradeoff, in: snapshot.scenario)
         let outcome = Self.outcome(of: tradeoff, by: costBars)
 
-        // Without a measured saving, the title only states the setting: "batches every 50 ms".
-        let subject = tradeoff.hasUnbatchedSide ? "batches" : "longer batches"
-        titles = [outcome == .saving ? "\(subject) save messages" : tradeoff.title]
+        switch outcome {
+        case .saving:
+            let subject = tradeoff.hasUnbatchedSide ? "batches" : "longer batches"
+            titles = ["\(subject) save messages"]
+            reasonWordings = tradeoff.messageEffectWordings
+        case .noSaving:
+            titles = [tradeoff.title]  // Only the setting: "batches every 50 ms".
+            reasonWordings = tradeoff.noSavingWordings
+        case .unknown:
+            titles = [tradeoff.title]
+            reasonWordings = tradeoff.messageEffectWordings
+        }
 
-        // The effect on the messages is a general rule, stated unless the bars contradict it.
-        let statesEffect = outcome != .noSaving
-        reasonWordings = statesEffect ? tradeoff.messageEffectWordings : tradeoff.noSavingWordings
-
-        // If the user must act first, say so: "Broadcast a value with … to compare."
-        let purposeWordings = ["see the effect of batches", "compare"]
-        let advice = comparison.nextStepAdvice(to: purposeWordings, with: commands)
-        consequenceWordings =
-            advice.isEmpty
-            ? tradeoff.latencyEffectWordings(followsMessageEffect: statesEffect) : advice
+        // If the user must act first, the last sentence says so: "Broadcast a value … to compare."
+        let advice = comparison.nextStepAdvice(
+            to: ["see the effect of batches", "compare"], with: commands)
+        if advice.isEmpty {
+            // "In return, …" would make no sense after the reason why nothing was saved.
+            consequenceWordings = tradeoff.latencyEffectWordings(
+                startsWithInReturn: outcome != .noSaving)
+        } else {
+            consequenceWordings = advice
+        }
     }
 
-    /// Adds the bars for the messages of both sides, with their heading and the main figure, and
-    /// returns them. Returns nil, and adds nothing, if there is nothing to compare.
+    /// Sets the `bars`, their `headings` and the `mainFigure`, and returns the bars. Returns nil,
+    /// and sets nothing, unless both sides have been measured under the same load.
     private mutating func addCostBars(
         of comparison: Comparison, _ tradeoff: BatchingTradeoff, in scenario: Scenario
     ) -> Pair<Bar>? {
-        let hasMeasuredValues = comparison.measuredSides != nil
-        guard hasMeasuredValues, let control = comparison.controlRunResult else { return nil }
-        // Clients that send one value at a time send bursts instead while batching is on. Once the
-        // bursts have ended, their single values cannot show what batches save.
-        guard !tradeoff.didUnbatchingChangeLoad else { return nil }
+        guard comparison.measuredSides != nil, let controlRun = comparison.controlRunResult,
+            !tradeoff.didUnbatchingChangeLoad
+        else { return nil }
 
         let names = comparison.change.difference.sideLabels.map(\.short)
-        let pair = Self.costBars(control.costs, named: names, in: scenario)
+        let pair = Self.costBars(controlRun.costs, named: names, in: scenario)
         bars = pair.both
         headings = Self.costHeadings(in: scenario)
-        let areCostsKnown = control.costs != nil
+        let areCostsKnown = controlRun.costs != nil
         if areCostsKnown {
-            mainFigure = (pair.changed.number, "messages, not \(pair.baseline.number)")
+            mainFigure = (
+                number: pair.changed.number, unit: "messages, not \(pair.baseline.number)"
+            )
         }
         return pair
-    }
-
-    /// The effect of the longer interval on the number of messages, according to the bars.
-    private enum BatchingOutcome {
-        case saving
-        case noSaving
-        case unknown
     }
 
     /// Returns what the `bars` say about the batches. They say nothing if both are empty, as for a
@@ -103,8 +120,8 @@ extension ChangeSummary {
         }
     }
 
-    /// Returns the heading of the `costBars`, in several lengths. It names the load if that has
-    /// bursts, or more than one value a second.
+    /// Returns the heading of the `costBars`, in several lengths. It names the load if clients
+    /// send several values at a time, or more than one a second.
     private static func costHeadings(in scenario: Scenario) -> [String] {
         if ChallengeLimits.areMeant(for: scenario) {
             return ["messages per operation, under the same load", "msgs/op, under the same load"]
@@ -113,6 +130,8 @@ extension ChangeSummary {
         let workload = scenario.workload
         let plain = "messages per value"
 
+        // Clients that pause after each spread send a *burst* of several values while batching is
+        // on, because a single value would leave nothing to batch.
         let sendsBursts = workload.rate > 0 && workload.pauseAfterSpread != nil
         if sendsBursts {
             return ["\(Workload.burstSize) values at a time", "\(Workload.burstSize) at once"]
