@@ -114,7 +114,7 @@ extension ScreenLayout {
         let frame = Rect(
             column: map.column + 1, row: map.row - 1, columns: max(0, map.columns - 2),
             rows: map.rows + 2)
-        place(.cluster, in: frame)
+        place(.cluster, inHiddenFrame: frame)
 
         if let sidePane, let side {
             let rowsInsideFrame = side.rows - 2

@@ -73,7 +73,7 @@ enum NodesView: DashboardView {
             leftColumn = [node, uplink]
             others = [load]
         }
-        layout.layOutColumns(
+        layout.layOutStacks(
             layout.isWide ? [leftColumn, others, [smallMap]] : [leftColumn, others + [smallMap]])
     }
 

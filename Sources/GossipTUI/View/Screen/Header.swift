@@ -10,8 +10,8 @@ import Text
 ///
 /// If space is tight, parts are dropped in this order: the details of faults, the scenario's
 /// phrases from right to left, the `endNote`, the speed, the program's name, and last the
-/// *essential* phrase. That is the bandwidth limit, which explains most of the latency, or else the
-/// first phrase, usually the topology.
+/// *essential* phrase. The essential phrase is the first one, here `grid`. If the scenario has a
+/// bandwidth limit, it is that limit instead, which explains most of the latency.
 struct Header {
     let context: ActionContext
     let clock: PlaybackClock
@@ -20,9 +20,12 @@ struct Header {
     private var cluster: ClusterState { context.cluster }
     private var snapshot: ClusterSnapshot { cluster.snapshot }
 
-    /// The width from which the header adds the word "speed". It is greater if the header also
-    /// shows the rate of a stream of values.
-    private var minColumnsForSpeedWord: Int { snapshot.scenario.workload.isRapidlyPaced ? 90 : 80 }
+    /// The width from which the header adds the word "speed".
+    private var minColumnsForSpeedWord: Int {
+        // A rapid workload gets a phrase such as `20 values/s`, which needs room too.
+        let showsValueRate = snapshot.scenario.workload.isRapidlyPaced
+        return showsValueRate ? 90 : 80
+    }
 
     private static let title = StyledText("GossipTUI", .title)
     private static let gap = StyledText.label("  ")
@@ -43,13 +46,14 @@ struct Header {
         canvas.write(right, column: max(0, width - right.columns - margin), row: 0, width: width)
     }
 
-    /// Returns the time, preceded by the playback and the `endNote` as far as they fit.
+    /// Returns the time, preceded by the `playbackText` and the `endNote` as far as they fit.
     private func rightPart(after left: StyledText, within width: Int) -> StyledText {
         // A mode may have a text of its own in place of the time.
         let time = StyledText.metric(
             context.mode.traits.headerClock ?? cluster.now.preciseClockText)
 
-        let hasSpeedWord = width >= minColumnsForSpeedWord && cluster.rivals.isEmpty
+        let showsSingleCluster = cluster.rivals.isEmpty
+        let hasSpeedWord = width >= minColumnsForSpeedWord && showsSingleCluster
         let withPlayback = playbackText(hasSpeedWord: hasSpeedWord) + Self.gap + time
         guard fits(left + withPlayback, within: width) else { return time }
 
@@ -102,6 +106,7 @@ struct Header {
 
     /// A note towards the end of the run; nil before that.
     private var endNote: StyledText? {
+        // Real nodes are the user's own programs, which run in place of simulated nodes.
         let isSimulated = cluster.realNodes == nil
         return switch cluster.phase {
         // A run with as many values as memory allows ends early.

@@ -17,70 +17,82 @@ import Text
 ///     grid · flood · gossip                                       (reworded)
 ///     grid · flood
 ///     grid
+///
+/// A scenario with a bandwidth limit has another ranking. The limit is never dropped, because it
+/// explains most of the latency. The dissemination ranks second, and the topology third:
+///
+///     grid · flood · 100 ms per link · 50 Mbit/s per node
+///     grid · flood · 50 Mbit/s per node
+///     flood · 50 Mbit/s per node
+///     50 Mbit/s per node
 extension HeaderPhrases {
-    /// Returns the abridged forms of `phrases`, in order of preference.
-    func shorterForms(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
+    /// A description of the scenario, such as `grid · flood`.
+    typealias Form = [ScenarioPhrase]
+
+    /// Returns the abridged forms of `whole`, in order of preference.
+    func shorterForms(of whole: Form) -> [Form] {
         // No abridged form mentions a repair that is built into the protocol.
-        let kept = phrases.filter { $0.topic != .ownRepair }
+        let kept = whole.filter { $0.topic != .ownRepair }
         guard let bandwidth = kept.first(where: { $0.topic == .bandwidth }) else {
-            return droppingFromEnd(kept, downToCount: 1)
+            return prefixes(of: kept)
         }
 
-        // A bandwidth limit is never dropped: it ends each form that would lack it.
-        let forms = droppingTopologyBeforeDissemination(kept).map { form in
+        // Abridge by the second ranking, and put the limit back where it was dropped.
+        let forms = formsDownToDissemination(of: kept).map { form in
             form.contains(bandwidth) ? form : form + [bandwidth]
         }
         return forms + [[bandwidth]]
     }
 
-    /// False if anti-entropy alone spreads the values.
+    /// True if nodes forward new values; false if anti-entropy alone spreads them.
     private var nodesForwardValues: Bool { !broadcastProtocol.rule.sendsNothing }
 
-    /// Returns ever shorter beginnings of `phrases`, each followed by its rewordings.
-    private func droppingFromEnd(_ phrases: [ScenarioPhrase], downToCount minCount: Int)
-        -> [[ScenarioPhrase]]
-    {
-        var forms: [[ScenarioPhrase]] = []
-        for count in stride(from: phrases.count, through: minCount, by: -1) {
-            let form = Array(phrases.prefix(count))
+    /// Returns ever shorter prefixes of `whole`, each followed by its rewordings. All have more
+    /// phrases than `longerThan`.
+    private func prefixes(of whole: Form, longerThan: Int = 0) -> [Form] {
+        var forms: [Form] = []
+        for count in stride(from: whole.count, to: longerThan, by: -1) {
+            let form = Array(whole.prefix(count))
             forms.append(form)
-            // If anti-entropy does all the work, its settings stay.
+            // If anti-entropy does all the work, its settings are too important to reword.
             if nodesForwardValues { forms += rewordings(of: form) }
         }
         return forms
     }
 
-    /// Returns forms like `droppingFromEnd`, but goes from `grid · flood` to `flood` instead of
-    /// `grid`, provided that the nodes forward values.
-    private func droppingTopologyBeforeDissemination(_ phrases: [ScenarioPhrase])
-        -> [[ScenarioPhrase]]
-    {
+    /// Returns ever shorter forms of `whole`, of which the last is the name of the dissemination.
+    /// If there is no dissemination to keep, returns the usual prefixes.
+    private func formsDownToDissemination(of whole: Form) -> [Form] {
         guard nodesForwardValues,
-            let index = phrases.lastIndex(where: { $0.topic == .dissemination })
-        else { return droppingFromEnd(phrases, downToCount: 1) }
+            let index = whole.lastIndex(where: { $0.topic == .dissemination })
+        else { return prefixes(of: whole) }
 
-        let throughDissemination = Array(phrases[...index])
-        let longerForms = droppingFromEnd(phrases, downToCount: throughDissemination.count + 1)
-        return longerForms + [throughDissemination, [phrases[index]], [bareDissemination]]
+        let withTopology = Array(whole[...index])  // grid · flood in rounds of 100 ms
+        let withoutTopology = [whole[index]]  // flood in rounds of 100 ms
+        let nameOnly = [bareDissemination]  // flood
+        let longerForms = prefixes(of: whole, longerThan: withTopology.count)
+        return longerForms + [withTopology, withoutTopology, nameOnly]
     }
 
     // MARK: Fewer words
 
     /// Returns the wordings of `form` that are tried before its last phrase is dropped.
-    private func rewordings(of form: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
+    private func rewordings(of form: Form) -> [Form] {
         guard let last = form.last else { return [] }
         if last.topic == .dissemination {
             let earlier = Array(form.dropLast())
             return shorterDisseminations.map { earlier + [$0] }
         }
 
-        // That anti-entropy or a fault is on matters more than the settings of the gossip.
-        let endsWithFaultOrLoss = last.topic == .other
-        guard endsWithFaultOrLoss || last.topic == .antiEntropy else { return [] }
-        let gossip = ScenarioPhrase(.antiEntropy, "gossip")
-        return [form.map { $0.topic == .antiEntropy ? gossip : $0 }]
+        // The gossip's settings are given up to save the mention of gossip, of faults or of loss.
+        // Unlike the latency or the load, faults and loss have no topic of their own.
+        let faultsOrLoss = ScenarioPhrase.Topic.other
+        guard last.topic == .antiEntropy || last.topic == faultsOrLoss else { return [] }
+        let bareGossip = ScenarioPhrase(.antiEntropy, "gossip")
+        return [form.map { $0.topic == .antiEntropy ? bareGossip : $0 }]
     }
 
+    /// The wordings of the dissemination in fewer words, in order of preference.
     private var shorterDisseminations: [ScenarioPhrase] {
         var phrases: [ScenarioPhrase] = []
         if let plainBatches { phrases.append(plainBatches) }

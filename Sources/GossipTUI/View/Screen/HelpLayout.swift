@@ -20,8 +20,10 @@ struct HelpLayout {
     private static let minColumnsForThreeStrips = 116
     /// The columns between two strips.
     private static let gap = 2
-    /// The columns of the frame's border and padding, on both sides together.
-    private static let borderColumns = 4
+    /// The blank columns inside the frame: one on the left of the strips, and one on the right.
+    private static let paddingColumns = 2
+    /// The columns of the frame's left and right edges.
+    private static let borderColumns = 2
     /// The rows of the frame's upper and lower edges.
     private static let borderRows = 2
 
@@ -35,7 +37,8 @@ struct HelpLayout {
             case Self.minColumnsForTwoStrips...: 2
             default: 1
             }
-        let width = min(Self.maxStripWidth, (room.columns - Self.gap * stripCount) / stripCount)
+        let textColumns = room.columns - Self.blankColumns(stripCount: stripCount)
+        let width = min(Self.maxStripWidth, textColumns / stripCount)
         guard width >= Self.minStripWidth, room.rows >= 1 else { return nil }
 
         let blocks: [Block] = sections.map { section in
@@ -54,7 +57,12 @@ struct HelpLayout {
 
     /// The width of the strips and the gaps between them, with the frame.
     var framedWidth: Int {
-        strips.count * stripWidth + (strips.count - 1) * Self.gap + Self.borderColumns
+        strips.count * stripWidth + Self.blankColumns(stripCount: strips.count) + Self.borderColumns
+    }
+
+    /// Returns the columns of the gaps between the strips, and of the padding beside them.
+    private static func blankColumns(stripCount: Int) -> Int {
+        (stripCount - 1) * gap + paddingColumns
     }
 
     /// Returns the first column of a strip, counted from that of the first strip.
@@ -77,8 +85,8 @@ struct HelpLayout {
         if stripCount == 3 { tops.append(remaining.removeFirst()) }
 
         var bottoms = balanced(remaining, over: stripCount)
-        // Few blocks may leave the last strip unused.
-        if bottoms.count < stripCount { bottoms.append([]) }
+        // `balanced` may use fewer strips, but each top needs a bottom.
+        while bottoms.count < stripCount { bottoms.append([]) }
 
         // The bottoms begin in the same row, after a blank line below the longest top.
         let topHeight = height(of: tops) + 1

@@ -2,14 +2,16 @@ import Drawing
 import Engine
 
 /// The outcome of a judged run, below the header in every view: in one line, or for a projector in
-/// large letters. Each `Outcome` has a word, such as `3d NOT PASSED`, and a reason.
+/// large letters. Each `Outcome` has a `word` and a `reason`. For a run that has failed the
+/// challenge named "3d", the word is `3d NOT PASSED`:
 ///
 /// ```
 ///  challenge  3d NOT PASSED  77.6 msgs/op, limit 30
+///  └heading┘  └── word ───┘  └───── reason ─────┘
 /// ```
 struct OutcomeBar {
     let outcomes: [Outcome]
-    /// The word before the outcomes, if there is room; empty for none.
+    /// The label before the outcomes, if there is room; empty for none.
     var heading = ""
     /// A key that is useful after this outcome; omitted if there is no room.
     var hint: StyledText?
@@ -88,24 +90,36 @@ struct OutcomeBar {
     }
 }
 
-/// The styles for an outcome's status: neutral while it is open, then usually green or red.
+/// The styles of an outcome's word, by the state of the limit that the run had to keep.
 extension LimitStatus {
-    /// The style of large letters. It avoids `.fail`, which is underlined on a screen without
-    /// colours: a large letter has several rows, so the underlines would run through it.
     fileprivate var largeLetterStyle: Style {
         switch self {
-        case .unmeasured: .metric
-        case .kept: .informed
-        case .broken: .cut
+        case .unmeasured: .openLetters
+        case .kept: .passedLetters
+        case .broken: .failedLetters
         }
     }
 
-    /// The style of a word on a coloured background.
+    /// The style of a *badge*: a word on a coloured background.
     fileprivate var badgeStyle: Style {
         switch self {
-        case .unmeasured: .selected
-        case .kept: .holder
-        case .broken: .outdated
+        case .unmeasured: .openBadge
+        case .kept: .passedBadge
+        case .broken: .failedBadge
         }
     }
+}
+
+/// Styles that are borrowed from other parts of the screen for their colours alone: neutral while
+/// the outcome is open, then usually green for passed and red for failed.
+extension Style {
+    fileprivate static let openBadge = Style.selected
+    fileprivate static let passedBadge = Style.holder
+    fileprivate static let failedBadge = Style.outdated
+
+    fileprivate static let openLetters = Style.metric
+    fileprivate static let passedLetters = Style.informed
+    // Not `.fail`, which is underlined on a screen without colours: a large letter has several
+    // rows, so the underlines would run through it.
+    fileprivate static let failedLetters = Style.cut
 }

@@ -5,8 +5,8 @@ import Text
 /// The panes of the `Screen`. `ScreenLayout` gives each `PaneKind` either a *slot*, which has a
 /// frame, or on a small screen one line for a summary. The kind `.cluster` is the map.
 extension Screen {
-    /// The screen widths at which the list of views names the key for the next view, because the
-    /// map's footer may have no room for it.
+    /// The screen widths at which the row of views also names the key for the next view, because
+    /// the map's footer may have no room for it. Narrower screens go without this extra hint.
     private static let widthsWithKeyInViewBar = 80..<89
     /// The least width that a pane is offered for its summary. A shorter line cuts the summary off.
     private static let minSummaryColumns = 12
@@ -28,10 +28,8 @@ extension Screen {
     func drawLessonPanes(on canvas: inout Canvas) {
         let layout = ScreenLayout(state)
         for slot in layout.slots {
-            // The layout puts the unseen upper edge of the lesson's own map above the body.
-            let isFramelessMap = slot.pane == .cluster && slot.frame.row < layout.body.row
-            if isFramelessMap {
-                makePane(.cluster, in: layout).draw(on: &canvas, in: slot.frame.insideBorder)
+            if slot.hidesFrame {
+                makePane(slot.pane, in: layout).draw(on: &canvas, in: slot.frame.insideBorder)
             } else {
                 draw(slot, of: layout, on: &canvas)
             }
@@ -55,7 +53,7 @@ extension Screen {
         layout.viewBar?.draw(on: &canvas, key: needsKey ? state.keys.label(for: .view(.next)) : nil)
 
         if let edge = layout.trafficCounterArea {
-            // The statistics and a comparison of batch intervals have their own count of messages.
+            // The statistics and a comparison of batch intervals already show the cost in messages.
             let comparesBatching = cluster.comparison?.change.kind == .batching
             let isCostShownElsewhere = layout.hasFrame(for: .statistics) || comparesBatching
             TrafficCounter(snapshot: cluster.snapshot, showsCost: !isCostShownElsewhere).draw(
@@ -72,11 +70,15 @@ extension Screen {
             let area = canvas.bounds.line(line.row).inset(columns: 1)
             let pane = makePane(line.pane, in: layout)
             let room = max(Self.minSummaryColumns, area.columns - heading.columns)
-            let fitting = pane.summary(within: room)
-            // If no form of the summary fits, the longest form is cut off at the end of the line.
-            let summary = fitting.columns > 0 ? fitting : pane.summary(within: .max)
-            canvas.writeLine(heading + summary, in: area)
+            canvas.writeLine(heading + summary(of: pane, preferablyWithin: room), in: area)
         }
+    }
+
+    /// Returns the pane's summary in a form that fits into `columns`, or else in its longest form.
+    private func summary(of pane: any Pane, preferablyWithin columns: Int) -> StyledText {
+        // A pane returns an empty text if no form of its summary fits.
+        let fitting = pane.summary(within: columns)
+        return fitting.columns > 0 ? fitting : pane.summary(within: .max)
     }
 
     /// Writes a hint in the body's last row, if the summary lines leave that row free.

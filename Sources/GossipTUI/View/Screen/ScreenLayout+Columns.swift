@@ -1,6 +1,6 @@
 import Drawing
 
-/// The rows that a pane asks for in a column of panes; see `ScreenLayout.layOutColumns`.
+/// The rows that a pane asks for in a *stack*: panes one above the other.
 struct PaneClaim {
     /// A small map.
     static let map = PaneClaim(.cluster, rows: 14, weight: 2)
@@ -18,22 +18,23 @@ struct PaneClaim {
     }
 }
 
-/// The layouts from which a `DashboardView` chooses: one pane, or columns of as many panes as fit.
-/// The main pane is the pane that the user has asked for.
+/// The layouts from which a `DashboardView` chooses: one pane, or up to three stacks side by side.
+///
+/// One pane of the view is the *main pane*, which gets its room first. It is the view's default
+/// pane, unless the user has requested another by name. Widths are in `columns` of characters.
 extension ScreenLayout {
-    /// The narrowest screen on which panes stand side by side.
-    private static let minColumnsSideBySide = 76
-    /// The width of each column without the main pane, in percent, if there are three columns.
+    /// The narrowest screens for two and for three stacks.
+    private static let minWidthForTwoStacks = 76
+    private static let minWidthForThreeStacks = 150
+    /// The width of each stack without the main pane, in percent, if there are three stacks.
     private static let sidePercentOfThree = 31
-    /// The rows that the main pane gets beyond its minimum if the user has asked for that very
-    /// pane, and not merely for its view.
-    private static let rowsForRequestedPane = 7
+    /// The rows that the main pane gets beyond its claim if the user has requested it by name.
+    private static let extraRowsForRequestedPane = 7
     /// The width of a small map beside another pane, in percent of the screen.
     private static let smallMapPercent = 36
-    private static let minColumnsForThree = 150
 
-    /// True if the screen has room for three columns.
-    var isWide: Bool { columns >= Self.minColumnsForThree }
+    /// True if the screen has room for three stacks.
+    var isWide: Bool { columns >= Self.minWidthForThreeStacks }
 
     /// Gives the whole body to the main pane.
     mutating func fillWithMainPane() {
@@ -41,21 +42,21 @@ extension ScreenLayout {
         stack([(content.mainPane, body.rows - 2)], in: body)
     }
 
-    /// Places one pane, beside a small map if the screen has at least `minColumns`.
-    mutating func layOutBesideMap(_ pane: PaneKind, from minColumns: Int) {
-        let paneColumn = [PaneClaim(pane, rows: 1, weight: 1)]
-        let mapColumn = [PaneClaim.map]
-        let claims = columns >= minColumns ? [mapColumn, paneColumn] : [paneColumn]
-        layOutColumns(claims, sidePercent: Self.smallMapPercent)
+    /// Places one pane, beside a small map if the screen is at least `minWidth` wide.
+    mutating func layOutBesideMap(_ pane: PaneKind, from minWidth: Int) {
+        let paneStack = [PaneClaim(pane, rows: 1, weight: 1)]
+        let mapStack = [PaneClaim.map]
+        let claims = columns >= minWidth ? [mapStack, paneStack] : [paneStack]
+        layOutStacks(claims, sidePercent: Self.smallMapPercent)
     }
 
-    /// Places up to three *stacks* of panes side by side. Each lists its panes from the most
+    /// Places up to three stacks of panes side by side. Each lists its panes from the most
     /// important to the least. The main pane's stack is the widest; of two stacks, the other has
     /// `sidePercent` of the width. A narrow screen joins all panes in one stack.
-    mutating func layOutColumns(_ claims: [[PaneClaim]], sidePercent: Int = 45) {
+    mutating func layOutStacks(_ claims: [[PaneClaim]], sidePercent: Int = 45) {
         // Leave out the panes that the run does not have, and the stacks that are then empty.
         var stacks = claims.map { panes in panes.filter { $0.rows > 0 } }.filter { !$0.isEmpty }
-        if columns < Self.minColumnsSideBySide { stacks = [Array(stacks.joined())] }
+        if columns < Self.minWidthForTwoStacks { stacks = [Array(stacks.joined())] }
 
         let mainIndex = stacks.firstIndex { $0.contains { $0.pane == content.mainPane } }
         guard let mainIndex else { return fillWithMainPane() }
@@ -112,13 +113,13 @@ extension ScreenLayout {
         return grants.filter { $0.rows != 0 }
     }
 
-    /// Returns the rows of a claim, and more for a pane that the user has asked for by name.
+    /// Returns the rows of a claim, and more for a pane that the user has requested by name.
     private func minimumRows(of claim: PaneClaim) -> Int {
-        guard claim.pane == content.mainPane else { return claim.rows }
-        // A view opens with its default pane as the main pane. Any other was asked for by name.
-        let defaultPane = claim.pane.view.defaultMainPane
-        return claim.pane == defaultPane ? claim.rows : claim.rows + Self.rowsForRequestedPane
+        let isRequested = claim.pane == content.mainPane && !isDefaultOfItsView(claim.pane)
+        return isRequested ? claim.rows + Self.extraRowsForRequestedPane : claim.rows
     }
+
+    private func isDefaultOfItsView(_ pane: PaneKind) -> Bool { pane == pane.view.defaultMainPane }
 
     /// Adds `rows` to the panes by their weights. If no pane has a weight, the last takes them all.
     /// `grants` must not be empty.

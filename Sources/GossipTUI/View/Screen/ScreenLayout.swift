@@ -13,9 +13,12 @@ import Drawing
 ///  footer
 /// ```
 ///
-/// The current `DashboardView` fills the body by calling `stack`, `place` and `addSummaryLines`. A
-/// pane that does not fit is reduced to a summary line or omitted. The *main pane*, which the user
-/// has asked for, is the last to give way. The pane `.cluster` is the map.
+/// `content.surroundings` decides where the body is: as in this picture, or among the title and
+/// text of a lesson. `content.bodyKind` decides what fills it. Usually the current `DashboardView`
+/// does, by calling `stack` and `addSummaryLines`.
+///
+/// A pane that does not fit is reduced to a summary line or omitted. The *main pane*, which the
+/// user has asked for, is the last to give way. The pane `.cluster` is the map.
 struct ScreenLayout: Hashable {
     /// A pane with a frame.
     struct Slot: Hashable {
@@ -24,6 +27,8 @@ struct ScreenLayout: Hashable {
         var frame: Rect
         /// True if the slot is the top of its stack.
         var isFirst: Bool
+        /// True if only the inside of the frame is drawn, as for the map of a lesson.
+        var hidesFrame = false
     }
 
     /// A pane reduced to one line.
@@ -58,7 +63,9 @@ struct ScreenLayout: Hashable {
         self.content = content
 
         switch content.bodyKind {
-        case .view, .minimalRun: layOutView()
+        case .view: layOutView()
+        // The smallest run that still fails is shown as one more pane of the map view.
+        case .minimalRun: layOutView()
         case .chapter(let view): layOutLesson(view)
         // Several clusters side by side have a layout of their own, without panes.
         case .clusters: break
@@ -88,7 +95,12 @@ struct ScreenLayout: Hashable {
 
     // MARK: Areas of the screen
 
-    var isLesson: Bool { content.surroundings != .main }
+    var isLesson: Bool {
+        switch content.surroundings {
+        case .main: false
+        case .lesson: true
+        }
+    }
 
     /// The area for the panes. It begins below the header, the outcome and the `FailureBox`, and
     /// ends above the timeline or the footer. A lesson has its own area.
@@ -167,9 +179,9 @@ struct ScreenLayout: Hashable {
         }
     }
 
-    /// Gives a pane exactly this frame.
-    mutating func place(_ pane: PaneKind, in frame: Rect) {
-        slots.append(Slot(pane: pane, frame: frame, isFirst: true))
+    /// Gives a pane exactly this frame, whose border is not drawn.
+    mutating func place(_ pane: PaneKind, inHiddenFrame frame: Rect) {
+        slots.append(Slot(pane: pane, frame: frame, isFirst: true, hidesFrame: true))
     }
 
     /// Gives panes one line each, from `row` down to the end of the body.

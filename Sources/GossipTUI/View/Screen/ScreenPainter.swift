@@ -9,7 +9,8 @@ import Engine
 ///                └─ about 0.1 s ┘                     m: the same canvas, with the messages moved
 ///
 /// A frame `m` is a *partial redraw*. It leaves out new messages that would visibly contradict the
-/// rest of the canvas, such as its count of the messages in flight.
+/// rest of the canvas, such as its count of the messages in flight. It thus combines two states:
+/// the *drawn* state of the last `F`, and the messages of the *present* state.
 struct ScreenPainter {
     /// The wall-clock seconds between full redraws: just under 0.1, to allow for jitter.
     private static let fullRedrawInterval = 0.09
@@ -19,8 +20,8 @@ struct ScreenPainter {
 
     /// The latest frame, in Unicode; nil if the next frame must be a full redraw.
     private var latest: Canvas?
-    /// The state of the latest full redraw. `@Indirect` stores this large value on the heap.
-    @Indirect private var fullRedrawState: RunState?
+    /// The state that the latest full redraw shows. `@Indirect` keeps this large value on the heap.
+    @Indirect private var drawnState: RunState?
     /// The time of the latest full redraw, in seconds.
     private var fullRedrawTime = 0.0
 
@@ -35,7 +36,7 @@ struct ScreenPainter {
     }
 
     private mutating func fullRedraw(of state: DashboardState, at time: Double) -> Canvas {
-        fullRedrawState = state.run
+        drawnState = state.run
         fullRedrawTime = time
         return Screen(state: state).unicodeCanvas
     }
@@ -48,44 +49,67 @@ struct ScreenPainter {
         }
 
         // `take()` moves the canvas out of `latest`, so that drawing on it does not copy it.
-        guard var canvas = latest.take(), let moved = movingOnlyMessages(of: state) else {
-            return nil
-        }
-        let isDrawn = Screen(state: moved).redrawClusters(on: &canvas)
-        return isDrawn ? canvas : nil
+        guard var canvas = latest.take(), let drawn = drawnState,
+            hasSameLinks(drawn, state.run), !wouldMissMessage(of: state.run, after: drawn)
+        else { return nil }
+
+        let combined = combining(drawn, withMessagesOf: state)
+        let didRedraw = Screen(state: combined).redrawClusters(on: &canvas)
+        return didRedraw ? canvas : nil
     }
 
-    /// Returns `state` with the nodes and values of the latest full redraw; nil if there is none,
-    /// if its clusters have other links, or if it could not show a short-lived message.
-    private func movingOnlyMessages(of state: DashboardState) -> DashboardState? {
-        guard let drawn = fullRedrawState else { return nil }
-        let old = drawn.cluster.snapshots
-        let new = state.run.cluster.snapshots
-        guard old.elementsEqual(new, by: { $0.neighbors == $1.neighbors }) else { return nil }
+    // MARK: Conditions for a partial redraw
 
+    private func hasSameLinks(_ drawn: RunState, _ present: RunState) -> Bool {
+        drawn.cluster.snapshots.elementsEqual(present.cluster.snapshots) {
+            $0.neighbors == $1.neighbors
+        }
+    }
+
+    /// Returns true if a message that is now in flight needs a full redraw to be seen at all.
+    ///
+    /// While the messages are few, a partial redraw shows no new ones. A message that is sent after
+    /// one full redraw and arrives before the next would then appear in no frame.
+    private func wouldMissMessage(of present: RunState, after drawn: RunState) -> Bool {
         // The two instants are in simulated time.
         let lastRedraw = drawn.cluster.now
         let nextRedraw =
-            lastRedraw + state.run.clock.speed.simulatedSpan(of: Self.maxWallTimeBetweenRedraws)
-        if wouldMissMessage(in: new, between: lastRedraw, and: nextRedraw) { return nil }
+            lastRedraw + present.clock.speed.simulatedSpan(of: Self.maxWallTimeBetweenRedraws)
+        return present.cluster.snapshots.contains { snapshot in
+            snapshot.hasFewMessages
+                && snapshot.messages.contains {
+                    $0.sentAt > lastRedraw && $0.arrivesAt < nextRedraw
+                }
+        }
+    }
 
+    // MARK: The state of a partial redraw
+
+    /// Returns a state with the nodes and values of `drawn`, and the messages of `present`.
+    private func combining(_ drawn: RunState, withMessagesOf present: DashboardState)
+        -> DashboardState
+    {
         let shownValue = drawn.selection.value
-        let moved = zip(old, new).map { drawnSnapshot, present in
-            drawnSnapshot.withMessagesAdvanced(to: present, shownValue: shownValue)
+        let snapshots = zip(drawn.cluster.snapshots, present.run.cluster.snapshots).map {
+            drawnSnapshot, presentSnapshot in
+            drawnSnapshot.withMessagesAdvanced(to: presentSnapshot, shownValue: shownValue)
         }
 
         // The first snapshot is that of the user's cluster. Any others are its rivals in a race.
-        var state = state
-        state.run.cluster.snapshot = moved[0]
-        state.run.cluster.rivals = Array(moved.dropFirst())
-        restoreSharedData(from: drawn, in: &state)
-        return state
+        var combined = present
+        combined.run.cluster.snapshot = snapshots[0]
+        combined.run.cluster.rivals = Array(snapshots.dropFirst())
+        restoreSharedData(from: drawn, in: &combined)
+        return combined
     }
 
     /// Resets data that both the map and the panes read. The panes stay as they were `drawn`, and
     /// the map must agree with them.
     private func restoreSharedData(from drawn: RunState, in state: inout DashboardState) {
+        // Measurements beyond the snapshot, such as the path of a value.
         state.run.cluster.details = drawn.cluster.details
+
+        // The effect of the user's latest change: in figures, and as a broadcast on the map.
         state.run.cluster.comparison = drawn.cluster.comparison
         state.run.cluster.demonstration = drawn.cluster.demonstration
 
@@ -96,18 +120,5 @@ struct ScreenPainter {
 
         // The mode of a race holds its results so far.
         if case .race = state.run.mode, case .race = drawn.mode { state.run.mode = drawn.mode }
-    }
-
-    /// Returns true if a message that is now in flight needs a full redraw to be seen at all.
-    ///
-    /// While the messages are few, a partial redraw shows no new ones. A message that is sent after
-    /// one full redraw and arrives before the next would then appear in no frame.
-    private func wouldMissMessage(
-        in snapshots: [ClusterSnapshot], between lastRedraw: Instant, and nextRedraw: Instant
-    ) -> Bool {
-        snapshots.contains { present in
-            present.hasFewMessages
-                && present.messages.contains { $0.sentAt > lastRedraw && $0.arrivesAt < nextRedraw }
-        }
     }
 }

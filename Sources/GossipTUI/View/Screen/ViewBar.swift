@@ -16,6 +16,11 @@ struct ViewBar {
     /// row then calls that view `spread`.
     let showsBroadcastTree: Bool
 
+    /// The views of the full row, as in the picture above.
+    private static let allViews = ViewKind.allCases
+    /// The other name of the map view. It is not one of `allViews`.
+    private static let broadcastTreeName = ViewKind.spread.rawValue
+
     /// The views with their cells, left to right.
     var entries: [(view: ViewKind, area: Rect)] {
         // The names stand between the corners, and begin after one column of the edge: `╰─`.
@@ -32,15 +37,15 @@ struct ViewBar {
 
     /// Returns all views if their names fit, or else the current view if its name fits, or none.
     private func views(fitting width: Int) -> [ViewKind] {
-        let columnsOfAll = ViewKind.allCases.reduce(0) { $0 + columns(of: $1) }
-        if columnsOfAll <= width { return ViewKind.allCases }
+        let columnsOfAll = Self.allViews.reduce(0) { $0 + columns(of: $1) }
+        if columnsOfAll <= width { return Self.allViews }
         return columns(of: current) <= width ? [current] : []
     }
 
     /// Returns the view at `point`; nil if there is none.
     func view(at point: Point) -> ViewKind? { entries.first { $0.area.contains(point) }?.view }
 
-    /// Draws the views, and after them the `key` for the next view unless that is nil.
+    /// Draws the views, and after them the `key` for the next view if one is given and fits.
     func draw(on canvas: inout Canvas, key: String? = nil) {
         if let key, let last = entries.last?.area {
             let rest = edge.droppingColumns(last.endColumn)
@@ -55,8 +60,7 @@ struct ViewBar {
     }
 
     private func name(of view: ViewKind) -> String {
-        let isSpread = view == .map && showsBroadcastTree
-        return isSpread ? ViewKind.spread.rawValue : view.rawValue
+        view == .map && showsBroadcastTree ? Self.broadcastTreeName : view.rawValue
     }
 
     /// Returns the width of a view's name with its brackets or spaces.

@@ -14,8 +14,7 @@ import Text
 /// ```
 struct ChallengePane: Pane {
     let snapshot: ClusterSnapshot
-    /// The challenges to judge by: at most one, or 3d and 3e together. A run with the cluster and
-    /// load of 3d and 3e is never judged by just one of the two.
+    /// The challenges to judge by: none, one that the user has chosen, or both 3d and 3e.
     let challenges: [BroadcastChallenge]
 
     let title = "challenge"
@@ -46,7 +45,7 @@ struct ChallengePane: Pane {
         canvas.write(text, wrappedIn: area, style: .label)
     }
 
-    /// The explanation: of missing values, or else of excesses, or else of gaps.
+    /// The explanation: of missing values, of excesses, of gaps, or else that all is well.
     private var text: String {
         if let textOnMissingValues { return textOnMissingValues }
 
@@ -56,7 +55,8 @@ struct ChallengePane: Pane {
         if let text = textOnExcesses(in: verdicts) { return text }
 
         // 3d and 3e prescribe the same cluster and load, so the first verdict speaks for both.
-        return verdicts.first.map(textWithoutExcess) ?? ""
+        guard let verdict = verdicts.first else { return "" }
+        return textOnGaps(in: verdict) ?? textWhileAllIsWell(verdict)
     }
 
     /// A sentence for each group of missing values, and advice; nil if none are missing.
@@ -92,8 +92,8 @@ struct ChallengePane: Pane {
             excess.cause(in: snapshot.scenario)
         }
 
-        // If the latency is too high and nodes are keeping values back, say so instead. Flooding,
-        // in which a node sends each value to all its neighbours, is explained by its settings.
+        // For flooding (sending each value to all neighbours), that sentence already names the hops
+        // and the waits. For other protocols it is vague, and held-back values say more.
         let isAboutLatency = excess.metric != .messagesPerOperation
         let isFlooding = snapshot.scenario.broadcastProtocol.rule.floods
         guard isAboutLatency, !isFlooding, let heldBackValues else { return causeInSettings }
@@ -109,29 +109,40 @@ struct ChallengePane: Pane {
         }
     }
 
-    /// Returns why a run that exceeds no limit cannot be judged, or else that all is well.
-    private func textWithoutExcess(_ verdict: ChallengeVerdict) -> String {
-        // A figure that is lacking while values are incomplete is taken as the start of the run.
-        let lacksFigure = verdict.gaps.contains(.unmeasured)
-        if lacksFigure,
-            let largestIncompleteGroup = snapshot.valueStates.incompleteCountsByState.first
-        {
-            return "No value has reached every node yet; \(largestIncompleteGroup.text)."
-        }
+    // MARK: Runs that exceed no limit
+
+    /// Returns why the run cannot be judged; nil if no gap is worth naming at present.
+    private func textOnGaps(in verdict: ChallengeVerdict) -> String? {
+        if let text = textOnFirstValues(verdict) { return text }
         if verdict.gaps.contains(.faults) { return "The limits are for runs without faults." }
 
-        // Other gaps are named once the run has ended, or at once if the run does not have the
+        // The remaining gaps are named once the run has ended, or at once if the run lacks the
         // cluster and the load for which the limits are meant.
-        let hasOtherLoad = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
-        if snapshot.phase == .finished || hasOtherLoad, let mainReason = verdict.reasons.first {
-            return "The run is not judged: \(mainReason)."
-        }
+        let hasOtherSetup = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
+        guard snapshot.phase == .finished || hasOtherSetup else { return nil }
+        guard let firstGapText = verdict.reasons.first else { return nil }
+        return "The run is not judged: \(firstGapText)."
+    }
 
+    /// Returns where most values are while the run waits for its first measurement; nil once all
+    /// metrics are measured, or if no value is *incomplete*, that is, still lacking at some node.
+    private func textOnFirstValues(_ verdict: ChallengeVerdict) -> String? {
+        guard verdict.gaps.contains(.unmeasured),
+            let largestGroup = snapshot.valueStates.incompleteCountsByState.first
+        else { return nil }
+        return "No value has reached every node yet; \(largestGroup.text)."
+    }
+
+    /// Returns the text for a run against which nothing speaks so far.
+    private func textWhileAllIsWell(_ verdict: ChallengeVerdict) -> String {
         guard hasLimits else {
             return "This challenge has no limits: every node must have every value in the end."
         }
         // The challenges measure latency by the clients' reads.
-        if lacksFigure { return "Client reads will show how fast values spread." }
+        let awaitsReads = verdict.gaps.contains(.unmeasured)
+        if awaitsReads { return "Client reads will show how fast values spread." }
+
+        // A run with the cluster and the load for these limits is judged by both 3d and 3e.
         return "Everything is below the limits of both challenges."
     }
 

@@ -49,41 +49,23 @@ extension LatencyPane {
 
     // MARK: The histogram's own figures
 
-    /// Returns the histogram's quantiles or, in their place, the `outstandingDeliveriesLine`; nil
-    /// if that line would be a second warning.
+    /// Returns the histogram's quantiles or, while it is too early for them, a count of the
+    /// deliveries that are blocked or pending.
     private func ownLine(width: Int, hasWarning: Bool) -> StyledText? {
-        guard measure == .delivery, let outstandingDeliveriesLine else {
-            return quantilesAndLateCount(width: width)
+        guard measure == .delivery else { return quantilesAndLateCount(width: width) }
+        if let blockedDeliveriesWarning {
+            // The pane shows one warning at most.
+            return hasWarning ? nil : blockedDeliveriesWarning
         }
-        let blockedCount = progressOfFirstValues?.backlog.blocked.deliveryCount ?? 0
-        let isSecondWarning = hasWarning && blockedCount > 0
-        return isSecondWarning ? nil : outstandingDeliveriesLine
-    }
-
-    /// The line `12 deliveries pending` or `5 deliveries blocked`; nil if neither applies.
-    ///
-    /// It stands in for the quantiles at the start of a run and after a change of the settings.
-    /// Only the quickest deliveries have happened then, so quantiles would be too low.
-    var outstandingDeliveriesLine: StyledText? {
-        guard let progress = progressOfFirstValues else { return nil }
-        func words(_ count: Backlog.Count, _ state: String) -> String {
-            "\(count.deliveryCount.grouped("delivery", plural: "deliveries")) \(state)"
-        }
-
-        let blocked = progress.backlog.blocked
-        if blocked.deliveryCount > 0 {
-            return StyledText(words(blocked, progress.blockedDeliveriesWord), .lagging)
-        }
-
-        let pending = progress.backlog.pending
-        let isTooEarlyForQuantiles = pending.deliveryCount > 0 && !progress.hasEnoughFinishedValues
-        return isTooEarlyForQuantiles ? .label(words(pending, "pending")) : nil
+        return pendingDeliveriesLine ?? quantilesAndLateCount(width: width)
     }
 
     /// Returns the quantiles of the histogram, and the number of deliveries that a fault delayed.
     private func quantilesAndLateCount(width: Int) -> StyledText {
-        // A lesson's text speaks of the true median, which that of the deliveries would contradict.
-        let showsOnlyMaximum = omitsMedian || (isInLesson && measure == .delivery)
+        // "Median" in a lesson's text means the true median, and that of the deliveries differs.
+        let medianWouldContradictLesson = isInLesson && measure == .delivery
+        // `omitsMedian` is set while a median could pass for the answer to a lesson's question.
+        let showsOnlyMaximum = omitsMedian || medianWouldContradictLesson
         let figures =
             showsOnlyMaximum
             ? maximum(of: latencies)
@@ -101,6 +83,35 @@ extension LatencyPane {
         if showsTwoMeasures && width >= Self.minColumnsForName { return Self.name(of: measure) }
         // Without its name, a stable median would pass for the true median of a lesson's text.
         return isInLesson && measure == .stable ? "stable " : ""
+    }
+
+    // MARK: Before there are quantiles
+
+    // The *first values* are those since the start of the run or the latest change of the settings.
+    // Until one of them has reached every node, only the quickest deliveries have happened, so
+    // quantiles would be too low. After that, `progressOfFirstValues` is nil.
+
+    /// The line that stands in for the quantiles of the deliveries; nil if there is none.
+    var outstandingDeliveriesLine: StyledText? { blockedDeliveriesWarning ?? pendingDeliveriesLine }
+
+    /// A line such as `5 deliveries blocked`; nil if no delivery of the first values is blocked.
+    private var blockedDeliveriesWarning: StyledText? {
+        guard let progress = progressOfFirstValues else { return nil }
+        let blocked = progress.backlog.blocked
+        guard blocked.deliveryCount > 0 else { return nil }
+        return StyledText("\(deliveries(in: blocked)) \(progress.blockedDeliveriesWord)", .lagging)
+    }
+
+    /// A line such as `12 deliveries pending`; nil if none are, or if enough values have finished.
+    private var pendingDeliveriesLine: StyledText? {
+        guard let progress = progressOfFirstValues else { return nil }
+        let pending = progress.backlog.pending
+        guard pending.deliveryCount > 0, !progress.hasEnoughFinishedValues else { return nil }
+        return .label("\(deliveries(in: pending)) pending")
+    }
+
+    private func deliveries(in count: Backlog.Count) -> String {
+        count.deliveryCount.grouped("delivery", plural: "deliveries")
     }
 
     // MARK: Figures for comparison
@@ -141,7 +152,7 @@ extension LatencyPane {
         guard let largest = groups.first else { return nil }
 
         // The verdict already counts the lost values, and a second count could differ. So say only
-        // that they have no true latency, although the stable latencies may include them.
+        // that the line `stable` may include them, whereas the line `true` does not.
         if hasVerdict { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }

@@ -21,11 +21,11 @@ extension StatisticsView {
             let left = [claims.latency, claims.traffic]
             let middle = [claims.path, claims.value, claims.tradeOff]
             let right = [claims.verdict] + mapAndTable
-            layout.layOutColumns([left, middle, right])
+            layout.layOutStacks([left, middle, right])
         } else {
             let left = [claims.latency, claims.traffic] + mapAndTable
             let right = [claims.verdict, claims.path, claims.value, claims.tradeOff]
-            layout.layOutColumns([left, right])
+            layout.layOutStacks([left, right])
         }
     }
 
