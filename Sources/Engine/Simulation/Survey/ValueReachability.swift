@@ -4,15 +4,14 @@
 ///
 /// There are two tests:
 ///
-/// - The *test of parts* is quick. The live nodes (those that are not down) fall into `parts`, and
-///   a value can spread if some part has both holders and other nodes. Its no is certain, but its
-///   yes can be wrong if there is both a *cut* (a fault that blocks links) and a stopped node. It
-///   also ignores the direction of links.
-/// - The *test of pairs* examines the pairs of nodes one by one, and has neither weakness. In a
-///   large cluster it is skipped, and answers unknown.
+/// - The *test of pairs* examines the pairs of nodes one by one. In a large cluster it is skipped,
+///   and answers unknown.
+/// - The *test of parts* is quick. Faults and the topology divide the cluster into `parts`, and a
+///   value can spread if some part has both holders and other nodes.
 ///
-/// In the protocol memberlist, groups of nodes may have declared each other dead during a long
-/// partition. That is a *split brain*, and it can outlast the partition.
+/// A no from the parts is certain. A yes can be wrong, because they ignore the direction of links,
+/// and can overlook that a route leads through a paused or crashed node. For example, if the link
+/// A–B is *cut* (blocked by a fault) and C is down, A and B may count as one part, joined by C.
 final class ValueReachability {
     /// The answer to the question whether a value can get to another node.
     enum Answer {
@@ -29,25 +28,16 @@ final class ValueReachability {
     private let nodeCount: Int
     private let hasOneWayCut: Bool
 
-    // The cached answers of `canPush`, `canExchange` and `isEnclosedByTopology`, by the holders.
+    // The cached answers of `canPush`, `canRepair` and `isEnclosedByTopology`, by the holders.
     private var pushAnswers: [NodeSet: Bool] = [:]
-    private var exchangeAnswers: [NodeSet: Bool] = [:]
+    private var repairAnswers: [NodeSet: Bool] = [:]
     private var enclosureAnswers: [NodeSet: Bool] = [:]
 
-    /// The groups of live nodes that faults or the topology separate from each other.
-    ///
-    /// They can be too large, because stopped nodes may be removed only after the grouping. If the
-    /// link A–B is cut and C is down, A and B then remain one part, joined by way of C.
+    /// The groups of nodes that faults or the topology separate from each other. A paused node is a
+    /// part of its own, and a node that is down is in none.
     private lazy var parts: [NodeSet] = cluster.simulation.liveComponents().map { NodeSet($0) }
-    /// The groups of nodes that have declared each other dead; empty without a split brain.
-    private lazy var splitBrainSides: [NodeSet] = (cluster.membership?.splitBrainSides ?? []).map {
-        NodeSet($0)
-    }
-    /// True if a split brain may still end: a paused or crashed node may come back, or some node
-    /// still gossips to nodes that it has declared dead, which can then reply that they are alive.
-    private lazy var mayReunite: Bool =
-        cluster.simulation.outages.areAnyPausedOrDown
-        || cluster.nodes.all.contains { $0.failureDetector?.gossipsToDead(at: cluster.now) == true }
+    /// The groups of nodes that have declared each other dead; nil if there are none.
+    private lazy var splitBrain: SplitBrain? = SplitBrain(in: cluster)
 
     init(in cluster: SimulatedCluster) {
         self.cluster = cluster
@@ -74,11 +64,12 @@ final class ValueReachability {
         }
     }
 
-    /// Answers whether a message of one of the `holders` can reach another node. Under a one-way
-    /// cut, direction matters, so the test of pairs answers. Otherwise the test of parts answers
-    /// alone, and a yes can be wrong.
+    /// Answers whether a message of one of the `holders` can reach another node. Only a no is
+    /// certain; after a wrong yes, the survey reports a blocked value as waiting.
     func canPush(from holders: NodeSet) -> Answer {
         guard hasOneWayCut else { return Answer(hasMixedGroup(in: parts, holders: holders)) }
+
+        // Direction matters: the node that can send must be the holder.
         return examinePairs(across: holders, cache: &pushAnswers) { senderIsHolder, _ in
             senderIsHolder
         }
@@ -110,33 +101,40 @@ final class ValueReachability {
 
     // MARK: Repair
 
-    /// Answers whether the protocol's repair of losses can take a value from `holders` to another
-    /// node. The protocol must have such a repair (`hasFullLossRepair`). The usual one is
-    /// anti-entropy, a periodic exchange with random peers.
-    func canExchange(from holders: NodeSet) -> Answer {
+    /// Answers whether the protocol's `repair` of losses can take a value from `holders` to another
+    /// node.
+    func canRepair(from holders: NodeSet, by repair: RepairKind) -> Answer {
         // The direction of links decides who can begin an exchange, and only the pairs show it.
         let hasOneWayLinks =
             protocolInUse.gossipsWithNeighbors
             && !cluster.simulation.currentScenario.overlay.isUndirected
-        if hasOneWayCut || hasOneWayLinks { return canAnyPairExchange(across: holders) }
+        if hasOneWayCut || hasOneWayLinks { return canAnyPairRepair(from: holders, by: repair) }
 
         guard hasMixedGroup(in: parts, holders: holders) else { return .no }
 
-        // The parts say yes. With both a cut and a stopped node, the pairs may overrule them.
-        let mayRouteBeBroken =
+        // The parts say yes, which is doubtful if there is both a cut and a paused or crashed node.
+        let isDoubtful =
             cluster.simulation.outages.areAnyPausedOrDown
             && !cluster.simulation.network.blockedLinks.isEmpty
-        guard mayRouteBeBroken else { return .yes }
-        return canAnyPairExchange(across: holders) == .no ? .no : .yes
+        guard isDoubtful else { return .yes }
+
+        // Ask the pairs. If they cannot tell, the yes of the parts stands.
+        let answerOfPairs = canAnyPairRepair(from: holders, by: repair)
+        return answerOfPairs == .unknown ? .yes : answerOfPairs
     }
 
-    /// Answers `canExchange` by examining the pairs of nodes.
-    private func canAnyPairExchange(across holders: NodeSet) -> Answer {
+    /// Answers `canRepair` by the test of pairs. Most protocols repair by anti-entropy, a periodic
+    /// exchange with a random peer.
+    private func canAnyPairRepair(from holders: NodeSet, by repair: RepairKind) -> Answer {
         guard let antiEntropy = protocolInUse.antiEntropy else {
-            return canRepairWithoutAntiEntropy(from: holders)
+            // The protocol push-sum repairs by pushing again in each round.
+            if repair == .pushSumRounds { return canPush(from: holders) }
+            // The hub protocol repairs through its leader, and the links do not show which node
+            // that is.
+            return .unknown
         }
 
-        // Memberlist's own push/pull runs over TCP, which needs both directions of the link.
+        // The protocol memberlist exchanges over TCP, which needs both directions of the link.
         let settings = cluster.nodes.all.first?.failureDetector?.gossipSettings
         let needsConnection = settings?.pushPullCarriesValues == true
         // Some protocols push their values to a peer that does not answer their summary (a
@@ -145,7 +143,7 @@ final class ValueReachability {
             antiEntropy.usesVectors && protocolInUse.traits.recovery.pushesToSilentPeers
 
         // The sender is the node that begins the exchange.
-        return examinePairs(across: holders, cache: &exchangeAnswers) { senderIsHolder, canReply in
+        return examinePairs(across: holders, cache: &repairAnswers) { senderIsHolder, canReply in
             switch antiEntropy.mode {
             // The first message carries the sender's values.
             case .push: senderIsHolder
@@ -159,39 +157,11 @@ final class ValueReachability {
         }
     }
 
-    /// Answers `canExchange` for the two protocols that repair losses without anti-entropy:
-    /// push-sum and the hub.
-    private func canRepairWithoutAntiEntropy(from holders: NodeSet) -> Answer {
-        // Push-sum is the only protocol with a `goal`: it computes an average. It repairs by
-        // pushing again in each round.
-        let isPushSum = protocolInUse.traits.goal != nil
-        if isPushSum { return canPush(from: holders) }
-
-        // That leaves the hub. It repairs through its leader, and the links do not show which node
-        // that is.
-        return .unknown
-    }
-
-    // MARK: Split brain
-
-    /// Returns the state of a value that a split brain confines to its `holders`; nil if no split
-    /// brain is in the way.
-    func stateInSplitBrain(of holders: NodeSet) -> ValueState? {
-        guard !splitBrainSides.isEmpty else { return nil }
-        let canSpreadWithinSide = hasMixedGroup(in: splitBrainSides, holders: holders)
-        if canSpreadWithinSide { return nil }
-
-        // Old runs are replayed with a legacy model of memberlist, whose nodes exchange values even
-        // with the nodes that they have declared dead.
-        let settings = cluster.nodes.all.first?.failureDetector?.gossipSettings
-        guard let settings, !settings.isLegacy else { return nil }
-
-        // Nodes with a rejoin interval contact the others again, on a timer that can be awaited.
-        let triesToRejoin = cluster.simulation.membership.rejoinInterval != nil
-        if triesToRejoin { return .waiting(for: .rejoin) }
-
-        // Without that timer, the sides reunite only by chance, which may or may not come.
-        return mayReunite ? .unknown : .splitBrain
+    /// Returns the split brain that confines a value to its `holders`; nil if there is none, or if
+    /// the value can still spread within one of its sides.
+    func splitBrain(confining holders: NodeSet) -> SplitBrain? {
+        guard let splitBrain else { return nil }
+        return hasMixedGroup(in: splitBrain.sides, holders: holders) ? nil : splitBrain
     }
 
     // MARK: Groups and pairs

@@ -11,11 +11,11 @@
 ///
 /// It is a class so that the compiler does not copy it, with its simulation, for each call.
 final class ValueSurvey {
-    private let simulation: Simulation
-    private let nodes: [HostedNode]
-    private let protocolInUse: BroadcastProtocol
-    private let evidence: ValueEvidence
-    private let reach: ValueReachability
+    let simulation: Simulation
+    let nodes: [HostedNode]
+    let protocolInUse: BroadcastProtocol
+    let evidence: ValueEvidence
+    let reach: ValueReachability
 
     /// Returns the states of the `incomplete` values, which must be in ascending order.
     ///
@@ -96,8 +96,8 @@ final class ValueSurvey {
         // 3. The protocol's repair may spread the value without any plan.
         if let state = stateUnderRepair(holders: spread.holders, others: others) { return state }
 
-        // 4. A plan has the value, but at present not for the peers that lack it. It may yet choose
-        //    one of them before its timer fires.
+        // 4. A plan has the value, but skips the peers that lack it, which may change before its
+        //    timer fires. GossipSub, for example, skips its preferred peers, a changing set.
         if evidence.valuesForSkippedPeers.contains(spread.value) { return .unknown }
 
         // 5. A fault holds up a message or a plan.
@@ -109,87 +109,6 @@ final class ValueSurvey {
         // 7. No node will send the value as things stand.
         return stateWithoutSender(of: spread, missingAt: others, faultLog)
     }
-
-    // MARK: Values that only a repair spreads
-
-    /// The ways in which a protocol recovers missed values.
-    private enum RepairKind {
-        /// Periodic exchanges with random peers. This is the usual repair.
-        case antiEntropy
-        /// The protocol push-sum sends again in each of its rounds.
-        case pushSumRounds
-        /// The hub protocol repairs through the node that is its leader.
-        case hubLeader
-    }
-
-    /// The repair of the protocol in use; nil if it has none.
-    private var repairKind: RepairKind? {
-        guard protocolInUse.hasFullLossRepair else { return nil }
-        if isPushSum { return .pushSumRounds }
-
-        // Apart from push-sum, the hub is the only protocol that repairs without anti-entropy.
-        return protocolInUse.antiEntropy != nil ? .antiEntropy : .hubLeader
-    }
-
-    /// Returns the state of a value that only the protocol's repair can spread: `.unknown` if the
-    /// repair may or may not spread it, and nil if the repair plays no part.
-    private func stateUnderRepair(holders: NodeSet, others: NodeSet) -> ValueState? {
-        guard let repair = repairKind, !holders.isEmpty else { return nil }
-
-        // In a *split brain*, the holders and the others have declared each other dead. Its state
-        // is `.splitBrain` if neither a timer nor chance will reunite them, and nil without one.
-        let splitBrainState = reach.stateInSplitBrain(of: holders)
-        if splitBrainState == .splitBrain, !evidence.hasUnforeseeableSends { return .splitBrain }
-
-        // Can the repair get from a holder to one of the others?
-        switch reach.canExchange(from: holders) {
-        case .yes:
-            if isUnpredictable(repair, holders: holders) { return .unknown }
-            // The repair waits for the end of a split brain, or else for its own timer.
-            if let splitBrainState { return splitBrainState }
-            return .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
-
-        case .no:
-            if let obstacle = obstacle(before: others) { return .blocked(by: obstacle) }
-            return isUnpredictable(repair, holders: holders) ? .unknown : nil
-
-        case .unknown:
-            return .unknown
-        }
-    }
-
-    /// Returns true if the survey cannot tell what the nodes will send, or whether the `repair`
-    /// will ever send again.
-    private func isUnpredictable(_ repair: RepairKind, holders: NodeSet) -> Bool {
-        if evidence.hasUnforeseeableSends { return true }
-
-        switch repair {
-        case .antiEntropy:
-            // Its timer never stops.
-            return false
-
-        case .pushSumRounds:
-            // A node stops sending when lost messages have drained its weight, the share of the
-            // total that it passes on in its messages.
-            return !holders.contains { nodes[$0.index].maySendLater }
-
-        case .hubLeader:
-            // Any fault may keep the leader out of reach.
-            if activeObstacle != nil { return true }
-
-            // The others may never send to a restarted node unless it announces itself. Old runs
-            // are replayed with *legacy restarts*, which omit that announcement.
-            let needsAnnouncements = protocolInUse.announcesRestarts
-            let omitsAnnouncements = simulation.initialScenario.hasLegacyRestarts
-            return needsAnnouncements && omitsAnnouncements && simulation.workCounts.crashCount > 0
-        }
-    }
-
-    /// True for push-sum, the protocol whose nodes compute a result (its goal) in periodic rounds.
-    private var isPushSum: Bool { protocolInUse.traits.goal != nil }
-
-    /// True if the periodic exchanges are the protocol itself, and not its repair.
-    private var spreadsByExchanges: Bool { protocolInUse.rule.sendsNothing || isPushSum }
 
     // MARK: Values that nothing spreads
 
@@ -210,7 +129,7 @@ final class ValueSurvey {
         let lostOrDiedOut = faultLog.stoppedState(
             of: spread.value, acceptedAt: spread.acceptedAt, missingAt: others)
 
-        // It may only seem to have died out, if a protocol file keeps it to send with later values.
+        // A protocol written in Python may be keeping the value, to send it with later ones.
         if case .diedOut = lostOrDiedOut, mayFileSendWithLaterValues { return .unknown }
 
         // If no link of the topology leads from the holders to another node, that is the cause.
@@ -228,7 +147,7 @@ final class ValueSurvey {
 
     /// The first of these faults that is active anywhere: a cut (blocked links), a pause, a crash;
     /// nil if none is.
-    private var activeObstacle: ValueState.Obstacle? {
+    var activeObstacle: ValueState.Obstacle? {
         if !simulation.network.blockedLinks.isEmpty { return .cut }
         guard simulation.outages.areAnyPausedOrDown else { return nil }
         return simulation.outages.states.contains(.paused) ? .pause : .crash
@@ -236,11 +155,12 @@ final class ValueSurvey {
 
     /// Returns the kind of fault that keeps an incomplete value from the `others`; nil if no fault
     /// is active.
-    private func obstacle(before others: NodeSet) -> ValueState.Obstacle? {
+    func obstacle(before others: NodeSet) -> ValueState.Obstacle? {
         isHeldUpByPause(others) ? .pause : activeObstacle
     }
 
-    /// Returns true if all live nodes of `group` are paused. The group must have a live node.
+    /// Returns true if no node of `group` is running. The group must have a live node, which is
+    /// then a paused one.
     private func isHeldUpByPause(_ group: NodeSet) -> Bool {
         group.allSatisfy(simulation.outages.isPausedOrDown)
     }
