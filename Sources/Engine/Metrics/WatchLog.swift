@@ -110,7 +110,7 @@ struct WatchLog: Sendable {
             number: message.number, source: message.source, destination: message.destination,
             content: content, sentAt: message.sentAt)
         messages.recordSending(of: sent, event: journal.eventCount)
-        journal.recordSending(of: message, content, at: instant)
+        journal.recordSending(of: content, header: message, at: instant)
         usedLinks?.recordUse(sent, at: instant)
         countSending(of: content, by: message.source)
     }
@@ -120,7 +120,7 @@ struct WatchLog: Sendable {
         of content: Message.Content, in message: QueuedMessage, at instant: Instant
     ) {
         messages.recordDelivery(of: message.number, at: instant)
-        journal.recordDelivery(of: content, in: message, at: instant)
+        journal.recordDelivery(of: content, header: message, at: instant)
         countDelivery(of: Message(message, content), at: instant)
     }
 

@@ -1,9 +1,8 @@
 /// The version of the simulation engine. A stored run records it, so that a later engine knows how
 /// to replay that run, and whether to compare its *digest*, the hash of its events.
 ///
-/// The number increases when the same scenario and commands give other events or another digest.
-/// A new meaning of a protocol's options counts as such a change; a bug fix in one protocol does
-/// not.
+/// The number increases with a change that would give a stored run other events or another digest,
+/// such as a new meaning of a protocol's options. A bug fix in one protocol does not count.
 ///
 ///     engine   first release   change from the engine before
 ///     1        0.4.0
@@ -11,11 +10,12 @@
 ///     3        0.6.0           the options of the memberlist protocol have a new meaning
 ///     4        0.7.0           those options have a new meaning again
 ///
-/// This engine still knows the earlier meanings. It therefore replays the files of engines 1 to 4
-/// with their original events, and these engines count as having the *same events*.
+/// So far, no change has made old files unusable: this engine reads a file's options with the
+/// meaning that they had in the file's engine, and so replays the original events.
 ///
-/// A file from an engine with other events is replayed with a notice, and its digest is not
-/// compared. Its sweep (a series of runs) cannot be resumed: the averages would mix two engines.
+/// That is not possible for a file from a future engine. It is replayed with a notice, and its
+/// digest is not compared. Its sweep (a series of runs) cannot be resumed, because the averages
+/// would mix two engines.
 public struct EngineVersion: Hashable, Sendable {
     /// The number, from 1.
     public let number: Int
@@ -32,22 +32,21 @@ public struct EngineVersion: Hashable, Sendable {
     /// True if the later of the two versions replays the files of the earlier one with their
     /// original events. The digests may still differ.
     public func hasSameEvents(as other: EngineVersion) -> Bool {
-        firstWithSameEvents == other.firstWithSameEvents
+        if self == other { return true }
+        return max(number, other.number) <= Self.lastToReplayAllEarlier
     }
 
-    /// True if both versions give the same events, and their digests can be compared too.
+    /// True if a replay must also reproduce the digest, besides the events.
     package func hasSameDigests(as other: EngineVersion) -> Bool {
         if self == other { return true }
         return hasSameEvents(as: other)
             && min(number, other.number) >= Self.firstWithComparableDigests
     }
 
-    /// The earliest engine whose digests are compared with those of later engines.
+    /// The latest engine that replays the files of all earlier ones with their original events.
+    private static let lastToReplayAllEarlier = 4
+
+    /// The earliest engine whose digests later engines promise to reproduce. The promise came with
+    /// engine 4, which was checked against runs of engine 3; it does not extend back to engine 2.
     private static let firstWithComparableDigests = 3
-
-    /// The latest engine that counts as having the same events as engine 1.
-    private static let lastWithOriginalEvents = 4
-
-    /// The number of the earliest engine with the same events as this version.
-    private var firstWithSameEvents: Int { number <= Self.lastWithOriginalEvents ? 1 : number }
 }

@@ -8,9 +8,12 @@
 ///
 ///     event                              in the note       in a slot
 ///     learned                            the whole event   nothing
-///     sent, delivered: one new value     the whole event   nothing
+///     sent, delivered: a plain push      the whole event   nothing
 ///     sent, delivered: other content     the header        the content, in `contents`
 ///     any other event                    its slot number   the whole event, in `otherEvents`
+///
+/// A *plain push* is a message that disseminates a single value. The *header* of a message is its
+/// number, time, sender and receiver.
 public struct Journal: Sendable {
     /// The subject of an event.
     public enum Kind: Int, CaseIterable, Hashable, Sendable {
@@ -50,8 +53,7 @@ public struct Journal: Sendable {
 
     /// One buffer for each kind, at the index of its raw value.
     private var notes = Kind.allCases.map { _ in RingBuffer<Note>(capacity: capacity) }
-    /// The contents of the messages in `notes`. A content that is just one new value takes no slot,
-    /// because it fits into the note.
+    /// The contents of the messages in `notes`, except for plain pushes.
     private var contents = MessageStore()
     /// The events that have no compact form.
     private var otherEvents = Slots<RunEvent>()
@@ -67,9 +69,11 @@ public struct Journal: Sendable {
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .sent(let message):
-            recordSending(of: QueuedMessage(headerOf: message), message.content, at: instant)
+            recordSending(
+                of: message.content, header: QueuedMessage(headerOf: message), at: instant)
         case .delivered(let message):
-            recordDelivery(of: message.content, in: QueuedMessage(headerOf: message), at: instant)
+            recordDelivery(
+                of: message.content, header: QueuedMessage(headerOf: message), at: instant)
         case .learned(let node, let value, let source):
             recordLearning(of: value, by: node, from: source, at: instant)
         default:
@@ -77,23 +81,23 @@ public struct Journal: Sendable {
         }
     }
 
-    // The simulation calls the next three methods directly, which saves creating a `RunEvent`. Of a
-    // `QueuedMessage`, they use only the header: its number, time, sender and receiver.
+    // The simulation records its frequent events through the next three methods, which saves
+    // creating a `RunEvent`. They ignore the content field of a `header`.
 
     @inline(__always)
     mutating func recordSending(
-        of message: QueuedMessage, _ content: Message.Content, at instant: Instant
+        of content: Message.Content, header: QueuedMessage, at instant: Instant
     ) {
         let compactContent = contents.insert(content)
-        add(.sent(message.replacingContent(with: compactContent)), .messages, at: instant)
+        add(.sent(header.replacingContent(with: compactContent)), .messages, at: instant)
     }
 
     @inline(__always)
     mutating func recordDelivery(
-        of content: Message.Content, in message: QueuedMessage, at instant: Instant
+        of content: Message.Content, header: QueuedMessage, at instant: Instant
     ) {
         let compactContent = contents.insert(content)
-        add(.delivered(message.replacingContent(with: compactContent)), .messages, at: instant)
+        add(.delivered(header.replacingContent(with: compactContent)), .messages, at: instant)
     }
 
     @inline(__always)
@@ -115,8 +119,8 @@ public struct Journal: Sendable {
     private mutating func freeSlot(of event: Note.Event) {
         switch event {
         case .sent(let message), .delivered(let message):
-            let isOneNewValue = message.content.value != nil
-            if !isOneNewValue { _ = contents.remove(message.content) }
+            let isPlainPush = message.content.value != nil
+            if !isPlainPush { _ = contents.remove(message.content) }
         case .learned: break
         case .other(let slot): _ = otherEvents.remove(slot)
         }
@@ -195,8 +199,8 @@ public struct Journal: Sendable {
 }
 
 extension QueuedMessage {
-    /// Creates a compact message with the header of `message`: its number, time, sender and
-    /// receiver. The content is a placeholder, which `replacingContent(with:)` must overwrite.
+    /// Creates a compact message with the header of `message`. The content is a placeholder, which
+    /// `replacingContent(with:)` must overwrite.
     fileprivate init(headerOf message: Message) {
         self.init(
             number: message.number, sentAt: message.sentAt, source: message.source,

@@ -1,8 +1,12 @@
 /// The description of an event in a trace. A trace file has one line of JSON for each event, with
 /// the event's name and its *members*, which are named fields such as `from` and `to`.
 ///
-/// `writeMembers` passes the members to a `TraceEventWriter`. One writer produces the JSON. Another
-/// is the `TraceDigest`, the hash of a run, which uses the members of rare events.
+/// `writeMembers` passes the members to a `TraceEventWriter`, which is one of these:
+///
+/// - The writer of the JSON.
+/// - The `TraceDigest`, the hash of a run. It takes only rare events this way, and hashes the
+///   frequent ones directly.
+/// - A library user's own writer, by way of the public `TraceEvent.writeMembers`.
 extension RunEvent {
     /// The name of the event in a trace.
     package var name: String {
@@ -38,10 +42,6 @@ extension RunEvent {
     }
 
     /// Writes everything about the event except its name and its time.
-    ///
-    /// A `changed` event is written as a `ScenarioChange`, the type of the public API, which only
-    /// approximates some changes, such as a custom topology. The digest and the trace file
-    /// therefore write the event's `LiveChange` themselves, and do not call this method for it.
     package func writeMembers(to writer: inout some TraceEventWriter) {
         switch self {
         case .sent(let message):
@@ -67,7 +67,10 @@ extension RunEvent {
         case .failed(let operation, let failure):
             operation.writeMembers(to: &writer)
             writer.write("outcome", failure.rawValue)
-        case .changed(let change): writer.write("settings", ScenarioChange(change))
+        case .changed(let change):
+            // This case serves library users. Their `ScenarioChange` only approximates some
+            // changes, so the JSON writer and the digest handle this event themselves.
+            writer.write("settings", ScenarioChange(change))
         case .cut(let links): if !links.isEmpty { writer.write("links", links) }
         case .impaired(let faults): writer.write("faults", faults)
         case .nodes(let nodes, _): writer.write("nodes", nodes)
@@ -131,8 +134,7 @@ extension Message.Content {
         case .digest: break
         }
 
-        // The content's own `members` are the fields that follow the values in a real node's JSON,
-        // such as a protocol's control data. They become members of the event too.
+        // The content's remaining fields, such as a protocol's control data, become members too.
         for (key, member) in members {
             switch member {
             // A flag, such as `repair` or `pull`, adds nothing to the kind and the other members.

@@ -36,6 +36,8 @@ final class BackgroundShrinker: Sendable {
 
     /// The time-out for shrinking a simulated run.
     private static let timeout = Duration.seconds(80)
+    /// The preset that equals the library's default scenario. The dashboard's default is another.
+    private static let libraryDefaultPreset = "maelstrom-grid"
 
     private let shared = SharedState()
     private let work = DispatchGroup()
@@ -76,15 +78,17 @@ final class BackgroundShrinker: Sendable {
     private static func shrink(realNodes: any RealRun, _ shared: SharedState) -> Outcome {
         do {
             // The search reports its number of runs so far, and stops once it is no longer wanted.
-            var found = try realNodes.shrunk { runCount in
+            let found = try realNodes.shrunk { runCount in
                 shared.status.withLock { status in
                     status.runCount = runCount
                     return status.isWanted
                 }
             }
+
             // Give the user a command that repeats the minimal run with the subcommand `test`.
-            found.run.command = ClusterRun.command(["test"] + found.run.arguments)
-            return .found(ClusterRun(found.nodes), found.run)
+            var description: MinimalRun = found.run
+            description.command = ClusterRun.command(["test"] + description.arguments)
+            return .found(ClusterRun(found.nodes), description)
         } catch {
             return .notFound(error.reason)
         }
@@ -105,19 +109,23 @@ final class BackgroundShrinker: Sendable {
         return .found(ClusterRun(smallest), makeMinimalRun(smallest))
     }
 
-    /// Returns the minimal run for `scenario`, with advice and the command that shows it in the
-    /// dashboard.
+    /// Returns the description of the minimal run `scenario`, with advice and the command that
+    /// shows it in the dashboard.
     static func makeMinimalRun(_ scenario: Scenario) -> MinimalRun {
-        // A `Session` finds short arguments for most scenarios. For the others,
-        // `scenario.arguments` lists the differences from the library's default scenario. The
-        // dashboard has another default, so the preset selects the library's.
-        let arguments =
-            Session(scenario: scenario, entries: []).arguments
-            ?? ["--preset", "maelstrom-grid"] + scenario.arguments
-        var run = MinimalRun(scenario, command: ClusterRun.command(arguments))
+        let command = ClusterRun.command(dashboardArguments(for: scenario))
+        var description = MinimalRun(scenario, command: command)
         if scenario.broadcastProtocol.antiEntropy == nil {
-            run.advice = "Anti-entropy repairs such losses: set gossip-mode in the menu."
+            description.advice = "Anti-entropy repairs such losses: set gossip-mode in the menu."
         }
-        return run
+        return description
+    }
+
+    /// Returns the command-line arguments that open `scenario` in the dashboard.
+    private static func dashboardArguments(for scenario: Scenario) -> [String] {
+        // A `Session` finds short arguments for most scenarios.
+        if let short = Session(scenario: scenario, entries: []).arguments { return short }
+
+        // `scenario.arguments` lists the differences from the library's default, so start there.
+        return ["--preset", libraryDefaultPreset] + scenario.arguments
     }
 }

@@ -37,12 +37,13 @@ extension ParetoPlan {
             .compactMap { Self.scenario($0, base: base) }
             .map(Self.withShortRun)
 
+        // Of each axis, the plan keeps only the name and a title for the screen.
+        let titledAxes = axes.map { axis in
+            ParetoPlan.Axis(name: axis.name, title: SearchSpace.name(of: axis.name, for: base))
+        }
         self.init(
             baseScenario: base, scenarios: [own] + combinations.filter { $0 != own },
-            seedCount: 3,
-            axes: axes.map {
-                Axis(name: $0.name, title: SearchSpace.name(of: $0.name, for: base))
-            })
+            seedCount: 3, axes: titledAxes)
     }
 
     /// Returns the settings to vary, with their values. The interval comes first.
@@ -127,17 +128,25 @@ extension ParetoPlan {
         let interval = sendingInterval(of: scenario.broadcastProtocol)
         var shortened = scenario
         shortened.workload.timeLimit = timeLimit(for: scenario, sendingEvery: interval)
-
-        // `recovery` is the quiet time in which values can still spread before the final reads.
-        let defaultRecovery = Scenario().recovery
-        shortened.recovery = defaultRecovery
-        if scenario.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults {
-            // This protocol can miss nodes even without faults. Its nodes never go quiet, and a
-            // value spreads within a few rounds or not at all.
-            let fifteenRounds = TimeSpan.milliseconds(Int64(15_000 * interval.inSeconds))
-            shortened.recovery = min(defaultRecovery, .seconds(3) + fifteenRounds)
-        }
+        shortened.recovery = recoveryPeriod(for: scenario, sendingEvery: interval)
         return shortened
+    }
+
+    /// Returns the time in which values can still spread after the clients' last request.
+    private static func recoveryPeriod(for scenario: Scenario, sendingEvery interval: TimeSpan)
+        -> TimeSpan
+    {
+        let defaultPeriod = Scenario().recovery
+        let gossipsLikeMemberlist =
+            scenario.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults
+        guard gossipsLikeMemberlist else { return defaultPeriod }
+
+        // Memberlist's nodes keep sending even when idle, which is costly to simulate. A short
+        // period is enough, because its gossip spreads a value within a few rounds or not at all.
+        let roundCount = 15.0
+        let margin = TimeSpan.seconds(3)
+        let millisecondsForRounds = Int64(roundCount * 1_000 * interval.inSeconds)
+        return min(defaultPeriod, margin + .milliseconds(millisecondsForRounds))
     }
 
     /// Returns the interval at which a node passes values on; zero if it does so at once. Values

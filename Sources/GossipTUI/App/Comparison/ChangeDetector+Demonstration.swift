@@ -5,9 +5,9 @@ import Formats
 /// Finding the value that the map follows after a change: its `Demonstration`.
 ///
 /// A new topology or a partition is visible only when a value spreads through it. The map follows
-/// the user's latest broadcast since the change. This includes a broadcast that the dashboard has
-/// added to the user's command, at the same instant. Without a broadcast, the map follows the
-/// first value since the change or, after a healing, a value from before it.
+/// the user's latest broadcast since the change. The dashboard may add a broadcast to the user's
+/// change, at the same instant; that one counts as the user's. Without a broadcast, the map follows
+/// the first value since the change or, after a partition has healed, a value from before.
 ///
 /// If the demonstration has a `readingTime`, playback pauses for that long once the value has
 /// spread. While it `isBeingRepaired`, after a healing, playback may fast-forward.
@@ -72,12 +72,12 @@ extension ChangeDetector {
     private func partitionDemonstration(at start: Instant) -> Demonstration {
         guard var shown = latestBroadcast else { return firstValue(since: start, from: nil) }
 
-        // Playback pauses for a broadcast at the instant of the partition.
         let beganWithChange = shown.start == start
-        if beganWithChange {
-            shown.readingTime = Demonstration.partitionReadingTime
-            shown.hasSpreadUpToCut = shown.value.map(hasStoppedSpreading) ?? false
-        }
+        guard beganWithChange else { return shown }
+
+        // Playback pauses once this value has spread as far as the partition allows.
+        shown.readingTime = Demonstration.partitionReadingTime
+        if let value = shown.value { shown.hasSpreadUpToCut = hasStoppedSpreading(value) }
         return shown
     }
 
@@ -86,6 +86,7 @@ extension ChangeDetector {
         Demonstration(start: start, value: values(since: start, from: origin).first)
     }
 
+    /// Returns true if `value` is no longer spreading, whether or not it has reached all nodes.
     private func hasStoppedSpreading(_ value: ValueID) -> Bool {
         run.backlog(of: value.index..<value.index + 1, in: snapshot).spreadingValueCount == 0
     }
@@ -95,23 +96,28 @@ extension ChangeDetector {
     /// The demonstration with which the dashboard opens: the run's first value floods a grid from
     /// its corner, in slow motion. Nil for any other opening, or once another command has followed.
     private var openingDemonstration: Demonstration? {
-        let scenario = run.scenario
         let isSlowMotion = !state.clock.speed.isAtLeastRealTime
-        guard commands.count == 1, isSlowMotion else { return nil }
-
-        // The dashboard's opening differs from the usual one only in having the corner as origin.
-        let usualOpening = scenario.firstBroadcast
-        let opening = scenario.firstBroadcastOnDashboard
-        guard opening != usualOpening, commands.first?.liveCommand == opening else { return nil }
+        guard commands.count == 1, isSlowMotion, opensWithCornerBroadcast else { return nil }
 
         return Demonstration(
             start: .zero, value: ValueID(0), readingTime: Demonstration.floodReadingTime)
     }
 
+    /// True if the run's first command is the dashboard's broadcast from the corner of a grid.
+    private var opensWithCornerBroadcast: Bool {
+        // The dashboard opens with the scenario's default broadcast, except that on a plain grid it
+        // moves the origin to the corner.
+        let defaultBroadcast = run.scenario.firstBroadcast
+        let dashboardBroadcast = run.scenario.firstBroadcastOnDashboard
+        let isMovedToCorner = dashboardBroadcast != defaultBroadcast
+        return isMovedToCorner && commands.first?.liveCommand == dashboardBroadcast
+    }
+
     /// The value of the user's latest broadcast; nil if there was none since the last
     /// *intervention*, which is a new setting, a fault, or the end of a fault.
     ///
-    /// The run's opening broadcast and those scripted by a lesson or a race are not the user's.
+    /// Every broadcast counts as the user's (`isByUser`), except the run's opening broadcast and
+    /// those scripted by a lesson or a race.
     private var latestBroadcast: Demonstration? {
         let laterCommands = commands.dropFirst(commandSummary.lastIntervention.commandCount)
         for entry in laterCommands.reversed() {
