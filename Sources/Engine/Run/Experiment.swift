@@ -31,15 +31,15 @@ public struct Experiment: Sendable {
             return (run(while: isWanted), nil)
         }
 
-        // A cluster that hands out its trace does not measure it. So the overall report must also
-        // be built from `groups.measurements`, which cover the whole run.
         var groups = GroupMeasurements(scenario, in: map.namedGroups)
         let cluster = run(while: isWanted) { groups.fold($0, at: $1) }
 
+        // The cluster has handed its trace to `groups` instead of measuring it. So the overall
+        // report is built from `groups.measurements`, which cover the whole run.
         let report = RunReport(
             on: groups.measurements, of: scenario, digest: cluster.digest, at: cluster.now,
             in: cluster.phase)
-        let states = cluster.valueStates(inFlight: nil, groups.measurements)
+        let states = cluster.valueStates(from: groups.measurements)
         let fullReport = report.addingSimulationResults(of: cluster, states, groups.measurements)
         return (fullReport, groups.report)
     }
@@ -63,14 +63,16 @@ public struct Experiment: Sendable {
             value: value, origin: acceptance.node, acceptedAt: acceptance.at,
             holders: cluster.simulation.holdings.holders(of: value))
 
-        // Find the state in which the value ended, such as complete or still in flight.
-        let isComplete = spread.holderCount + journey.outages.downNodes.count == scenario.nodeCount
+        // Find the state in which the value ended, such as complete or still in flight. The survey
+        // covers this one value, and needs its spread only if a live node lacks it.
+        let liveNodeCount = scenario.nodeCount - journey.outages.downNodes.count
+        let isComplete = spread.holderCount == liveNodeCount
         let incompleteSpreads = isComplete ? [] : [spread]
         let states = ValueSurvey.states(
             of: incompleteSpreads, acceptedCount: 1, in: cluster, faults: journey.faults)
         journey.state = states.state(of: value)
 
-        // The run may have ended too early for a long timer that might have sent the value.
+        // A timer that was still pending at the end might have sent the value in a longer run.
         if !isComplete { journey.timerDueAfterEnd = cluster.timerDueAfterEnd }
         return journey
     }
@@ -112,13 +114,6 @@ public struct RunProgress: Hashable, Sendable {
 }
 
 extension Scenario {
-    /// True if clients send requests. With `--rate 0` they do not, unless the run spreads a single
-    /// value until it converges, or its script broadcasts.
-    package var hasClients: Bool {
-        workload.rate > 0 || endsAtConvergence
-            || script?.steps.contains(where: \.command.isBroadcast) == true
-    }
-
     /// Returns the share of the run's simulated time that is over at `now`, 0...1; 0 for a run
     /// without end.
     func elapsedShare(overAt now: Instant) -> Double {

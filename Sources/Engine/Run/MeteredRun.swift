@@ -3,21 +3,24 @@
 /// their clusters with it, and `RunSample` measures metrics in it.
 ///
 /// Events alone say little about time and memory: a message may carry many values, and building the
-/// links may take longer than the run. Such costs are estimated in *steps*. A step stands for a few
-/// nanoseconds of an optimized build, or for a byte of memory. The bare numbers in this file are
-/// such estimates: `200 * nodeCount` means 200 steps for each node.
+/// links may take longer than the run. Such costs are estimated in *steps*. A step is a unit of
+/// cost: a few nanoseconds of an optimized build, or a byte of memory. The bare numbers in this
+/// file are such estimates: `200 * nodeCount` means 200 steps for each node.
 ///
-/// Commands and queries add their steps at once, which is why the queries are `mutating`. Events
-/// are charged in bulk, from the growth of the simulation's counters. Limits apply to `work`, which
-/// converts the steps into events.
+/// Commands and queries are charged their steps at once, which is why the queries are `mutating`.
+/// Events are charged in bulk, from the growth of the simulation's counters. Limits apply to
+/// `work`, which converts the steps into events.
 package struct MeteredRun: Sendable {
     /// The steps that take about as long as an event.
     package static let stepsPerEvent = 100
 
+    /// The growth of `activity` between two charges while events run.
+    private static let chargingInterval = 256
+
     /// The simulation's running totals, whose growth is charged in steps.
     private struct Counts {
         /// The counts of timers, rounds, faults, and the contents of messages.
-        var workCounts = WorkCounts()
+        var details = WorkCounts()
         var messageCount = 0
         /// The number of times that a message has brought a node a new value.
         var arrivalCount = 0
@@ -30,6 +33,12 @@ package struct MeteredRun: Sendable {
     private var cluster: SimulatedCluster
     private let nodeCount: Int
 
+    /// A cheap count that grows with the cluster's events and messages. It is not charged itself,
+    /// but tells when the next charge or measurement is due.
+    private var activity: Int {
+        @inline(__always) mutating get { cluster.roughWorkCount }
+    }
+
     /// The steps charged so far.
     private var steps = 0
     /// The counts that `steps` includes.
@@ -40,7 +49,7 @@ package struct MeteredRun: Sendable {
     /// The mean length of the lists that a node searches for each message, such as its queue of
     /// values to send, as last measured.
     private var listLength = 0
-    /// The `cluster.roughWorkCount` at which `listLength` is measured again.
+    /// The `activity` at which `listLength` is measured again.
     private var nextListMeasurement = 0
 
     /// The estimates that depend on the present protocol and topology.
@@ -49,7 +58,8 @@ package struct MeteredRun: Sendable {
     /// The suspicions and deaths that the failure detectors have declared so far; nil if there is
     /// no detector, or no metric needs them.
     private(set) var detectorLog: DetectorLog?
-    /// The number of changes of members and faults at the latest sample; nil after a command.
+    /// The number of changes of members and faults at the latest `sampleMembers`; nil after a
+    /// command, which forces the next sample.
     private var sampledChangeCount: Int?
 
     /// Creates a cluster at the start of `scenario`, in which `metrics` can be measured. Times of
@@ -93,17 +103,18 @@ package struct MeteredRun: Sendable {
     /// Runs the events up to `instant`, and moves the clock there. Returns false if it has stopped
     /// earlier, because the work has reached `limit`.
     package mutating func run(until instant: Instant, workLimit limit: Int) -> Bool {
-        var nextCharge = cluster.roughWorkCount + Self.chargingInterval
+        var nextCharge = activity + Self.chargingInterval
         let eventCountBefore = cluster.simulation.eventCount
+        // Each pass runs one event. (`cluster.step` is unrelated to the unit of cost.)
         while cluster.step(until: instant) {
-            guard cluster.roughWorkCount >= nextCharge else { continue }
-            chargeNewWork()
+            guard activity >= nextCharge else { continue }
+            chargeNewEvents()
             if work >= limit { return false }
-            nextCharge = cluster.roughWorkCount + Self.chargingInterval
+            nextCharge = activity + Self.chargingInterval
         }
 
         cluster.moveClock(to: instant)
-        if cluster.simulation.eventCount > eventCountBefore { chargeNewWork() }
+        if cluster.simulation.eventCount > eventCountBefore { chargeNewEvents() }
         // The call itself costs a little, even if no event was due.
         steps += 10
         return true
@@ -124,7 +135,7 @@ package struct MeteredRun: Sendable {
             // The other commands begin or end faults.
             steps += 10 * nodeCount * (1 + cluster.simulation.activeFaults.count) + inFlightCount
         }
-        chargeNewWork()
+        chargeNewEvents()
     }
 
     // MARK: Failure detection
@@ -132,8 +143,8 @@ package struct MeteredRun: Sendable {
     /// True if `sampleMembers` must be called after each `samplingInterval`.
     package var needsMemberSampling: Bool { detectorLog != nil }
 
-    /// Returns the simulated time between two samples: at most 10 ms, and at most two operations
-    /// at `rate` per second. At a rate of 1,000, that is 2 ms.
+    /// Returns the simulated time between two samples: 10 ms, or the time in which clients send
+    /// two operations if that is shorter. At a `rate` of 1,000 operations per second, it is 2 ms.
     package static func samplingInterval(at rate: Double) -> TimeSpan {
         let microsecondsForTwoOperations = Int64(2e6 / max(1, rate))
         return min(.milliseconds(10), .microseconds(max(1, microsecondsForTwoOperations)))
@@ -196,10 +207,6 @@ package struct MeteredRun: Sendable {
 
     // MARK: Counting
 
-    /// The growth of `cluster.roughWorkCount` between two charges while events run. That count is
-    /// cheap enough to read after each event.
-    private static let chargingInterval = 256
-
     /// The number of directed links. A complete graph may be implicit, and then stores no links.
     private var linkCount: Int {
         let overlay = cluster.simulation.currentScenario.overlay
@@ -225,16 +232,16 @@ package struct MeteredRun: Sendable {
             of: cluster.simulation.currentScenario, nodeCount: nodeCount, linkCount: linkCount)
     }
 
-    /// Adds the steps for everything that has happened since the last call. Each kind of work costs
-    /// the growth of its count, from `old` to `counted`, times the steps for one occurrence.
-    private mutating func chargeNewWork() {
+    /// Adds the steps for everything that has happened since the last call. Each kind of event
+    /// costs the growth of its count, from `old` to `counted`, times the steps for one occurrence.
+    private mutating func chargeNewEvents() {
         let old = counted
         counted = Counts(
-            workCounts: cluster.simulation.workCounts,
+            details: cluster.simulation.workCounts,
             messageCount: cluster.simulation.messageCount,
             arrivalCount: cluster.simulation.measurements.traffic.usefulCopies,
             valueCount: cluster.simulation.measurements.traffic.broadcastCount)
-        if cluster.roughWorkCount >= nextListMeasurement { measureListLength() }
+        if activity >= nextListMeasurement { measureListLength() }
 
         let inFlightCount = inFlightCount
         // A *version vector* summarizes a node's values, with one entry for each *origin*, a node
@@ -253,11 +260,11 @@ package struct MeteredRun: Sendable {
         steps += (counted.messageCount - old.messageCount) * checksPerMessage
 
         // A message may list values or numbers one by one. Each is searched in the node's lists.
-        let listedItemCount = counted.workCounts.listItemCount - old.workCounts.listItemCount
+        let listedItemCount = counted.details.listItemCount - old.details.listItemCount
         steps += listedItemCount * (4 + stepsPerSearch)
 
         // Or it may carry a whole set of values.
-        let valueSetCount = counted.workCounts.setMessageCount - old.workCounts.setMessageCount
+        let valueSetCount = counted.details.setMessageCount - old.details.setMessageCount
         steps += valueSetCount * counted.wordsPerValueSet * 8
 
         // Messages in flight cost memory, so only those beyond the previous peak are charged.
@@ -291,12 +298,12 @@ package struct MeteredRun: Sendable {
         let valueSetSteps = counted.wordsPerValueSet / 4
         let stateSteps = listSteps + vectorSteps + valueSetSteps
         let timerSteps = protocolCosts.peerStepsPerTimer + searchSteps + stateSteps
-        let timerCount = counted.workCounts.firedTimerCount - old.workCounts.firedTimerCount
+        let timerCount = counted.details.firedTimerCount - old.details.firedTimerCount
         steps += timerCount * timerSteps
 
         // The test for convergence after a round is charged per node and per message in flight.
         let roundSteps = 500 + 20 * nodeCount + 4 * inFlightCount
-        steps += (counted.workCounts.roundCount - old.workCounts.roundCount) * roundSteps
+        steps += (counted.details.roundCount - old.details.roundCount) * roundSteps
     }
 
     /// Charges the faults that have begun or ended, and the crashes.
@@ -307,18 +314,18 @@ package struct MeteredRun: Sendable {
         let nodePairSteps = nodeCount * nodeCount
         let nodeSteps = 20 * nodeCount * (1 + cluster.simulation.activeFaults.count)
         let faultSteps = nodePairSteps + nodeSteps + inFlightCount
-        let changeCount = counted.workCounts.faultChangeCount - old.workCounts.faultChangeCount
+        let changeCount = counted.details.faultChangeCount - old.details.faultChangeCount
         steps += changeCount * faultSteps
 
         // A crash erases what the node has held, which touches every value.
-        let crashCount = counted.workCounts.crashCount - old.workCounts.crashCount
+        let crashCount = counted.details.crashCount - old.details.crashCount
         if crashCount > 0 { steps += crashCount * valueSteps }
     }
 
     /// Measures `listLength` again, and charges the steps for doing so.
     private mutating func measureListLength() {
         // Measuring visits every node, so a large cluster is measured less often.
-        nextListMeasurement = cluster.roughWorkCount + max(2_000, 10 * nodeCount)
+        nextListMeasurement = activity + max(2_000, 10 * nodeCount)
 
         // Only a protocol with messages and state of its own (a *strategy*) has its lists counted.
         let hasStrategy = cluster.simulation.currentScenario.broadcastProtocol.strategyType != nil

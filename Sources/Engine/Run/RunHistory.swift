@@ -10,17 +10,18 @@
 ///         ●─────c────●──────c──────┼───●────c─────●──────┤     ● checkpoint, c command
 ///         └──── appliedEntries ────┘
 ///
-/// Going back restores an earlier checkpoint and runs forward from it. Going forward repeats the
-/// recorded commands, and extends the recorded run once it passes `end`. A new command discards
-/// everything after the moment shown.
+/// `advance` and `step` go forward. They repeat the recorded commands, and extend the recorded run
+/// once they pass `end`. `seek` and `revisit` stay within the recorded run, and can go back: they
+/// restore a checkpoint and run forward from it. A new command discards everything after the moment
+/// shown.
 ///
 /// Real nodes, which are programs under test, cannot be simulated again. Their history replays the
 /// events of a `Recording`.
 public struct RunHistory: Sendable {
     /// The run at the moment shown.
-    public private(set) var run: WatchedRun
+    public internal(set) var run: WatchedRun
     /// The end of the recorded run: the moment shown, or a later one.
-    public private(set) var end: WatchedRun.Moment
+    public internal(set) var end: WatchedRun.Moment
 
     /// The commands given, in order.
     public private(set) var entries: [Entry] = []
@@ -33,12 +34,12 @@ public struct RunHistory: Sendable {
         appliedCount < entries.count ? entries[appliedCount].moment : nil
     }
 
-    private var checkpoints: RunCheckpoints
+    var checkpoints: RunCheckpoints
     /// The faults and changes that have been collected from the run, for `markedEvents`.
-    private var markLog = RunMarks()
+    var markLog = RunMarks()
 
     /// The events of real nodes; nil for a simulated cluster.
-    private var recording: Recording?
+    var recording: Recording?
 
     /// Creates a history of `scenario` at its start.
     public init(_ scenario: Scenario) { self.init(WatchedRun(scenario)) }
@@ -46,6 +47,7 @@ public struct RunHistory: Sendable {
     /// Creates the history of real nodes at its start, with all events recorded so far.
     public init(_ recording: Recording) {
         self.init(WatchedRun(recording))
+        // Keep the recording, and move `end` to where it ends.
         learn(of: recording)
     }
 
@@ -108,8 +110,8 @@ public struct RunHistory: Sendable {
         end = max(end, run.moment)
     }
 
-    /// Runs forward to `moment`, or until the run is over if that comes first. All recorded
-    /// commands must have been applied, as when a history is rebuilt command by command.
+    /// Extends the recorded run to an exact `moment`, or until the run is over if that comes first.
+    /// This serves to rebuild a history command by command, so no command may be left to repeat.
     public mutating func advance(to moment: WatchedRun.Moment) {
         // Advancing to the instant itself would run all its events, and so could pass the moment.
         // Advance to just before the instant, and run the rest by the count of events.
@@ -125,9 +127,10 @@ public struct RunHistory: Sendable {
     /// In the past, this repeats the recorded events and commands. With the milestone `.event`, it
     /// stops after one of either.
     public mutating func step(to milestone: WatchedRun.Milestone, until limit: Instant) -> Bool {
+        if milestone == .event { return step(until: limit) { _ in true } }
+
         let oldCount = run.count(of: milestone)
-        let isAnyStepEnough = milestone == .event
-        return step(until: limit) { isAnyStepEnough || $0.count(of: milestone) > oldCount }
+        return step(until: limit) { $0.count(of: milestone) > oldCount }
     }
 
     /// Runs until a node gets a value that is new to it, and returns false if none does at `limit`
@@ -205,11 +208,10 @@ public struct RunHistory: Sendable {
 
         // Going back needs a checkpoint. Going forward can skip to a checkpoint that lies between
         // the moment shown and `instant`.
-        let nearest = checkpoints.last { $0.run.now <= instant }
-        let hasShortcut = nearest.map { $0.run.moment > run.moment } ?? false
-        if instant < run.now || hasShortcut {
-            restoreLastCheckpoint { $0.run.now <= instant }
-        }
+        let checkpoint = checkpoints.lastOrBeginning { $0.run.now <= instant }
+        let isGoingBack = instant < run.now
+        let isShortcut = checkpoint.run.moment > run.moment
+        if isGoingBack || isShortcut { restore(checkpoint) }
         advance(to: instant)
     }
 
@@ -225,10 +227,11 @@ public struct RunHistory: Sendable {
     }
 
     /// Shows the latest checkpoint that matches, or the beginning if none does.
-    mutating func restoreLastCheckpoint(
-        where isMatch: (RunCheckpoints.Checkpoint) -> Bool
-    ) {
-        let checkpoint = checkpoints.lastOrBeginning(where: isMatch)
+    mutating func restoreLastCheckpoint(where isMatch: (RunCheckpoints.Checkpoint) -> Bool) {
+        restore(checkpoints.lastOrBeginning(where: isMatch))
+    }
+
+    private mutating func restore(_ checkpoint: RunCheckpoints.Checkpoint) {
         run = checkpoint.run
         appliedCount = checkpoint.commandCount
 
@@ -254,59 +257,4 @@ public struct RunHistory: Sendable {
 
     /// The approximate size of all checkpoints.
     var checkpointBytes: Int { checkpoints.bytes }
-
-    // MARK: Real nodes
-
-    /// Replaces the recording of real nodes with a newer copy, and moves `end` to where that copy
-    /// ends. The moment shown stays.
-    public mutating func learn(of recording: Recording) {
-        markLog.collect(from: recording)
-        self.recording = recording
-        run.updateRecording(of: recording)
-        end = WatchedRun.Moment(instant: recording.end, eventCount: recording.events.count)
-    }
-
-    /// The minimum number of events of real nodes that stay in memory. The oldest are discarded at
-    /// about twice this number.
-    public static let keptEventCount = 500_000
-
-    /// Discards the oldest events of real nodes if there are more than twice `count`. If the moment
-    /// shown is discarded, the history moves to the earliest moment that remains.
-    public mutating func forgetOldest(keeping count: Int = keptEventCount) {
-        forgetOldest(keeping: count, ifMoreThan: 2 * count)
-    }
-
-    /// Like `forgetOldest(keeping:)`, but keeps the events that take about `bytes` of memory. Bytes
-    /// are the better limit, because a node's reply can be twenty times as large as another event.
-    package mutating func forgetOldest(keepingBytes bytes: Int) {
-        guard let count = recording?.newestEventCount(filling: bytes) else { return }
-        // Discarding takes a replay, so wait until there is an excess of an eighth.
-        let toleratedExcess = count / 8
-        forgetOldest(keeping: count, ifMoreThan: count + toleratedExcess)
-    }
-
-    private mutating func forgetOldest(keeping count: Int, ifMoreThan limit: Int) {
-        // A recording is closed once its nodes have ended. It no longer grows, and is left whole.
-        guard var recording, !recording.isClosed else { return }
-        guard recording.events.count - beginning.eventCount > limit else { return }
-
-        // The discarded events cannot be replayed, so the state after them becomes a checkpoint.
-        let firstKept = recording.events.count - count
-        let lastDiscarded = recording.events[firstKept - 1]
-        var start = checkpoints.lastOrBeginning { $0.run.moment.eventCount <= firstKept }.run
-        start.updateRecording(of: recording)
-        start.run(to: WatchedRun.Moment(instant: lastDiscarded.instant, eventCount: firstKept))
-
-        recording.forget(before: firstKept)
-        self.recording = recording
-        checkpoints.moveBeginning(to: start)
-
-        if run.moment < start.moment {
-            // The moment shown is gone. Show the new beginning, the first of the checkpoints.
-            restoreLastCheckpoint { $0.run.moment <= start.moment }
-        } else {
-            // Give `run` the shortened recording, or it would keep the old events in memory.
-            run.updateRecording(of: recording)
-        }
-    }
 }

@@ -93,7 +93,7 @@ public struct RunReport: Sendable {
     /// The value with the highest latency; nil if none has reached all nodes.
     package let slowestValue: ValueID?
     /// The number of missing values.
-    let missingCount: Int
+    let missingAtLiveNodesCount: Int
     /// The cost of the values that have spread; nil unless the run keeps a `WatchLog`, as the
     /// dashboard's runs do.
     var valueCost: ValueCost?
@@ -154,7 +154,7 @@ public struct RunReport: Sendable {
         deliveredShare = measurements.deliveredShare
 
         let allValues = 0..<Int.max
-        missingCount = ledger.incompleteCount(among: allValues)
+        missingAtLiveNodesCount = ledger.incompleteCount(among: allValues)
         slowestValue = ledger.slowestValue
 
         let judgedNodeCount =

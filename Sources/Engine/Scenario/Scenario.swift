@@ -77,6 +77,13 @@ public struct Scenario: Hashable, Sendable {
     /// other run, all nodes restart before the final reads.
     package var convergesOnLiveNodes: Bool { endsAtConvergence && !workload.hasLegacyConvergence }
 
+    /// True if clients send requests. With `--rate 0` they do not, unless the run spreads a single
+    /// value until it converges, or its script broadcasts.
+    package var hasClients: Bool {
+        workload.rate > 0 || endsAtConvergence
+            || script?.steps.contains(where: \.command.isBroadcast) == true
+    }
+
     /// True if there are scheduled or random faults.
     package var hasFaults: Bool { !faults.isEmpty || !nemesis.families.isEmpty }
 

@@ -8,7 +8,8 @@ extension SimulatedCluster {
     /// If the run hands its trace to a consumer, and does not measure it, the caller must pass the
     /// `measurements` that it has made from that trace.
     func valueStates(
-        inFlight: (messages: [Transfer], omittedCount: Int)?, _ measurements: Measurements? = nil
+        inFlight: (messages: [Transfer], omittedCount: Int)? = nil,
+        from measurements: Measurements? = nil
     ) -> ValueStates {
         let measurements = measurements ?? simulation.measurements
         let ledger = measurements.ledger

@@ -13,8 +13,8 @@ struct ValueRecorder: Sendable {
         /// True if a fault is active. A node that stays down does not count: both sides then
         /// simply have one node less.
         var hasFault = false
-        /// The anti-entropy that runs beside the dissemination; nil if there is none, or if values
-        /// spread by anti-entropy alone.
+        /// The periodic exchange that repairs what the *dissemination*, the forwarding of new
+        /// values, has missed; nil if there is none, or if values spread by anti-entropy alone.
         var antiEntropy: AntiEntropy?
         /// True if the clients send a *stream*: values at a short fixed interval.
         var isStream = false
@@ -96,22 +96,25 @@ struct ValueRecorder: Sendable {
         if !records.isEmpty { records[records.count - 1].cost.operationCount += 1 }
     }
 
-    /// Records that `node` has learned `value`. The first such node is the origin.
+    /// Records that `node` has learned `value`, which may complete the value's record.
     private mutating func recordLearning(
         _ value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
     ) {
         guard let index = index(of: value), case .spreading = records[index].outcome else { return }
 
-        if let start = records[index].acceptedAt {
-            records[index].latencies.append(instant - start)
-            // Anti-entropy has reached a node if it made any hop of the value's path to that node.
-            // If the sender is unknown (`source` is nil), the result is only a guess.
-            let sender = source ?? node
-            let isByAntiEntropy =
-                isLatestDeliveryAntiEntropy || records[index].reachedByAntiEntropy.contains(sender)
+        if let acceptedAt = records[index].acceptedAt {
+            records[index].latencies.append(instant - acceptedAt)
+
+            // A node is reached by anti-entropy if that made any hop of the value's path to it:
+            // the last hop, or one on the way to `source`.
+            var isByAntiEntropy = isLatestDeliveryAntiEntropy
+            if let source, records[index].reachedByAntiEntropy.contains(source) {
+                isByAntiEntropy = true
+            }
             if isByAntiEntropy { records[index].reachedByAntiEntropy.insert(node) }
             records[index].isLastByAntiEntropy = isByAntiEntropy
         } else {
+            // The first node to learn a value is its origin, which accepts it from the client.
             records[index].acceptedAt = instant
         }
 
@@ -143,10 +146,11 @@ struct ValueRecorder: Sendable {
         if case .dissemination = content.kind { return false }
         guard let antiEntropy = conditions.antiEntropy else { return false }
 
-        // The standard anti-entropy sends only plain values and digests.
+        // Outside the dissemination, plain values and digests belong to anti-entropy.
         if content.controlMessage == nil { return true }
 
-        // With version vectors, it sends control messages. Any that serves for repair counts.
+        // A control message counts only if anti-entropy uses version vectors, which travel in such
+        // messages, and if it serves for repair.
         return antiEntropy.usesVectors && content.purpose() == .repair
     }
 }

@@ -34,9 +34,7 @@ extension Condition {
     /// itself.
     package func limitRatio(
         isOptimistic: Bool = false, estimatedBy estimate: (Quantity) -> MeanEstimate
-    )
-        -> Double
-    {
+    ) -> Double {
         let left = estimate(quantity)
         let right =
             switch bound {
@@ -84,7 +82,7 @@ extension Condition {
         }
     }
 
-    /// Like `limitRatio(isOptimistic:of:)`, for the runs with these outcomes.
+    /// Like `limitRatio(isOptimistic:estimatedBy:)`, for the runs with these outcomes.
     package func limitRatio(in outcomes: [RunOutcome]) -> Double {
         limitRatio { $0.estimate(in: outcomes) }
     }
@@ -114,35 +112,38 @@ extension Quantity {
 }
 
 extension MeanEstimate {
-    /// Creates the 95th percentile of the times until all nodes knew of a crash; 0 if `times` is
-    /// empty.
+    /// True if the estimate is not empty.
+    fileprivate var isMeasuredForGoal: Bool { count > 0 }
+
+    /// The mean, median or percentile of a measured estimate. `mean` stores any of the three, and
+    /// is nil for infinity, such as the time for a value that never arrives.
+    fileprivate var typicalValue: Double { mean ?? .infinity }
+
+    /// Creates the 95th percentile of the times until all nodes knew of a crash.
+    ///
+    /// Without any crash, it is 0. The percentile counts as one measurement even then, so that a
+    /// goal such as `detect <= 500` is met.
     package init(detectionTimes times: [Double]) {
         let p95 = times.isEmpty ? 0 : times.sorted()[(times.count - 1) * 95 / 100]
-        self.init(withoutInterval: p95, count: 1)
+        self.init(typicalValue: p95, count: 1)
     }
 
     /// Creates the mean of `sample`, which is infinite if an element is.
     fileprivate init(meanAllowingInfinity sample: [Double]) {
         if sample.contains(.infinity) {
-            self.init(withoutInterval: .infinity, count: sample.count)
+            self.init(typicalValue: .infinity, count: sample.count)
         } else {
             self.init(of: sample)
         }
     }
 
-    /// Creates an estimate that is a plain number. Infinity is stored as a `mean` of nil.
-    private init(withoutInterval value: Double, count: Int) {
+    /// Creates an estimate of `count` measurements that has no confidence interval.
+    private init(typicalValue: Double, count: Int) {
         self.count = count
-        mean = value.isFinite ? value : nil
+        mean = typicalValue.isFinite ? typicalValue : nil
         interval = nil
     }
 
-    /// True if the estimate is not empty.
-    fileprivate var isMeasuredForGoal: Bool { count > 0 }
-
-    /// The number of a measured estimate. It is infinite if there is no `mean`, as with the time
-    /// for a value that never arrives.
-    fileprivate var typicalValue: Double { mean ?? .infinity }
 }
 
 extension [Goal] {

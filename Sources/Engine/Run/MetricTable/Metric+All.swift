@@ -26,16 +26,17 @@ extension Metric {
             puzzleMoveMetrics,
         ].flatMap { (metrics: [Metric]) in metrics }
 
-    /// The metrics that a sweep keeps of each run: those of its JSON report.
+    /// The metrics that a `RunOutcome`, the summary of a run, keeps: those of the JSON report.
     static let storedInOutcomes: [Metric] = all.filter { !$0.jsonPath.isEmpty }
 
-    /// The metrics in every series, race and CSV file. Their order is part of those formats.
+    /// The metrics that are columns in every file of results: of a series of runs, of a race, or
+    /// in CSV. Their order is part of those formats.
     package static let basicColumns: [Metric] =
         [.messagesPerOperation, .messagesPerBroadcast, .messagesPerSecond, .bytesPerOperation]
         + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stableLatency)
         + [.lost, .incomplete]
 
-    /// The further metrics that series, races and CSV files have since version 0.8.0.
+    /// The further columns that those files have since version 0.8.0.
     package static let deliveryColumns: [Metric] = deliveryMetrics + [duplicatesPerNode]
 
     // MARK: Times
@@ -152,8 +153,10 @@ extension Metric {
         "All messages divided by all broadcasts. It is too low while values are spreading.",
         .statistics { $0.traffic.messagesPerBroadcast })
 
-    /// `messagesPerBroadcast`, corrected for use in the middle of a run. At the end of a run the
-    /// two are equal, so they share one number in the JSON report.
+    /// The messages per value, over the values that have reached all live nodes or are held up by a
+    /// fault. While there is no such mean (`valueCost`), it is `messagesPerBroadcast`.
+    ///
+    /// At the end of a run the two metrics are equal, so they share one number in the JSON report.
     package static let messagesPerValue = Metric(
         "msgs/value", .number, "messages per value", of: .valueCosts,
         path: messagesPerBroadcast.jsonPath,
@@ -173,63 +176,6 @@ extension Metric {
         "redundant-share", .share, "redundant copies",
         "The share of redundant copies among all copies that arrived.",
         .statistics { $0.traffic.usefulShare.map { 1 - $0 } })
-
-    // MARK: Reach
-
-    // In a sample, `holders` has the set of nodes that hold each value, oldest value first.
-    static let reachMetrics: [Metric] = [
-        Metric(
-            "values", .count, "values", "The values that nodes have accepted from clients.",
-            .sample { Double($0.holders.count) }),
-        Metric(
-            "reached", .count, "nodes with the newest value",
-            "The nodes that have the newest value.",
-            .sample { $0.holders.last.map { Double($0.count) } }),
-        Metric(
-            "unreached", .count, "nodes that lack a value", "The live nodes that lack a value.",
-            .sample { sample in
-                let holders = sample.holders
-                func lacksAValue(_ node: NodeID) -> Bool { holders.contains { !$0.contains(node) } }
-                return Double(sample.run.liveNodes.count(where: lacksAValue))
-            }),
-        missing, incomplete, lost, reachedShare, residue, deliveredShare, down,
-    ]
-
-    package static let missing = Metric(
-        "missing", .count, "values still missing", "The values that a live node lacks.",
-        .statistics { Double($0.missingCount) })
-
-    package static let incomplete = Metric(
-        "incomplete", .count, "incomplete values", path: ["propagation", "incomplete-count"],
-        "The values that any node lacks. A node that is down lacks all, except in a run until "
-            + "convergence.",
-        .statistics { Double($0.incompleteAtAnyNodeCount) })
-
-    package static let lost = Metric(
-        "lost", .count, "lost values", path: ["workload", "lost-count"],
-        "The values that Maelstrom's checker calls lost, from the clients' reads.",
-        .report { Double($0.workload.lostCount) })
-
-    package static let reachedShare = Metric(
-        "reached-share", .share, "nodes reached", path: ["propagation", "reached-share"],
-        "The mean share of the nodes that a value has reached. Gossip in rounds and runs until "
-            + "convergence count only live nodes.",
-        .report { $0.epidemic.reachedShare })
-
-    package static let residue = Metric(
-        "residue", .share, "residue",
-        "The mean share of the nodes that a value has not reached: 1 minus `reached-share`.",
-        .report { $0.epidemic.reachedShare.map { 1 - $0 } })
-
-    package static let deliveredShare = Metric(
-        "delivered-share", .share, "deliveries made", path: ["propagation", "delivered-share"],
-        "The share of the nodes that got a value, among those that were up when it was accepted. "
-            + "A later crash does not undo a delivery.",
-        .report { $0.deliveredShare })
-
-    package static let down = Metric(
-        "down", .count, "nodes down", path: ["propagation", "down-count"],
-        "The nodes that have crashed and not restarted.", .report { Double($0.epidemic.downCount) })
 
     // MARK: Protocols
 

@@ -33,32 +33,21 @@ extension Metric {
         path: ["propagation", "duplicates-per-node"],
         "The redundant copies per node and value, without nodes that never ran.",
         .statistics { run in
-            let pairCount = run.nodeCount * run.traffic.broadcastCount
-            return pairCount == 0 ? nil : Double(run.traffic.redundantCopies) / Double(pairCount)
+            let nodeValuePairCount = run.nodeCount * run.traffic.broadcastCount
+            guard nodeValuePairCount != 0 else { return nil }
+            return Double(run.traffic.redundantCopies) / Double(nodeValuePairCount)
         })
 
     /// Like `duplicatesPerNode`, but steady while the user watches values spread one at a time. A
     /// value that has just begun has caused few duplicates yet, and would pull the mean down.
-    /// Leaving it out needs the counts for single values (`.valueCosts`).
     package static let settledDuplicates = Metric(
         "settled-duplicates", .decimal, "duplicates per node", of: .valueCosts,
         "The redundant copies per node and value. Unless requests come at a rate, it leaves out "
             + "the values that are still spreading, the clients' newest value, and their copies.",
         .statistics { run in
-            guard run.nodeCount > 0 else { return nil }
-
-            // The mean over the *settled* values, whose duplicates are taken to have arrived.
-            if let duplicatesPerValue = run.valueCost?.redundantCopiesPerValue {
-                return duplicatesPerValue / Double(run.nodeCount)
-            }
-
-            // There is no such mean if requests come at a rate, if the clients have stopped, or if
-            // no value has settled yet. Take the mean over all values then.
-            let traffic = run.traffic
-            guard traffic.broadcastCount != 0 else { return nil }
-            let duplicatesPerValue =
-                Double(traffic.redundantCopies) / Double(traffic.broadcastCount)
-            return duplicatesPerValue / Double(run.nodeCount)
+            let perValue = run.duplicatesPerSettledValue ?? run.duplicatesPerBroadcast
+            guard let perValue, run.nodeCount > 0 else { return nil }
+            return perValue / Double(run.nodeCount)
         })
 
     /// The keys in the JSON report under which each kind of message has its counts.
@@ -87,6 +76,18 @@ extension Metric {
                 "The bytes of those messages.",
                 .statistics { Double($0.traffic.counts(of: kind)?.byteCount ?? 0) })
         }
+}
+
+extension RunStatistics {
+    /// The mean redundant copies of the *settled* values, whose copies are taken to have arrived;
+    /// nil if requests come at a rate, if the clients have stopped, or if no value has settled yet.
+    fileprivate var duplicatesPerSettledValue: Double? { valueCost?.redundantCopiesPerValue }
+
+    /// The mean redundant copies of all values; nil if there is no value.
+    fileprivate var duplicatesPerBroadcast: Double? {
+        guard traffic.broadcastCount != 0 else { return nil }
+        return Double(traffic.redundantCopies) / Double(traffic.broadcastCount)
+    }
 }
 
 extension TrafficCounts {

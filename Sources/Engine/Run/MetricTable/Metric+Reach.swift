@@ -1,39 +1,23 @@
-/// Keeps a protocol from looking good merely because its values get to few nodes. The fraction of
-/// the nodes that they get to is its *reach*.
-///
-/// A *goal* is a condition such as `latency <= 500`, for which the user wants the best settings.
-/// Most latencies cover only the deliveries that have happened, so settings that reach just the
-/// nearest nodes would meet it easily.
-///
-/// So such a latency has a *variant with misses*, which counts a missing delivery as infinitely
-/// late. At the end of an invalid run, such as one whose values have missed nodes, a goal reads the
-/// variant in place of the latency.
-///
-/// In this file, `share` means a quantile: 0.5 for the median, and 1 for the maximum.
-extension Metric {
-    /// Returns true if two reaches differ by at most 1 % of the larger.
-    package static func isSameReach(_ one: Double, _ other: Double) -> Bool {
-        min(one, other) >= 0.99 * max(one, other)
-    }
+// These rules keep a protocol from meeting a goal merely because its values get to few nodes.
+//
+// A *goal* is a condition, such as `latency <= 500`, for which the user seeks the best settings.
+// Most latencies cover only the deliveries that have happened, so a protocol that serves just the
+// nearest nodes would look fast. Such a latency therefore has a *variant with misses*, which counts
+// a missing delivery as infinitely late.
 
-    /// True if a goal on this metric demands some reach by itself. If none of the user's goals
-    /// does, only the settings with the highest reach can be the answer.
+extension RunOutcome {
+    /// Returns the quantity by which a goal on `quantity` judges this run. If the run has failed
+    /// its checks, for example because a value has missed a node, that is the variant with misses.
     ///
-    /// The goal's time is ignored, although only a goal for the end of a run reads a variant.
-    package var demandsReachAsGoal: Bool {
-        // These count nodes and values, or measure the way to 90 % or 95 % of the live nodes.
-        if Self.reachMetrics.contains(self) || Self.allCoverageMetrics.contains(self) {
-            return true
-        }
-
-        if Self.variantsWithMisses[self] != nil { return true }
-
-        // These times already count a miss as infinitely late.
-        return Self.quantilesAboveMinimum.contains { share in
-            self == Self.timeToAllNodes(share) || self == Self.timeToNearlyAllNodes(share)
-        }
+    /// A quantity that names an instant, as `latency at 1.5` does, is never replaced.
+    package func quantityForGoal(_ quantity: Quantity) -> Quantity {
+        if isValid || quantity.instant != nil { return quantity }
+        guard let variant = Metric.variantsWithMisses[quantity.metric] else { return quantity }
+        return Quantity(variant)
     }
+}
 
+extension Metric {
     /// The variant with misses for each of these metrics, which leave out missing deliveries:
     ///
     ///     latency               the time until all live nodes have a value, if they ever do
@@ -45,6 +29,7 @@ extension Metric {
         var variants: [Metric: Metric] = [:]
         func addVariant(of metric: Metric, _ value: @escaping @Sendable (RunReport) -> Double?) {
             let name = "\(metric.name) with misses"
+            // The user's guide does not list the variants, so they need no text for it.
             variants[metric] = Metric(name, metric.unit, metric.title, noDefinition, .report(value))
         }
 
@@ -56,47 +41,64 @@ extension Metric {
             return isAnyValueIncomplete ? .infinity : rounds.value(in: report)
         }
 
-        for share in quantilesAboveMinimum {
+        // A quantile is a fraction: 0.5 for the median, and 1 for the maximum.
+        for quantile in quantilesAboveMinimum {
             // `timeToAllNodes` is `latency` with the misses counted.
-            variants[latency(share)] = timeToAllNodes(share)
-            addVariant(of: stableLatency(share)) { report in
-                report.isNeverComplete(at: share)
-                    ? .infinity : stableLatency(share).value(in: report)
+            variants[latency(quantile)] = timeToAllNodes(quantile)
+            addVariant(of: stableLatency(quantile)) { report in
+                report.isNeverComplete(at: quantile)
+                    ? .infinity : stableLatency(quantile).value(in: report)
             }
-            addVariant(of: deliveryLatency(share)) { $0.deliveryLatencyWithMisses(at: share) }
+            addVariant(of: deliveryLatency(quantile)) { $0.deliveryLatencyWithMisses(at: quantile) }
         }
         return variants
     }()
+
+    // MARK: Reach
+
+    /// True if a goal on this metric takes account of the *reach*, the share of the nodes that the
+    /// values get to. If none of the user's goals does, the search for the best settings considers
+    /// only those with the highest reach.
+    ///
+    /// The metric alone decides this: it makes no difference if the goal names an instant.
+    package var demandsReachAsGoal: Bool {
+        // For example, `unreached` and `reached-share`.
+        let measuresReach = Self.reachMetrics.contains(self)
+        // For example, `time-to-90`: the time until 90 % of the live nodes have a value.
+        let needsMostNodes = Self.allCoverageMetrics.contains(self)
+        let hasVariantWithMisses = Self.variantsWithMisses[self] != nil
+        return measuresReach || needsMostNodes || hasVariantWithMisses || isTimeWithMisses
+    }
+
+    /// True if this is a time that needs no variant, because it counts a miss as infinitely late.
+    private var isTimeWithMisses: Bool {
+        Self.quantilesAboveMinimum.contains { quantile in
+            self == Self.timeToAllNodes(quantile) || self == Self.timeToNearlyAllNodes(quantile)
+        }
+    }
+
+    /// Returns true if two reaches differ by at most 1 % of the larger.
+    package static func isSameReach(_ one: Double, _ other: Double) -> Bool {
+        min(one, other) >= 0.99 * max(one, other)
+    }
 }
 
 extension RunReport {
-    /// Returns true if so many values never reached all nodes that the quantile `share` of the
+    /// Returns true if so many values never reached all nodes that the `quantile` of the
     /// values' latencies falls among them. For the maximum, one such value is enough.
-    fileprivate func isNeverComplete(at share: Double) -> Bool {
-        Metric.timeToAllNodes(share).value(in: self) == .infinity
+    fileprivate func isNeverComplete(at quantile: Double) -> Bool {
+        Metric.timeToAllNodes(quantile).value(in: self) == .infinity
     }
 
-    /// Returns the quantile `share` of the latencies of all due deliveries, in milliseconds. The
-    /// missed deliveries rank last, so it is infinite if the quantile falls among them.
+    /// Returns the `quantile` of the latencies of all deliveries, made or missed, in milliseconds.
+    /// The missed deliveries rank last, so it is infinite if the quantile falls among them.
     ///
     /// With 80 deliveries made and 20 missed, the median is the 50th of 100. That is the quantile
     /// 50 / 80 of those that were made.
-    fileprivate func deliveryLatencyWithMisses(at share: Double) -> Double? {
+    fileprivate func deliveryLatencyWithMisses(at quantile: Double) -> Double? {
         let madeCount = Double(deliveryLatencies.count)
-        let rank = share * (madeCount + Double(missedDeliveryCount))
+        let rank = quantile * (madeCount + Double(missedDeliveryCount))
         guard madeCount > 0, rank <= madeCount else { return .infinity }
         return deliveryLatencies.quantile(rank / madeCount)?.inMilliseconds
-    }
-}
-
-extension RunOutcome {
-    /// Returns the quantity that a goal reads in place of `operand`. For a latency at the end of an
-    /// invalid run, that is the variant with the missing deliveries; otherwise it is `operand`.
-    package func quantityForGoal(_ operand: Quantity) -> Quantity {
-        let isAtEnd = operand.instant == nil
-        guard !isValid, isAtEnd, let variant = Metric.variantsWithMisses[operand.metric] else {
-            return operand
-        }
-        return Quantity(variant)
     }
 }

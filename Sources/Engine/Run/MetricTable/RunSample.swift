@@ -1,26 +1,12 @@
-/// The numbers of moves of each kind in an attempt at a puzzle.
-package struct MoveCounts: Hashable, Sendable {
-    let addedLinks: Int
-    let removedLinks: Int
-    let drops: Int
-    let crashes: Int
-
-    package init(addedLinks: Int = 0, removedLinks: Int = 0, drops: Int = 0, crashes: Int = 0) {
-        self.addedLinks = addedLinks
-        self.removedLinks = removedLinks
-        self.drops = drops
-        self.crashes = crashes
-    }
-}
-
 /// A run at one moment, in which every metric can be measured: `sample[.messages]`. Lessons and
 /// goals need it for metrics that no report has, such as `reached` or `diameter`.
 ///
-/// A `MeteredRun` counts the work spent on it, and computing the report, the holders or the graph
-/// adds to that count. The sample does so on first use, in its own copy of the run. A caller that
-/// limits the work must therefore continue with `sample.run`, or that work would go uncounted.
+/// The sample computes the report, the holders and the like on first use. That takes time, which
+/// its copy of the `MeteredRun` adds to its `work`, the estimated cost of the run. A caller that
+/// limits this cost must therefore continue with `sample.run`, and not with its own copy.
 package final class RunSample {
     package private(set) var run: MeteredRun
+    /// The player's moves if the run is an attempt at a puzzle, for metrics such as `added-links`.
     let moves: MoveCounts
 
     private lazy var report: RunReport = run.report()
@@ -49,8 +35,24 @@ package final class RunSample {
         } else {
             value = metric.value(in: report)
         }
+        // Remember the result even if it is nil.
         values.updateValue(value, forKey: metric)
         return value
+    }
+}
+
+/// The numbers of moves of each kind in an attempt at a puzzle.
+package struct MoveCounts: Hashable, Sendable {
+    let addedLinks: Int
+    let removedLinks: Int
+    let drops: Int
+    let crashes: Int
+
+    package init(addedLinks: Int = 0, removedLinks: Int = 0, drops: Int = 0, crashes: Int = 0) {
+        self.addedLinks = addedLinks
+        self.removedLinks = removedLinks
+        self.drops = drops
+        self.crashes = crashes
     }
 }
 
@@ -63,7 +65,7 @@ extension Experiment {
         var run = MeteredRun(scenario, measuring: quantities.map(\.metric))
 
         // The run advances in slices of simulated time. Between slices, we ask `isWanted`, and
-        // sample the nodes' member lists if the run needs such samples.
+        // record the nodes' member lists if a metric of failure detection needs them.
         let usualSlice = TimeSpan.milliseconds(100)
         let slice: TimeSpan =
             run.needsMemberSampling

@@ -9,26 +9,27 @@ protocol RunStatistics {
     var nodeCount: Int { get }
     /// The times from accepting a value until each other node had it.
     var deliveryLatencies: LatencyHistogram { get }
-    /// The cost of the values that have spread; nil if there are none, or if it was not counted.
+    /// The messages per value that has spread; nil if none has, or if they were not counted.
     var valueCost: ValueCost? { get }
-    /// The number of values that some live node lacks. A node is live unless it is down.
-    var missingCount: Int { get }
-    /// The number of values that some node lacks, be it live or down. A crash erases a node's
-    /// values, so with 10 values that have reached everyone and one node down, this is 10 and
-    /// `missingCount` is 0.
-    var incompleteAtAnyNodeCount: Int { get }
+
+    /// The number of values that some *live* node lacks. A node is live unless it has crashed.
+    var missingAtLiveNodesCount: Int { get }
+    /// The number of values that some node lacks, live or crashed. A crash erases a node's values,
+    /// so while a node is down, every value counts.
+    ///
+    /// The exception is the report on a run with `Scenario.convergesOnLiveNodes`. Such a run is
+    /// judged by its live nodes alone, so its report leaves out the crashed nodes here too.
+    var missingAtAnyNodeCount: Int { get }
 
     /// Returns a quantile of the times until all live nodes had a value, in milliseconds.
     func latency(at share: Double) -> Double?
-    /// Returns a quantile of the *stable latencies*, in milliseconds. They are Maelstrom's
-    /// estimates of the times that values took to spread, derived from the clients' reads.
+    /// Returns a quantile of the *stable latencies*, in milliseconds. They are the times that
+    /// values took to spread, as the test bench Maelstrom estimates them from the clients' reads.
     func stableLatency(at share: Double) -> Double?
 }
 
 extension RunReport: RunStatistics {
-    /// The number of values that some node lacks. A run that is judged by its live nodes alone
-    /// (`Scenario.convergesOnLiveNodes`) ignores the nodes that are down even here.
-    var incompleteAtAnyNodeCount: Int { propagation.incomplete.count }
+    var missingAtAnyNodeCount: Int { propagation.incomplete.count }
 
     func latency(at share: Double) -> Double? { propagation.latencies[share]?.inMilliseconds }
 
@@ -38,11 +39,15 @@ extension RunReport: RunStatistics {
 }
 
 extension RunFigures: RunStatistics {
-    var missingCount: Int { incompleteCount }
+    var missingAtLiveNodesCount: Int { incompleteCount }
 
-    /// The number of values that a down node lacks, which is all of them; `missingCount` if no node
-    /// is down.
-    var incompleteAtAnyNodeCount: Int { missingAtDownNodesCount ?? missingCount }
+    var missingAtAnyNodeCount: Int {
+        guard let missingAtDownNodesCount else {
+            // No node is down.
+            return missingAtLiveNodesCount
+        }
+        return missingAtDownNodesCount
+    }
 
     func latency(at share: Double) -> Double? { propagation.quantile(share)?.inMilliseconds }
 

@@ -9,43 +9,48 @@
 /// real nodes are given is only a *suggestion*: they may send over any link.
 struct RecordedCluster: WatchedCluster {
     /// A message in flight between nodes, and the number of its copies.
-    private struct MessageCopies {
+    struct MessageCopies {
         let message: Message
         var copyCount = 1
     }
 
     /// The events to replay. The owner replaces it as the real nodes produce more events.
     var recording: Recording
+    /// The scenario at the start of the recording.
+    var scenario: Scenario { recording.scenario }
     /// The scenario with the changes of settings that have been replayed.
     private(set) var current: Scenario
+
     private(set) var now = Instant.zero
     private(set) var eventCount = 0
     private(set) var phase = RunPhase.operating
     private(set) var measurements: Measurements
     private(set) var watchLog: WatchLog
 
-    private var nodeStates: [NodeState]
-    private var blockedLinks = BlockedLinks.none
+    private(set) var nodeStates: [NodeState]
+    private(set) var blockedLinks = BlockedLinks.none
     /// The active faults that lose, duplicate or delay messages.
-    private var impairments: [Fault] = []
+    private(set) var impairments: [Fault] = []
     /// The messages in flight between nodes, by their numbers.
-    private var inFlight: [Int: MessageCopies] = [:]
-    private var arrivals = RecentArrivals()
+    private(set) var inFlight: [Int: MessageCopies] = [:]
+    private(set) var arrivals = RecentArrivals()
     /// The topology that the nodes were given, and the links that they have used.
-    private var usedLinks: UsedLinks
-    /// True if the nodes did not follow the first topology that they were given.
+    private(set) var usedLinks: UsedLinks
+    /// True until the topology is changed for the first time.
+    private var isOnFirstTopology = true
+    /// True if the first topology has been replaced, and the nodes had used links outside it.
     private var hasIgnoredFirstTopology = false
 
     /// For each value, the nodes that have shown it to a client since they last crashed.
-    private var confirmedHolders = ValueTable<NodeSet>()
+    private(set) var confirmedHolders = ValueTable<NodeSet>()
     /// The latest replies of the nodes, which are shown for a workload without broadcast values.
-    private var answers: NodeAnswers
+    private(set) var answers: NodeAnswers
     /// True once a value is *hidden*: a node has got it, although no message to that node seemed to
     /// contain it.
-    private var hasHiddenValues = false
+    private(set) var hasHiddenValues = false
     /// False once so many values are hidden that it is unknown which messages were useful.
-    private var areOutcomesKnown = true
-    private var services = ServiceTraffic()
+    private(set) var areOutcomesKnown = true
+    private(set) var services = ServiceTraffic()
 
     /// Creates the cluster at the start of `recording`.
     init(_ recording: Recording) {
@@ -62,9 +67,6 @@ struct RecordedCluster: WatchedCluster {
             nodeCount: nodeCount, overlay: recording.hasTopology ? current.overlay : nil)
         answers = NodeAnswers(nodeCount: nodeCount, haveKeys: recording.hasKeys)
     }
-
-    /// The scenario at the start of the recording.
-    var scenario: Scenario { recording.scenario }
 
     /// Empty, because `snapshot` takes the neighbours from `usedLinks` instead.
     var neighbors: [[NodeID]] { [] }
@@ -93,15 +95,21 @@ struct RecordedCluster: WatchedCluster {
     mutating func run(until instant: Instant) {
         while step(until: instant) {}
         now = max(now, min(instant, recording.end))
+
         let hasReplayedAll = nextInstant == nil
+        if hasReplayedAll { finishIfOver() }
+    }
 
-        // The recording may go on for a moment after the event that ends the run. Jump to its end,
-        // even past `instant`: `RunHistory` stops advancing a finished run, and would otherwise
-        // stay short of the end, as if the user were looking at the past.
-        if phase == .finished && hasReplayedAll { now = max(now, recording.end) }
-
-        // A closed recording gets no more events, so its end finishes the run in any case.
-        if recording.isClosed && now == recording.end && hasReplayedAll { phase = .finished }
+    /// Brings the clock and the phase to the end if the run is over. No event may be left.
+    private mutating func finishIfOver() {
+        if phase == .finished {
+            // The recording may go on for a moment after the event that ends the run. Jump to its
+            // end, or the dashboard would stop short of it, as if the user were viewing the past.
+            now = max(now, recording.end)
+        } else if recording.isClosed && now == recording.end {
+            // No event has ended the run, but a closed recording gets no more events.
+            phase = .finished
+        }
     }
 
     mutating func run(to instant: Instant, eventCount: Int) {
@@ -114,7 +122,6 @@ struct RecordedCluster: WatchedCluster {
 
     /// Updates all fields with the next event of the recording.
     private mutating func replay(_ next: RecordedEvent) {
-        // This comes first, because `applyChange` looks for earlier changes in `measurements`.
         if case .changed(let change) = next.event { applyChange(change) }
 
         // The measurements need the current routes to find the nodes that a fault cuts off from a
@@ -184,19 +191,6 @@ struct RecordedCluster: WatchedCluster {
         if inFlight[message.number]?.copyCount == 0 { inFlight[message.number] = nil }
     }
 
-    /// Applies a change of settings. With a new topology, the record of used links starts afresh.
-    private mutating func applyChange(_ change: LiveChange) {
-        change.apply(to: &current)
-        guard change.overlay != nil else { return }
-
-        // Each earlier change of settings has ended a period of the measurements.
-        let hasTopologyChangedBefore = measurements.periods.ended.contains { period in
-            period.change.overlay != nil
-        }
-        if !hasTopologyChangedBefore { hasIgnoredFirstTopology = !usedLinks.followsSuggestion }
-        usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
-    }
-
     /// Records that a reply of `node` has shown `values` to a client.
     private mutating func confirm(_ values: [ValueID], at node: NodeID) {
         for value in values {
@@ -231,81 +225,26 @@ struct RecordedCluster: WatchedCluster {
         }
     }
 
-    // MARK: Queries
-
-    /// The values that some live node lacks. It is unknown whether a real node will still send a
-    /// value, so the entries name only the holders.
-    var valueStates: ValueStates {
-        let ledger = measurements.ledger
-        return ValueStates(
-            ledger.incompleteSpreads().map { ValueStates.Entry($0.value, holders: $0.holders) },
-            acceptedCount: ledger.acceptedCount)
-    }
-
-    /// Returns the spread of `value`. Holders that have not shown it to a client are only presumed.
-    func spread(of value: ValueID) -> ValueSpread {
-        var spread = measurements.ledger.spread(of: value)
-        let confirmed =
-            value.index < confirmedHolders.count ? confirmedHolders[value.index] : NodeSet()
-        spread.presumedHolders = spread.holders.intersection(
-            confirmed.complement(nodeCount: scenario.nodeCount))
-        return spread
-    }
+    // MARK: Topology
 
     /// True if the dashboard should say that the nodes ignore their topology, and not offer others.
     ///
     /// The rule is a heuristic. Straying from the first topology is taken as a trait of the
     /// program, and counts for the whole run. Straying from a later one counts only while that
     /// topology is in force.
-    private var ignoresTopology: Bool {
+    var ignoresTopology: Bool {
         recording.hasTopology && (hasIgnoredFirstTopology || !usedLinks.followsSuggestion)
     }
 
-    /// Returns what the dashboard draws, with the spreads of the `newest` most recent values.
-    func snapshot(newest: Int) -> ClusterSnapshot {
-        var snapshot = ClusterSnapshot(
-            of: self, valueStates, nodeStates: nodeStates, blockedLinks: blockedLinks,
-            newest: newest)
+    /// Applies a change of settings. With a new topology, the record of used links starts afresh.
+    private mutating func applyChange(_ change: LiveChange) {
+        change.apply(to: &current)
+        guard change.overlay != nil else { return }
 
-        let oldestInFlight = inFlight.values.sorted { $0.message.number < $1.message.number }
-            .prefix(ClusterSnapshot.mostMessages)
-        snapshot.setMessagesInFlight(
-            oldestInFlight.map { expectedTransfer(of: $0.message) }, measurements.ledger)
-        snapshot.omittedMessageCount = inFlight.count - oldestInFlight.count
-
-        // The recording has the full list of active faults only for its latest moment. For an
-        // earlier moment, we list the impairments, which its events name.
-        let isLatest = eventCount == recording.events.count
-        snapshot.faults = isLatest ? recording.faults : impairments
-        snapshot.isHealable = isLatest && recording.isHealable
-
-        let shownLinks = usedLinks.linksToDraw(at: now)
-        snapshot.neighbors = shownLinks.neighbors
-        snapshot.observedOverlay = shownLinks.observedOverlay
-        snapshot.ignoresTopology = ignoresTopology
-        snapshot.names = recording.names
-        snapshot.names.groups = current.network.latencyMap?.namedGroups
-
-        snapshot.arrivedMessages = Array(arrivals.messages)
-        snapshot.services = services.usedServices
-        snapshot.serviceMessages = services.messages(at: now) { expectedTransfer(of: $0).arrivesAt }
-
-        let showsRepliesInsteadOfValues = !recording.hasValues
-        if showsRepliesInsteadOfValues { snapshot.answers = answers }
-        snapshot.hasHiddenValues = hasHiddenValues
-        snapshot.areOutcomesKnown = areOutcomesKnown
-        return snapshot
-    }
-
-    /// Returns the message with the time at which it should arrive, by the mean latency of its
-    /// link.
-    private func expectedTransfer(of message: Message) -> Transfer {
-        let latency = current.network.latency(from: message.source, to: message.destination)
-        let due = message.sentAt + latency.mean
-
-        // An overdue message is taken to have crossed its link, and to wait at its receiver, which
-        // may be paused. Cutting the link would then no longer stop it.
-        let isStillOnLink = now < due
-        return Transfer(message: message, arrivesAt: due, canBeCut: isStillOnLink)
+        if isOnFirstTopology {
+            hasIgnoredFirstTopology = !usedLinks.followsSuggestion
+            isOnFirstTopology = false
+        }
+        usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
     }
 }
