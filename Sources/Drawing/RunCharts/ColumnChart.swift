@@ -18,7 +18,7 @@ package struct ColumnChart {
     }
 
     /// Entry i is the character that fills the lowest i eighths of a cell.
-    private static let eighths: [Unicode.Scalar] = [" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"]
+    private static let blocks: [Unicode.Scalar] = [" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"]
 
     /// Draws the bars from the left of `area`; any height above 0 is visible. If a `glyph` is
     /// given, it fills each cell that a bar reaches, in place of the block characters.
@@ -27,17 +27,26 @@ package struct ColumnChart {
     ) {
         guard area.rows > 0 else { return }
         for (bar, height) in heights.enumerated() where height > 0 {
-            // The height of the bar in eighths of a cell. A height above `peak` is cut off.
-            let areaEighths = area.rows * 8
-            let barEighths = max(1, min(height, peak) * areaEighths / max(1, peak))
+            let barEighths = eighths(ofHeight: height, in: area)
             let barArea = area.droppingColumns(bar * barColumns).leftColumns(barColumns - gap)
 
             // Rows count from the bottom here.
             for row in 0..<area.rows where barEighths > row * 8 {
                 let cellEighths = min(8, barEighths - row * 8)
-                let cell = Cell(glyph: glyph ?? Self.eighths[cellEighths], style: style)
+                let cell = Cell(glyph: glyph ?? Self.blocks[cellEighths], style: style)
                 canvas.fill(barArea.line(area.rows - 1 - row), with: cell)
             }
         }
+    }
+
+    /// Returns the number of rows of `area` that a bar of `height`, 1 or more, reaches into.
+    func rowCount(ofHeight height: Int, in area: Rect) -> Int {
+        (eighths(ofHeight: height, in: area) + 7) / 8
+    }
+
+    /// Converts `height`, 1 or more, to eighths of a cell. A height above `peak` is cut off.
+    private func eighths(ofHeight height: Int, in area: Rect) -> Int {
+        let areaEighths = area.rows * 8
+        return max(1, min(height, peak) * areaEighths / max(1, peak))
     }
 }

@@ -22,8 +22,8 @@ package struct HistogramPair {
         let latencies: LatencyHistogram
         /// The number of samples that are late or missing. They are not in `latencies`.
         let lateOrMissingCount: Int
-        /// The number of samples of which the bars are shares: those so far or, if more are
-        /// expected, the expected number.
+        /// The number of samples that counts as 100 %: those so far, or the expected number if that
+        /// is higher.
         let total: Int
         /// A text that stands in place of the bars, and says why there are none; empty for no text.
         package var placeholder = ""
@@ -48,11 +48,12 @@ package struct HistogramPair {
     private let histograms: Pair<Histogram>
     /// A chart of both sides that is never drawn. It only supplies the horizontal axis.
     private let axisSource: LatencyChart
-    /// The number of samples that one broadcast value adds to a histogram.
+    /// The number of samples that one broadcast value adds, such as one for each node it reaches.
     private let samplesPerValue: Int
     /// The label of the bar for the samples that are late or missing.
     package var lateOrMissingLabel = ""
-    /// True to mark the latency limits of the challenges on the changed side (see `LimitLines`).
+    /// True to mark, on the changed side, the limits that Maelstrom's broadcast exercises set for
+    /// the median and the maximum latency.
     package var hasLimits = false
 
     package init(
@@ -116,40 +117,51 @@ package struct HistogramPair {
 
         // The free row serves either the counts above the bars, or the labels of the limits.
         let barColumns = scales.axis.barColumns
-        let hasCounts = isTall && !hasLimits && suitsCounts(histogram, barColumns: barColumns)
-
-        func drawBar(_ count: Int, in place: Rect, style: Style) {
-            guard count > 0 else { return }
-            ColumnChart(
-                heights: [histogram.share(of: count)], peak: scales.peak, barColumns: place.columns
-            )
-            .draw(on: &canvas, in: place, style: style)
-
-            guard hasCounts else { return }
-            let topOfBar = place.rowRange.first { canvas[place.column, $0] != .blank }
-            guard let topOfBar else { return }
-            let lineAboveBar = place.line(topOfBar - place.row - 1)
-            canvas.write(.label("\(count)"), centeredIn: lineAboveBar)
-        }
+        let showsCounts = isTall && !hasLimits && suitsCounts(histogram, barColumns: barColumns)
+        let painter = BarPainter(histogram: histogram, peak: scales.peak, showsCounts: showsCounts)
 
         let gap = barColumns >= Self.minColumnsForGap ? 1 : 0
+        let style: Style = side == .baseline ? .faint : .bar
         for (bar, count) in scales.axis.countsPerBar(of: histogram.latencies).enumerated() {
             let place = plot.droppingColumns(bar * barColumns).leftColumns(barColumns - gap)
-            drawBar(count, in: place, style: side == .baseline ? .faint : .bar)
+            painter.drawBar(of: count, style: style, on: &canvas, in: place)
         }
-        let lateOrMissingPlace = plot.droppingColumns(plot.columns - Self.lateOrMissingColumns)
-        drawBar(histogram.lateOrMissingCount, in: lateOrMissingPlace, style: .lagging)
+        let rightEnd = plot.droppingColumns(plot.columns - Self.lateOrMissingColumns)
+        painter.drawBar(
+            of: histogram.lateOrMissingCount, style: .lagging, on: &canvas, in: rightEnd)
 
         if hasLimits, isTall, side == .changed, histogram.placeholder.isEmpty {
-            LimitLines(latencies: histogram.latencies, axis: scales.axis, plot: plot).draw(
-                on: &canvas)
+            let limits = LimitLines(latencies: histogram.latencies, axis: scales.axis, plot: plot)
+            limits.draw(on: &canvas)
+        }
+    }
+
+    /// The settings with which all bars of one histogram are drawn.
+    private struct BarPainter {
+        let histogram: Histogram
+        /// The share that fills the histogram's height.
+        let peak: Int
+        /// True to write the number of samples above each bar.
+        let showsCounts: Bool
+
+        /// Draws a bar of `count` samples at the bottom of `place`.
+        func drawBar(of count: Int, style: Style, on canvas: inout Canvas, in place: Rect) {
+            guard count > 0 else { return }
+            let share = histogram.share(of: count)
+            let chart = ColumnChart(heights: [share], peak: peak, barColumns: place.columns)
+            chart.draw(on: &canvas, in: place, style: style)
+
+            guard showsCounts else { return }
+            let bar = place.bottomRows(chart.rowCount(ofHeight: share, in: place))
+            let lineAboveBar = bar.line(-1)
+            canvas.write(.label("\(count)"), centeredIn: lineAboveBar)
         }
     }
 
     /// Returns true if the bars of `histogram` can be labelled with their numbers of samples.
     ///
-    /// That takes the histogram of a single broadcast value, whose bars count nodes. Other counts
-    /// would not match the heights of the bars, which are shares.
+    /// Only the histogram of a single broadcast value is labelled, because its counts are numbers
+    /// of nodes. Other counts would not match the heights of the bars, which are shares.
     private func suitsCounts(_ histogram: Histogram, barColumns: Int) -> Bool {
         let isOfSingleValue = histogram.total == samplesPerValue
         guard isOfSingleValue else { return false }

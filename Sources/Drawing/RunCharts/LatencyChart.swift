@@ -1,8 +1,9 @@
 package import Engine
 import Text
 
-/// A histogram of latencies. Vertical lines can mark the limits that the broadcast challenges, such
-/// as "3d", set for the median and the maximum.
+/// A histogram of latencies. Each *sample* is a latency of a broadcast value: either one for the
+/// value as a whole, or one for each delivery of the value to a node. Vertical lines can mark the
+/// limits that Maelstrom's challenges, such as "3d", set for the median and the maximum.
 ///
 /// ```
 ///  values           ┊3d median limit
@@ -21,12 +22,12 @@ package struct LatencyChart {
     let scale: LatencyScale
     /// Latencies to compare with, drawn as an outline; nil for none.
     let comparison: LatencyHistogram?
-    /// False if the comparison has its own chart and only determines the shared axes.
+    /// True to draw the `comparison`; false if it has its own chart, and only affects the axes.
     let drawsComparison: Bool
 
     /// The expected size of a live histogram; nil to fit the axes to the latencies.
     package var expectations: Expectations?
-    /// The name of the samples, which is the heading of the vertical axis.
+    /// The heading of the vertical axis, which says what the bars count.
     package var sampleNoun = "values"
 
     package init(
@@ -95,11 +96,13 @@ package struct LatencyChart {
         if hasLimits { LimitLines(latencies: latencies, axis: axis, plot: plot).draw(on: &canvas) }
     }
 
-    /// Returns the count at the top of the vertical axis. In a live chart, it is at least a third
-    /// of the samples of one value, so that the first few samples do not fill the height.
+    /// Returns the count at the top of the vertical axis.
     private func peak(of bars: [Int], and comparisonBars: [Double]) -> Int {
+        // The first few samples of a live chart should not fill the height. If a value will add 24
+        // samples, one per delivery, the axis reaches at least to a third of that, 8.
         let samplesPerValue = expectations?.samplesPerValue ?? 0
         let leastPeak = (samplesPerValue + 2) / 3
+
         let comparisonPeak = Int((comparisonBars.max() ?? 0).rounded(.up))
         return max(bars.max() ?? 0, comparisonPeak, leastPeak)
     }
@@ -162,7 +165,7 @@ package struct LatencyChart {
         return max(Self.minCountColumns, highestCount.grouped.columns)
     }
 
-    /// Returns a count in three cells: `840`, `12k`, `.4M`. Each limit below is where rounding
+    /// Returns a count in three cells: `840`, `12k`, `.4M`. Each case ends where rounding
     /// would need a fourth cell.
     private static func abbreviated(_ count: Int) -> String {
         switch count {
@@ -178,13 +181,16 @@ package struct LatencyChart {
         let both = [latencies, comparison]
         let longest = both.compactMap { $0?.maximum }.max() ?? .zero
         let maximum = expectations?.axisEnd(covering: longest) ?? longest
-        let hop = expectations?.hopTime ?? .zero
+
+        // If every link takes the same time, the latencies gather around its multiples, and the
+        // axis keeps each such group in one bar. Zero means that there is no such time.
+        let hopTime = expectations?.hopTime ?? .zero
         guard scale == .logarithmic else {
-            return LinearLatencyAxis(upTo: maximum, columns: columns, constantHopTime: hop)
+            return LinearLatencyAxis(upTo: maximum, columns: columns, constantHopTime: hopTime)
         }
         let minimum = both.compactMap { $0?.minimum }.min() ?? .zero
         return LogarithmicLatencyAxis(
-            from: minimum, upTo: maximum, columns: columns, constantHopTime: hop)
+            from: minimum, upTo: maximum, columns: columns, constantHopTime: hopTime)
     }
 
     /// Returns the bar heights of the comparison, scaled so that it has as many samples as this

@@ -29,9 +29,6 @@ struct LimitLines {
         let style: Style
     }
 
-    /// The styles that a limit can have: met, exceeded, and not measured yet. No bar has them.
-    private static let styles: [Style] = [.pass, .fail, .label]
-
     /// The median and the maximum limit of each challenge. In this order, the limits ascend.
     private var limits: [Limit] {
         ChallengeLimits.all.flatMap { challenge -> [Limit] in
@@ -52,15 +49,17 @@ struct LimitLines {
         }
     }
 
+    /// The styles of a limit that is met, exceeded, and not measured yet. No bar has them, so they
+    /// identify the cells in which a limit has been drawn.
+    private static let limitStyles: [Style] = [.pass, .fail, .label]
+
     private static func style(of limit: TimeSpan, measured: TimeSpan?) -> Style {
         guard let measured else { return .label }
         return measured < limit ? .pass : .fail
     }
 
     /// The row above the bars.
-    private var topRow: Rect {
-        Rect(column: plot.column, row: plot.row - 1, columns: plot.columns, rows: 1)
-    }
+    private var topRow: Int { plot.row - 1 }
 
     /// Draws the limits into the cells that the bars have left free.
     func draw(on canvas: inout Canvas) {
@@ -71,7 +70,7 @@ struct LimitLines {
 
         for (index, column) in columns.enumerated() {
             let nextLineColumn = columns.dropFirst(index + 1).first
-            let areas = labelAreas(forLineAt: column, before: nextLineColumn)
+            let areas = labelAreas(beforeLineAt: nextLineColumn)
             drawLine(limits[index], at: column, labelledInAnyOf: areas, on: &canvas)
         }
 
@@ -80,23 +79,35 @@ struct LimitLines {
         }
     }
 
-    /// Returns the areas in which a line's label may stand, the best first. The label should end
-    /// before the next line, if there is one, to leave room for that line's label. It should also
-    /// stay in the plot, because other labels may fit only into the top row.
-    private func labelAreas(forLineAt column: Int, before nextLineColumn: Int?) -> [Rect] {
-        let blankBeforeNextLine = nextLineColumn.map { $0 - 1 }
-        let endOfOwnLine = column + 1
-        let endColumn = max(endOfOwnLine, blankBeforeNextLine ?? plot.endColumn)
+    /// The room for the label of a line.
+    private struct LabelArea {
+        let rows: Range<Int>
+        /// The first column that a label to the right of its line must leave free. A label to the
+        /// left of its line may reach to the left edge of the plot.
+        let endColumn: Int
+    }
 
-        let plotBeforeNextLine = plot.leftColumns(endColumn - plot.column)
-        let topRowBeforeNextLine = topRow.leftColumns(endColumn - plot.column)
-        return [plotBeforeNextLine, topRowBeforeNextLine, topRow, plot]
+    /// Returns the areas for a line's label, the best first. `nextLineColumn` is nil for the last
+    /// line.
+    private func labelAreas(beforeLineAt nextLineColumn: Int?) -> [LabelArea] {
+        let onlyTopRow = topRow..<plot.row
+        let gapBeforeNextLine = nextLineColumn.map { $0 - 1 } ?? plot.endColumn
+        return [
+            // In the plot, which leaves the top row to labels that fit nowhere else.
+            LabelArea(rows: plot.rowRange, endColumn: gapBeforeNextLine),
+            // Above the plot, and still clear of the next line.
+            LabelArea(rows: onlyTopRow, endColumn: gapBeforeNextLine),
+            // Above the next line, which can still use the whole height of the plot.
+            LabelArea(rows: onlyTopRow, endColumn: plot.endColumn),
+            // Across the next line, which must then start below this label.
+            LabelArea(rows: plot.rowRange, endColumn: plot.endColumn),
+        ]
     }
 
     /// Draws a line with its name in the first of `areas` that has room. If none has, the areas are
     /// tried again with only the limit's number: `limit 400`.
     private func drawLine(
-        _ limit: Limit, at column: Int, labelledInAnyOf areas: [Rect], on canvas: inout Canvas
+        _ limit: Limit, at column: Int, labelledInAnyOf areas: [LabelArea], on canvas: inout Canvas
     ) {
         let numberOnly = ["limit \(limit.milliseconds.grouped)"]
         for names in [limit.names, numberOnly] {
@@ -125,21 +136,21 @@ struct LimitLines {
 
     /// Returns the label of a line in `column`: the first of `names` that fits into `area`, in the
     /// highest row that has room. Nil if no name fits.
-    private func label(from names: [String], at column: Int, in area: Rect, on canvas: Canvas)
+    private func label(from names: [String], at column: Int, in area: LabelArea, on canvas: Canvas)
         -> Label?
     {
         // The line must start below the labels of other limits, or it would run through them.
-        let firstFreeRow = rowBelowOtherLimits(in: column, on: canvas) ?? area.row
+        let firstFreeRow = rowBelowOtherLimits(in: column, on: canvas) ?? topRow
 
         for name in names {
-            let endsWithinArea = column + name.columns < area.endColumn
+            let hasRoomOnRight = column + name.columns < area.endColumn
             let rightText = "┊\(name)"
             let leftText = "\(name)┊"
             let leftStart = column - name.columns
 
             // In each row, the name is tried right of the line, and then left of it.
-            for row in area.rowRange where row >= firstFreeRow {
-                if endsWithinArea, fits(rightText, at: column, row, on: canvas) {
+            for row in area.rows where row >= firstFreeRow {
+                if hasRoomOnRight, fits(rightText, at: column, row, on: canvas) {
                     return Label(text: rightText, start: column, row: row)
                 }
                 if fits(leftText, at: leftStart, row, on: canvas) {
@@ -150,10 +161,10 @@ struct LimitLines {
         return nil
     }
 
-    /// Returns the row below the lowest cell of the plot's `column` that has a limit's style; nil
-    /// if no limit has been drawn there.
+    /// Returns the row below the labels and lines that earlier limits have drawn into `column` of
+    /// the plot; nil if there are none.
     private func rowBelowOtherLimits(in column: Int, on canvas: Canvas) -> Int? {
-        let lowestRow = plot.rowRange.last { Self.styles.contains(canvas[column, $0].style) }
+        let lowestRow = plot.rowRange.last { Self.limitStyles.contains(canvas[column, $0].style) }
         return lowestRow.map { $0 + 1 }
     }
 
@@ -164,8 +175,8 @@ struct LimitLines {
         for text in ["\(name) \(limit.milliseconds.grouped) ▶", "\(name) ▶"] {
             let start = plot.endColumn - text.columns
             // The added space widens the gap to a label on the left from one column to two.
-            guard fits(" " + text, at: start - 1, topRow.row, on: canvas) else { continue }
-            canvas.write(text, column: start, row: topRow.row, style: limit.style)
+            guard fits(" " + text, at: start - 1, topRow, on: canvas) else { continue }
+            canvas.write(text, column: start, row: topRow, style: limit.style)
             return
         }
     }

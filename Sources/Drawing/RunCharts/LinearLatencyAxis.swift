@@ -19,11 +19,10 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     let barCount: Int
     /// The distance between two ticks.
     let tickMilliseconds: Int
+    /// The time of one hop; zero if it varies.
     let hop: TimeSpan
     let unit = "ms"
 
-    /// The number of bars to which a short axis with a constant hop is extended, if they fit.
-    private static let shortAxisBars = 16
     private static let maxBarColumns = 6
 
     /// Creates an axis for latencies up to `maximum` in `columns` cells, 1 or more.
@@ -39,50 +38,32 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         self.hop = hop
         let hasConstantHop = hop > .zero
 
-        // 1. Start with about one bar per hop, or per millisecond, and go through the round numbers
-        // until the bars fit.
-        let finestSpan = hasConstantHop ? Self.roundedDown(hop) : 1
-        let maxBarCount = max(1, columns / narrowestBar)
-        var roundSpan = finestSpan
-        while Self.barCount(upTo: maximum, span: roundSpan) > maxBarCount {
-            roundSpan = Self.roundNumber(after: roundSpan)
+        // 1. The span. Ideally, there is a bar for each hop, or else for each millisecond.
+        let idealSpan = hasConstantHop ? Self.roundedDown(hop) : 1
+        let roundSpan = Self.roundSpanThatFits(
+            maxBarCount: max(1, columns / narrowestBar), upTo: maximum, from: idealSpan)
+        let hopsShareBars = hasConstantHop && roundSpan > idealSpan
+        if hopsShareBars {
+            barMilliseconds = Self.spanThatFillsAxis(
+                columns: columns, upTo: maximum, multipleOf: idealSpan, near: roundSpan)
+        } else {
+            barMilliseconds = roundSpan
         }
 
-        // 2. If there is no room for a bar per hop, prefer a span whose bars fill the axis, even if
-        // it is not round.
-        var span = roundSpan
-        if hasConstantHop, roundSpan > finestSpan {
-            let candidates = Self.multiples(of: finestSpan, through: 2 * roundSpan)
-            span = candidates.first { Self.fills(columns, upTo: maximum, span: $0) } ?? roundSpan
-        }
-        barMilliseconds = span
-
-        // 3. Empty bars take the remaining columns. With a constant hop, they extend the axis only
-        // by a quarter or to `shortAxisBars`, so that its labels do not suggest hops that never
-        // come.
-        let neededCount = Self.barCount(upTo: maximum, span: span)
+        // 2. The bars. Empty ones take the columns that the latencies do not need.
+        let neededCount = Self.barCount(upTo: maximum, span: barMilliseconds)
         barColumns = Self.barColumns(count: neededCount, in: columns)
-        var count = columns / barColumns
-        if hasConstantHop { count = min(count, max(Self.shortAxisBars, neededCount * 5 / 4)) }
-        barCount = max(1, count)
+        let fittingCount = max(1, columns / barColumns)
+        barCount =
+            hasConstantHop ? min(fittingCount, Self.maxHopBars(needed: neededCount)) : fittingCount
 
-        // 4. Choose the closest round ticks that leave room for any label and two blank columns.
-        let longestLabel = (span * (barCount - 1)).grouped
-        let labelColumns = longestLabel.columns + 2
-        // The time that so many columns stand for, rounded up.
-        let minTickMilliseconds = (labelColumns * span + barColumns - 1) / barColumns
-        tickMilliseconds = Self.tickDistance(atLeast: minTickMilliseconds, roundSpan: roundSpan)
-    }
-
-    /// Returns the least round number from `minimum` on that is a multiple of `roundSpan`. Bars of
-    /// that span then have the ticks in their middles: bars of 20 ms get ticks every 100 ms rather
-    /// than every 50.
-    private static func tickDistance(atLeast minimum: Int, roundSpan: Int) -> Int {
-        var tick = roundSpan
-        while tick < minimum || !tick.isMultiple(of: roundSpan) {
-            tick = roundNumber(after: tick)
-        }
-        return tick
+        // 3. The ticks, with room for any label and two blank columns. As multiples of the
+        // round span, they lie in the middles of its bars. If step 1 chose another span, they stay
+        // round, and may be off-centre.
+        let longestLabel = (barMilliseconds * (barCount - 1)).grouped
+        let minTickColumns = longestLabel.columns + 2
+        let minTickMilliseconds = (minTickColumns * barMilliseconds + barColumns - 1) / barColumns
+        tickMilliseconds = Self.roundNumber(atLeast: minTickMilliseconds, multipleOf: roundSpan)
     }
 
     var ticks: [Int] {
@@ -103,20 +84,31 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
 
     // MARK: Choosing the span
 
-    /// Returns the largest round number of milliseconds that does not exceed `hop`, or else 1.
-    private static func roundedDown(_ hop: TimeSpan) -> Int {
-        var span = 1
-        while Double(roundNumber(after: span)) <= hop.inMilliseconds {
-            span = roundNumber(after: span)
-        }
+    /// Returns the least round span, from `idealSpan` on, that needs at most `maxBarCount` bars.
+    private static func roundSpanThatFits(
+        maxBarCount: Int, upTo maximum: TimeSpan, from idealSpan: Int
+    ) -> Int {
+        var span = idealSpan
+        while barCount(upTo: maximum, span: span) > maxBarCount { span = roundNumber(after: span) }
         return span
     }
 
-    /// Returns ascending multiples of `span` up to `limit`, in even steps. If there are many, the
-    /// steps are about a twentieth of `limit`.
-    private static func multiples(of span: Int, through limit: Int) -> StrideThrough<Int> {
-        let step = span * max(1, limit / span / 20)
-        return stride(from: step, through: limit, by: step)
+    /// Searches the multiples of `idealSpan`, smallest first, for a span whose bars fill the axis.
+    /// It need not be round, and its bars may be just one column wide. Returns `roundSpan` if the
+    /// search finds none.
+    private static func spanThatFillsAxis(
+        columns: Int, upTo maximum: TimeSpan, multipleOf idealSpan: Int, near roundSpan: Int
+    ) -> Int {
+        // At worst, the axis becomes half as fine as with the round span.
+        let coarsestSpan = 2 * roundSpan
+
+        // There can be thousands of multiples, so a long search tries only every n-th.
+        let multipleCount = coarsestSpan / idealSpan
+        let sufficientTryCount = 20
+        let step = idealSpan * max(1, multipleCount / sufficientTryCount)
+
+        let candidates = stride(from: step, through: coarsestSpan, by: step)
+        return candidates.first { fills(columns, upTo: maximum, span: $0) } ?? roundSpan
     }
 
     /// Returns true if bars of `span` milliseconds fit into `columns`, and take at least three
@@ -127,6 +119,16 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         guard count <= columns else { return false }
         let usedColumns = count * barColumns(count: count, in: columns)
         return 4 * usedColumns >= 3 * columns
+    }
+
+    // MARK: Bars
+
+    /// Returns the most bars, empty ones included, that an axis with a constant hop may have. More
+    /// would suggest hops that never come.
+    private static func maxHopBars(needed neededCount: Int) -> Int {
+        let alwaysAllowed = 16
+        let aQuarterMore = neededCount * 5 / 4
+        return max(alwaysAllowed, aQuarterMore)
     }
 
     /// Returns the width of each of `count` bars that share `columns`.
@@ -144,6 +146,27 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         let halfSpanMicroseconds = span * 500
         let halfSpans = Int(latency.microseconds) / halfSpanMicroseconds
         return (halfSpans + 1) / 2
+    }
+
+    // MARK: Round numbers
+
+    /// Returns the largest round number of milliseconds that does not exceed `hop`, or else 1.
+    private static func roundedDown(_ hop: TimeSpan) -> Int {
+        var span = 1
+        while Double(roundNumber(after: span)) <= hop.inMilliseconds {
+            span = roundNumber(after: span)
+        }
+        return span
+    }
+
+    /// Returns the least round number from `minimum` on that is a multiple of `roundSpan`. From 30
+    /// on, the first round multiple of 20 is 100.
+    private static func roundNumber(atLeast minimum: Int, multipleOf roundSpan: Int) -> Int {
+        var number = roundSpan
+        while number < minimum || !number.isMultiple(of: roundSpan) {
+            number = roundNumber(after: number)
+        }
+        return number
     }
 
     private static func roundNumber(after number: Int) -> Int {

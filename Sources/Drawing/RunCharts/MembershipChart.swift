@@ -25,7 +25,7 @@ package struct MembershipChart {
     /// Entry i has the subjects of column i.
     private let subjects: [[NodeID]]
     private let names: NodeNames
-    private let signs: ClusterGlyphs
+    private let clusterGlyphs: ClusterGlyphs
     private let area: Rect
     /// The width of the names of the rows, with the gap after them.
     private let nameColumns: Int
@@ -37,7 +37,7 @@ package struct MembershipChart {
 
     /// The width to which the names of the rows are shortened.
     private static let maxNameColumns = 10
-    /// The least height at which the chart may drop its header for the sake of half blocks.
+    /// The least height at which the chart may drop its header to gain a row.
     private static let minRowsWithoutHeader = 5
     /// The least height of a *spacious* chart, which has a blank row between its observers.
     private static let minSpaciousRows = 20
@@ -55,15 +55,16 @@ package struct MembershipChart {
         self.matrix = matrix
         self.names = names
         self.area = area
-        signs = ClusterGlyphs(glyphs)
+        clusterGlyphs = ClusterGlyphs(glyphs)
         let longestName = sides.joined().reduce(0) { max($0, names[$1].columns) }
         nameColumns = min(Self.maxNameColumns, longestName) + 1
 
-        // If two observers per row fill the area exactly, a header would force larger groups, which
-        // half blocks cannot show. The header is then left out.
-        let rowsWithHalfBlocks = (matrix.rows.count + 1) / 2
-        let needsEveryRow = rowsWithHalfBlocks == area.rows
-        headerRows = needsEveryRow && area.rows >= Self.minRowsWithoutHeader ? 0 : 1
+        // With the half blocks ▀ and ▄, a row can show two observers, but not three. So if pairs
+        // of observers need every row, the header is dropped to keep the groups at two.
+        let observerPairCount = (matrix.rows.count + 1) / 2
+        let pairsNeedEveryRow = observerPairCount == area.rows
+        let dropsHeader = pairsNeedEveryRow && area.rows >= Self.minRowsWithoutHeader
+        headerRows = dropsHeader ? 0 : 1
 
         observers = Self.groups(of: sides, atMost: max(1, area.rows - headerRows))
         subjects = Self.groups(of: sides, atMost: max(1, area.columns - nameColumns))
@@ -133,9 +134,9 @@ package struct MembershipChart {
         return 2 * subjects.count <= plot.columns ? 2 : 1
     }
 
-    /// Writes the header. Every fifth subject is named, or every fourth if the columns divide into
-    /// fours. The others are named too if their names are shorter than `step`. A name is left out
-    /// if it would touch the previous name or pass the right edge.
+    /// Writes the header. It names every fifth subject, or every fourth if their number is a
+    /// multiple of four, and any other whose name is shorter than `step`. A name is left out if it
+    /// would touch the previous name or pass the right edge.
     private func drawSubjectNames(above plot: Rect, step: Int, on canvas: inout Canvas) {
         let interval = subjects.count.isMultiple(of: 4) ? 4 : 5
         var firstFreeOffset = 0
@@ -151,30 +152,7 @@ package struct MembershipChart {
         }
     }
 
-    // MARK: Groups and cells
-
-    /// Divides the nodes of `sides`, in order, into at most `limit` small groups.
-    private static func groups(of sides: [[NodeID]], atMost limit: Int) -> [[NodeID]] {
-        let all = Array(sides.joined())
-        // The least size at which the nodes fit into `limit` groups.
-        var size = max(1, (all.count + limit - 1) / limit)
-
-        // Groups of two may mix sides, because half blocks can show two observers exactly. Larger
-        // groups stay within their sides, if there are about two groups for each side or more.
-        let hasRoomForEachSide = 2 * sides.count <= limit + 1
-        let keepsSidesApart = size > 2 && hasRoomForEachSide
-        let parts = keepsSidesApart ? sides : [all]
-
-        // The last group of each part may be incomplete, so the groups may have to be larger.
-        func groupCount(ofSize size: Int) -> Int {
-            parts.reduce(0) { $0 + ($1.count + size - 1) / size }
-        }
-        while groupCount(ofSize: size) > limit { size += 1 }
-
-        return parts.flatMap { part in
-            stride(from: 0, to: part.count, by: size).map { Array(part[$0...].prefix(size)) }
-        }
-    }
+    // MARK: Cells
 
     /// The cell in which only some pairs of an observer and a subject have the status dead.
     private static let someDead = Cell(glyph: "▒", style: .missing)
@@ -184,7 +162,8 @@ package struct MembershipChart {
         // `pick` chooses the character for a terminal with braille, with blocks, or with ASCII.
         let glyph: Unicode.Scalar =
             switch status {
-            case .alive: isExact ? signs.pick("■", "■", "+") : signs.pick("·", "·", ".")
+            case .alive where isExact: clusterGlyphs.pick("■", "■", "+")
+            case .alive: clusterGlyphs.pick("·", "·", ".")
             case .suspect: "?"
             case .dead: isExact ? "✗" : "█"
             }

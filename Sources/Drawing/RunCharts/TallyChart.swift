@@ -13,7 +13,7 @@ import Text
 ///  0     200       400   ms
 /// ```
 package struct TallyChart {
-    /// The horizontal axis.
+    /// The settings from which the horizontal axis is made.
     package struct TimeAxis {
         /// The time that the axis covers even before there are samples. Bars stay in place until a
         /// sample is longer than this.
@@ -36,12 +36,6 @@ package struct TallyChart {
     private static let marginColumns = 2
     /// The least height of a plot that gives up its lowest row for the line of the axis.
     private static let minRowsForAxisLine = 5
-    /// The least number of rows for a bar at which a block can be a whole row high.
-    private static let minRowsForFullBlocks = 4
-    /// The number of blocks that fill a bar with fewer rows than `minRowsForFullBlocks`.
-    private static let blocksInFewRows = 8
-    /// The characters `▁` to `█` draw heights in eighths of a row.
-    private static let eighthsPerRow = 8
 
     private let axis: LinearLatencyAxis
     private let unit: String
@@ -49,17 +43,17 @@ package struct TallyChart {
     private let counts: [[Int]]
 
     /// Creates a histogram of each list of `samples`, `columns` wide.
-    package init(samples: [[TimeSpan]], timeAxis scale: TimeAxis, columns: Int) {
-        let longest = samples.joined().reduce(scale.expected, max)
+    package init(samples: [[TimeSpan]], timeAxis: TimeAxis, columns: Int) {
+        let longest = samples.joined().reduce(timeAxis.expected, max)
         // Narrower bars give a finer axis, which can keep neighbouring steps in separate bars.
-        let hasSteps = scale.step > .zero
+        let hasSteps = timeAxis.step > .zero
         let minBarColumns = hasSteps ? 2 : 3
         let axis = LinearLatencyAxis(
             upTo: longest, columns: max(1, columns - Self.marginColumns),
-            constantHopTime: scale.step,
+            constantHopTime: timeAxis.step,
             narrowestBar: minBarColumns)
         self.axis = axis
-        unit = scale.unit
+        unit = timeAxis.unit
         counts = samples.map { times in
             var bars = Array(repeating: 0, count: axis.barCount)
             for bar in times.compactMap(axis.bar(of:)) { bars[bar] += 1 }
@@ -90,52 +84,90 @@ package struct TallyChart {
 
     /// Draws a bar of `count` blocks, with that number above it or, in a single row, beside it.
     private func drawBar(_ count: Int, isNewest: Bool, on canvas: inout Canvas, in place: Rect) {
-        // If the highest count of all histograms is too wide for a bar, no bar shows its count.
+        guard place.rows > 0 else { return }
         let highestCount = counts.joined().reduce(1, max)
-        let showsCount = "\(highestCount)".count < place.columns
-        let hasRowForCount = place.rows > 1
+        let countPosition = CountPosition(in: place, highestCount: highestCount)
 
-        // Leave a column as a gap to the next bar, and room for the count.
-        var bar = place.leftColumns(max(1, place.columns - 1))
-        if hasRowForCount {
-            bar = bar.droppingRows(1)
-        } else if showsCount {
-            bar.columns = 1
-        }
+        let stack = BlockStack(
+            in: Self.barArea(in: place, countPosition: countPosition), highestCount: highestCount)
+        stack.draw(count, highlightsTop: isNewest, on: &canvas)
 
-        // Blocks shrink from their usual height if the highest count would not fit.
-        let usualCapacity = bar.rows >= Self.minRowsForFullBlocks ? bar.rows : Self.blocksInFewRows
-        let capacity = max(highestCount, usualCapacity)
-        drawBlocks(count, capacity: capacity, on: &canvas, in: bar)
-        guard let topRow = bar.rowRange.first(where: { canvas[bar.column, $0] != .blank }) else {
-            return
-        }
-
-        // A cell has only one colour, so the newest block stands out only if no older block
-        // reaches into the top row.
-        let olderBlockCount = count - 1
-        let rowsBelowTop = bar.endRow - 1 - topRow
-        let blocksBelowTop = capacity * rowsBelowTop / bar.rows
-        if isNewest, olderBlockCount <= blocksBelowTop {
-            for column in bar.columnRange { canvas[column, topRow].style = .metric }
-        }
-
-        guard showsCount else { return }
         let label = StyledText("\(count)", isNewest ? .metric : .label)
-        if hasRowForCount {
-            let lineAboveBar = bar.line(topRow - bar.row - 1)
-            canvas.write(label, centeredIn: lineAboveBar)
-        } else {
-            canvas.writeLine(label, in: place.droppingColumns(1))
+        switch countPosition {
+        case .aboveBar: canvas.write(label, centeredIn: stack.cells(of: count).line(-1))
+        case .besideBar: canvas.writeLine(label, in: place.droppingColumns(stack.area.columns))
+        case .hidden: break
         }
     }
 
-    /// Draws a stack of `count` blocks, of which `capacity` would fill `bar`.
-    private func drawBlocks(_ count: Int, capacity: Int, on canvas: inout Canvas, in bar: Rect) {
-        let fullEighths = bar.rows * Self.eighthsPerRow
-        // Round up. Rounding down would give several small counts the same least height.
-        let eighths = (count * fullEighths + capacity - 1) / capacity
-        ColumnChart(heights: [eighths], peak: fullEighths, barColumns: bar.columns)
-            .draw(on: &canvas, in: bar, style: .bar)
+    /// The position of the number that labels a bar.
+    private enum CountPosition {
+        case aboveBar, besideBar, hidden
+
+        /// Chooses the position. If the highest count of all histograms is too wide for the `place`
+        /// of a bar, no bar shows its count.
+        init(in place: Rect, highestCount: Int) {
+            let fits = "\(highestCount)".count < place.columns
+            if fits {
+                self = place.rows > 1 ? .aboveBar : .besideBar
+            } else {
+                self = .hidden
+            }
+        }
+    }
+
+    /// Returns the part of `place` that is left for the blocks.
+    private static func barArea(in place: Rect, countPosition: CountPosition) -> Rect {
+        if countPosition == .besideBar { return place.leftColumns(1) }
+
+        // The last column is a gap to the next bar. The top row, unless it is the only one, is kept
+        // for the count, even for a hidden one.
+        let withoutGap = place.leftColumns(max(1, place.columns - 1))
+        return place.rows > 1 ? withoutGap.droppingRows(1) : withoutGap
+    }
+}
+
+/// The room for one bar, which fills from the bottom with blocks of equal height.
+private struct BlockStack {
+    let area: Rect
+    /// The number of blocks that fill the `area`.
+    private let capacity: Int
+
+    /// The least height of an area in which a block is a whole row high. A lower area would be full
+    /// after three such blocks or fewer, so it gets thin blocks instead.
+    private static let minRowsForFullBlocks = 4
+    /// The number of thin blocks that fill an area.
+    private static let thinBlockCapacity = 8
+
+    /// Creates a stack whose blocks shrink, if necessary, until `highestCount` of them fit.
+    init(in area: Rect, highestCount: Int) {
+        self.area = area
+        let hasFullBlocks = area.rows >= Self.minRowsForFullBlocks
+        capacity = max(highestCount, hasFullBlocks ? area.rows : Self.thinBlockCapacity)
+    }
+
+    /// Returns the cells that `count` blocks fill, wholly or in part.
+    func cells(of count: Int) -> Rect { area.bottomRows(height(of: count, outOf: area.rows)) }
+
+    /// Draws `count` blocks, 1 or more. If `highlightsTop`, the top block gets another colour.
+    func draw(_ count: Int, highlightsTop: Bool, on canvas: inout Canvas) {
+        // The characters `▁` to `█` draw heights in eighths of a row.
+        let areaEighths = area.rows * 8
+        let eighths = height(of: count, outOf: areaEighths)
+        ColumnChart(heights: [eighths], peak: areaEighths, barColumns: area.columns)
+            .draw(on: &canvas, in: area, style: .bar)
+
+        // A cell has only one colour, so the top block cannot stand out if it shares its top row
+        // with the block below it.
+        let topRow = cells(of: count).row
+        let isAloneInTopRow = topRow != cells(of: count - 1).row
+        guard highlightsTop, isAloneInTopRow else { return }
+        for column in area.columnRange { canvas[column, topRow].style = .metric }
+    }
+
+    /// Returns the height of `count` blocks, in the unit in which the area is `fullHeight` high. It
+    /// is rounded up, because rounding down would give several small counts the same least height.
+    private func height(of count: Int, outOf fullHeight: Int) -> Int {
+        (count * fullHeight + capacity - 1) / capacity
     }
 }

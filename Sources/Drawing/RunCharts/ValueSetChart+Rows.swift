@@ -9,6 +9,16 @@ import Text
 ///  n0  ■    ■  ·    n2  ■    ■  ■
 ///  n1  ■    ·  ·    n3  ■    ·  ■
 /// ```
+///
+/// During a partition, an entry can instead gather the values of one side. If there are gaps
+/// between these values, it is named in words. The headings then have one of three layouts:
+///
+/// ```
+///  two lines           one line                       short
+///      all    left
+///      nodes  only     value all nodes  left only         all left
+///  n0    ■      ■      n0        ■          ■         n0   ■    ■
+/// ```
 extension ValueSetChart {
     /// The least gap between headings with words, such as `left only`. With a single blank, they
     /// would read as one phrase.
@@ -102,30 +112,33 @@ extension ValueSetChart {
         return states[index].sign(in: clusterGlyphs)?.style ?? .label
     }
 
-    /// Returns the headings of `entries`. If any is labelled with words, such as `left only`, they
-    /// take the first form that fits: two lines, one full line, or the short form.
+    /// Returns the headings of `entries` in the first layout that fits: two lines, one line, or
+    /// short. If all entries are named by their numbers, the layout is the short one.
     private func headings(of entries: [ValueSets.Entry], in block: Rect) -> Headings {
         let short = Headings(lines: entries.map { [$0.shortHeading] }, indent: nameColumns)
-        guard entries.contains(where: \.isLabelledByHolders) else { return short }
+        let needsWords = entries.contains(where: \.hasGaps)
+        guard needsWords else { return short }
 
+        // Two lines are used only if all nodes of the cluster would fit below them.
+        let hasRoomForTwoLines = block.rows >= states.count + 2
         let twoLines = Headings(lines: entries.map(\.twoLineHeading), indent: nameColumns)
-        // Headings in one line lack the word "value", so they leave room for it in the corner.
+        if hasRoomForTwoLines, let spaced = Self.spacedOut(twoLines, in: block) { return spaced }
+
+        // The indent leaves room for the word "value" in the top left corner.
         let oneLine = Headings(
             lines: entries.map { [$0.label()] },
             indent: max(nameColumns, Self.cornerHeading.columns))
-        // Two lines are used only if all nodes of the cluster would fit below them.
-        let hasRoomForTwoLines = block.rows >= states.count + 2
-        let candidates = hasRoomForTwoLines ? [twoLines, oneLine] : [oneLine]
+        return Self.spacedOut(oneLine, in: block) ?? short
+    }
 
-        for var headings in candidates {
-            let usedColumns = headings.lines.reduce(headings.indent) {
-                $0 + Self.width(ofHeading: $1)
-            }
-            let gapCount = max(1, entries.count - 1)
-            headings.gap = min(Self.maxWordGap, (block.columns - usedColumns) / gapCount)
-            if headings.gap >= Self.minWordGap { return headings }
-        }
-        return short
+    /// Returns `headings` with the widest gap that `block` allows, up to `maxWordGap`; nil if that
+    /// is less than `minWordGap`.
+    private static func spacedOut(_ headings: Headings, in block: Rect) -> Headings? {
+        let usedColumns = headings.lines.reduce(headings.indent) { $0 + width(ofHeading: $1) }
+        let gapCount = max(1, headings.lines.count - 1)
+        let gap = min(maxWordGap, (block.columns - usedColumns) / gapCount)
+        guard gap >= minWordGap else { return nil }
+        return Headings(lines: headings.lines, indent: headings.indent, gap: gap)
     }
 
     private static func width(ofHeading lines: [String]) -> Int {

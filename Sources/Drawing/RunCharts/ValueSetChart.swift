@@ -5,20 +5,22 @@ import Text
 /// area has room to identify every node, and otherwise a list. These are its three forms:
 ///
 /// ```
-///  rows                columns                     list
+///  rowPerNode          columnPerNode               list
 ///      0-30 31 32      value n0    n5    n10       0-30 ▰▰▰▰▰▰ all 29 nodes
 ///  n0  ■    ■  ·        0-30 ■■■■■ ■■■■■ ■■■         31 ▰▰▰▰▰▱ all but MIT, UTAH
 ///  n1  ■    ·  ·          31 ··■·· ■■■·· ■··         32 ▰▰▱▱▱▱ RAND, SDC and 7 more
 /// ```
 ///
 /// `ValueSets` divides the values into as many *entries*, such as `0-30` and `31`, as there is room
-/// for. The form depends only on the area and the nodes, so it stays while values come and go.
+/// for. An entry merges one or more *ranges*: runs of consecutive values with the same holders.
+///
+/// The form depends only on the area and the nodes, so it stays while values come and go.
 package struct ValueSetChart {
     private enum Form: Equatable {
         /// A row for each node. Rows that do not fit continue in further *blocks* to the right.
-        case rows(blockCount: Int)
+        case rowPerNode(blockCount: Int)
         /// A column for each node. Columns that do not fit continue in further *bands* below.
-        case columns(bandCount: Int)
+        case columnPerNode(bandCount: Int)
         /// A line for each entry, with a bar and the names or the number of its holders.
         case list
     }
@@ -35,14 +37,14 @@ package struct ValueSetChart {
     let selectedNode: NodeID?
     let area: Rect
     private var form = Form.list
-    /// The width of the names in the form `rows`, including the `columnsAfterName`.
+    /// The width of the names in `rowPerNode`, including the `columnsAfterName`.
     private(set) var nameColumns = 0
 
-    /// The cells after a name in the form `rows`: one for the sign of the node's state, and a gap.
+    /// The cells after a name in `rowPerNode`: one for the sign of the node's state, and a gap.
     static let columnsAfterName = 2
-    /// The least width of the entries' labels in the form `columns`.
+    /// The least width of the entries' labels in `columnPerNode`.
     static let minLabelColumns = 5
-    /// The number of nodes in a *group* of the form `columns`, of which only the first is named.
+    /// The number of nodes in a *group* of `columnPerNode`, of which only the first is named.
     static let groupSize = 5
     /// The heading in the top left corner of a matrix.
     static let cornerHeading = "value "
@@ -66,47 +68,49 @@ package struct ValueSetChart {
 
     // MARK: Choosing the form
 
-    /// The width that is assumed for an entry in the form `rows`: three digits and a gap.
+    /// The width that is assumed for an entry in `rowPerNode`: three digits and a gap.
     private static let assumedEntryColumns = 4
-    /// The columns of a block that this estimate leaves unused.
-    private static let blockMarginColumns = 2
-    /// The number of entries from which rows are preferred even if columns would show more.
+    /// The width that is assumed to stay free in each block of `rowPerNode`.
+    private static let assumedMarginColumns = 2
+    /// The fewest entries for which `rowPerNode` is used.
+    private static let minEntryCount = 2
+    /// The number of entries with which `rowPerNode` wins even if `columnPerNode` would show more.
     private static let ampleEntryCount = 6
 
-    /// Returns the first form that has room for enough entries:
-    ///
-    /// 1. Rows, if they show at least 2 entries, and either `ampleEntryCount` or as many as columns
-    ///    would.
-    /// 2. Columns, if they show 1 entry in a single band, or 2 in each of several bands.
-    /// 3. The list.
+    /// Returns the first form with room for enough entries: `rowPerNode`, `columnPerNode`, `list`.
     private func bestForm(for shortNames: ShortNames) -> Form {
         guard let blockCount = neededBlockCount, let bandCount = neededBandCount else {
             return .list
         }
 
-        let roomInBlock = area.columns / blockCount - nameColumns - Self.blockMarginColumns
-        let entriesInRows = roomInBlock / Self.assumedEntryColumns
+        // The number of entries that `rowPerNode` would show.
+        let roomInBlock = area.columns / blockCount - nameColumns - Self.assumedMarginColumns
+        let entriesInBlock = roomInBlock / Self.assumedEntryColumns
 
-        // Columns name only the first node of a group. Its name must be narrower than the group,
-        // and the reader must be able to count on from it.
+        // The same for `columnPerNode`, which names only the first node of a group. That name must
+        // be narrower than the group, and the reader must be able to count on from it.
         let canNameGroups = shortNames.areConsecutive && shortNames.columns < Self.groupSize
-        let entriesInColumns = canNameGroups ? entriesPerBand(bandCount: bandCount) : 0
+        let entriesInBand = canNameGroups ? entriesPerBand(bandCount: bandCount) : 0
 
-        let neededInRows = max(2, min(entriesInColumns, Self.ampleEntryCount))
-        if entriesInRows >= neededInRows { return .rows(blockCount: blockCount) }
-        let neededInColumns = bandCount == 1 ? 1 : 2
-        if entriesInColumns >= neededInColumns { return .columns(bandCount: bandCount) }
+        let areBlocksPreferred =
+            entriesInBlock >= entriesInBand || entriesInBlock >= Self.ampleEntryCount
+        if areBlocksPreferred, entriesInBlock >= Self.minEntryCount {
+            return .rowPerNode(blockCount: blockCount)
+        }
+
+        let minEntriesInBand = bandCount == 1 ? 1 : 2
+        if entriesInBand >= minEntriesInBand { return .columnPerNode(bandCount: bandCount) }
         return .list
     }
 
-    /// The number of blocks that the form `rows` needs; nil if no node fits below the headings.
+    /// The number of blocks that `rowPerNode` needs; nil if no node fits below the headings.
     private var neededBlockCount: Int? {
         let nodesPerBlock = area.rows - 1
         guard nodesPerBlock > 0 else { return nil }
         return (states.count + nodesPerBlock - 1) / nodesPerBlock
     }
 
-    /// The number of bands that the form `columns` needs; nil if the area is too narrow for it.
+    /// The number of bands that `columnPerNode` needs; nil if the area is too narrow for it.
     private var neededBandCount: Int? {
         // If the nodes need several bands, a band holds only whole groups.
         var nodesPerBand = area.columns - Self.minLabelColumns
@@ -124,8 +128,9 @@ package struct ValueSetChart {
     /// The entries for which the chart has room.
     var entries: [ValueSets.Entry] {
         switch form {
-        case .rows(let blockCount): entriesThatFitBlock(blockCount: blockCount)
-        case .columns(let bandCount): sets.entries(atMost: entriesPerBand(bandCount: bandCount))
+        case .rowPerNode(let blockCount): entriesThatFitBlock(blockCount: blockCount)
+        case .columnPerNode(let bandCount):
+            sets.entries(atMost: entriesPerBand(bandCount: bandCount))
         case .list: sets.entries(atMost: area.rows)
         }
     }
@@ -137,8 +142,8 @@ package struct ValueSetChart {
     @discardableResult
     package func draw(on canvas: inout Canvas) -> [(place: Rect, value: ValueID)] {
         switch form {
-        case .rows(let blockCount): drawRows(blockCount: blockCount, on: &canvas)
-        case .columns(let bandCount): drawColumns(bandCount: bandCount, on: &canvas)
+        case .rowPerNode(let blockCount): drawRows(blockCount: blockCount, on: &canvas)
+        case .columnPerNode(let bandCount): drawColumns(bandCount: bandCount, on: &canvas)
         case .list: drawList(on: &canvas)
         }
     }
@@ -158,9 +163,9 @@ package struct ValueSetChart {
         guard states[index] != .down else { return Cell(glyph: "─", style: .crashed) }
 
         let node = NodeID(index)
-        let heldCount = entry.ranges.count { $0.holders.contains(node) }
-        if heldCount == 0 { return Cell(glyph: clusterGlyphs.missingValue, style: .faint) }
-        if heldCount < entry.ranges.count { return Cell(glyph: "▒", style: .faint) }
+        let heldRangeCount = entry.ranges.count { $0.holders.contains(node) }
+        if heldRangeCount == 0 { return Cell(glyph: clusterGlyphs.missingValue, style: .faint) }
+        if heldRangeCount < entry.ranges.count { return Cell(glyph: "▒", style: .faint) }
 
         // A real program is only *presumed* to hold a value if it was sent the value, but none of
         // its replies to clients has shown the value yet. The square is then hollow.

@@ -2,6 +2,24 @@ import Engine
 import Text
 
 extension ValueSets {
+    /// The description of the nodes that hold some values, in three lengths.
+    struct HolderLabels {
+        /// The full description, such as `left only`.
+        let long: String
+        /// The description without its additions, such as `left`.
+        let short: String
+        /// The last resort if `short` is too wide, such as `side`, which does not tell the sides
+        /// apart; nil for none.
+        var fallback: String?
+
+        /// Returns the first description that fits into `columns`, or else the last one.
+        func label(within columns: Int) -> String {
+            if long.columns <= columns { return long }
+            if short.columns <= columns { return short }
+            return fallback ?? short
+        }
+    }
+
     /// A row or column of a `ValueSetChart`, which stands for one or more values.
     ///
     /// A `HeldRange` is a run of consecutive values that the same nodes hold. An entry is one of:
@@ -14,11 +32,10 @@ extension ValueSets {
         let ranges: ArraySlice<HeldRange>
         /// The numbers from the first to the last value, including any gaps.
         let values: ClosedRange<Int>
-        /// The descriptions of the holders of a gathered entry, longest first: `left only`, `left`.
-        /// Empty for any other entry.
-        private var holderLabels: [String] = []
-        /// True if the entry was gathered and has gaps, so that `holderLabels` replace its numbers.
-        private(set) var isLabelledByHolders = false
+        /// The description of the holders of a gathered entry; nil for any other entry.
+        private var holderLabels: HolderLabels?
+        /// True if the entry was gathered, and lacks some of the numbers in `values`.
+        private(set) var hasGaps = false
 
         /// Creates an entry of at least one range.
         init(_ ranges: ArraySlice<HeldRange>) {
@@ -28,15 +45,14 @@ extension ValueSets {
         }
 
         /// Creates one entry for ascending ranges that need not be consecutive; nil if there are
-        /// none. `holderLabels` say who holds them, longest first; there must be at least one.
-        init?(gathering ranges: [HeldRange], as holderLabels: [String]) {
+        /// none.
+        init?(gathering ranges: [HeldRange], as holderLabels: HolderLabels) {
             guard !ranges.isEmpty else { return nil }
             self.init(ranges[...])
             self.holderLabels = holderLabels
 
             let gatheredCount = ranges.reduce(0) { $0 + $1.values.count }
-            let hasGaps = gatheredCount < values.count
-            isLabelledByHolders = hasGaps
+            hasGaps = gatheredCount < values.count
         }
 
         /// The newest of the values.
@@ -51,27 +67,26 @@ extension ValueSets {
         /// True if some node holds only a part of the values.
         var isMixed: Bool { ranges.contains { $0.holders != ranges[ranges.startIndex].holders } }
 
-        /// The heading of a narrow column: the numbers, or the second longest of the
-        /// `holderLabels`, such as `left`.
+        /// The heading of a narrow column: `0-30` or, if the entry has gaps, `left`.
         var shortHeading: String {
-            guard isLabelledByHolders, holderLabels.count > 1 else { return label() }
-            return holderLabels[1]
+            if hasGaps, let holderLabels { return holderLabels.short }
+            return label()
         }
 
-        /// The heading of a column in two lines: `value` above `0-30`. Every gathered entry, even
-        /// one without gaps, names its holders instead: `left` above `only`.
+        /// The heading of a column in two lines: `value` above `0-30` or, for any gathered entry,
+        /// with or without gaps, `left` above `only`.
         var twoLineHeading: [String] {
-            guard let holderLabel = holderLabels.first else { return ["value", label()] }
-            let words = holderLabel.split(separator: " ")
-            return [words.dropLast(), words.suffix(1)].map { $0.joined(separator: " ") }
+            guard let holderLabels else { return ["value", label()] }
+            let words = holderLabels.long.split(separator: " ")
+            let upperLine = words.dropLast().joined(separator: " ")
+            let lowerLine = words.suffix(1).joined(separator: " ")
+            return [upperLine, lowerLine]
         }
 
         /// Returns the longest label that fits into `columns`, or else the shortest label, which
         /// may be too wide. The short form of the numbers `100-130` is `…130`.
         func label(within columns: Int = .max) -> String {
-            if isLabelledByHolders, let shortest = holderLabels.last {
-                return holderLabels.first { $0.columns <= columns } ?? shortest
-            }
+            if hasGaps, let holderLabels { return holderLabels.label(within: columns) }
 
             let numbers = values.setNotation
             let canShorten = values.count > 1

@@ -7,10 +7,15 @@ import Text
 /// normally has consecutive values. But during a partition, new values appear on either side,
 /// and soon there are too many such entries. The chart then shows these instead:
 ///
-///     all nodes    both sides    left only    right only
+///     all nodes     the *complete* values, which all live nodes hold
+///     both sides    the other values that have holders on both sides
+///     left only     the values that only nodes of the left side hold
+///     right only    the same for the right side
 ///
-/// A `HeldRange` is a run of consecutive values that the same nodes hold. A value is *complete* if
-/// all live nodes hold it. The *highlighted* value is the one that the dashboard follows.
+/// If room is short, `both sides` includes the complete values.
+///
+/// A `HeldRange` is a run of consecutive values that the same nodes hold. The *highlighted* value
+/// is the one that the dashboard follows.
 extension ValueSets {
     /// A division of the cluster into two sides.
     struct Partition {
@@ -32,15 +37,18 @@ extension ValueSets {
     /// The entries that gathering may need: one for each side, and one for the shared values.
     private static let minEntriesBySide = 3
 
+    /// True if the user has scrolled back to older values, or has selected a value.
+    private var isUserBrowsing: Bool { scrollEnd != nil || selected != nil }
+
     /// Returns entries for the values on both sides, an entry for the values of each side and, if
     /// there is room, one that repeats the highlighted value. Returns nil if there is no partition,
-    /// the user is browsing the values, `count` is too low, or no side has values of its own.
+    /// the user is browsing, there is too little room, or no side has values of its own.
     ///
     /// In `shown`, the caller has already split off the highlighted value as a range of its own.
-    func entriesBySide(of shown: [HeldRange], atMost count: Int) -> [Entry]? {
-        let hasScrolledBack = scrollEnd != nil
-        let isUserBrowsing = hasScrolledBack || selected != nil
-        guard let partition, !isUserBrowsing, count >= Self.minEntriesBySide else { return nil }
+    func entriesBySide(of shown: [HeldRange], atMost maxEntryCount: Int) -> [Entry]? {
+        guard let partition, !isUserBrowsing, maxEntryCount >= Self.minEntriesBySide else {
+            return nil
+        }
 
         // 1. Sort the ranges by the side that holds them.
         var onlyOnFirstSide: [HeldRange] = []
@@ -57,18 +65,19 @@ extension ValueSets {
             }
         }
 
-        // 2. Make the entries. The shared values get up to two if there is room.
+        // 2. Make the entries. A side without values gets none, since gathering no ranges gives
+        // nil. The shared values get up to two if there is room.
         let sides = zip([onlyOnFirstSide, onlyOnSecondSide], partition.names)
         let sideEntries = sides.compactMap { ranges, name in
             Entry(gathering: ranges, as: labels(ofSide: name, in: partition))
         }
         guard !sideEntries.isEmpty else { return nil }
-        let hasRoomForTwoShared = sideEntries.count + 2 <= count
+        let hasRoomForTwoShared = sideEntries.count + 2 <= maxEntryCount
         let entries =
             sharedEntries(of: shared, separatesComplete: hasRoomForTwoShared) + sideEntries
 
         // 3. Repeat the highlighted value, unless it already has an entry of its own.
-        guard entries.count < count else { return entries }
+        guard entries.count < maxEntryCount else { return entries }
         let highlightedRange = shown.first { $0.values.lowerBound == highlightedValueNumber }
         guard let highlightedRange,
             !entries.contains(where: { $0.values == highlightedRange.values })
@@ -76,22 +85,24 @@ extension ValueSets {
         return entries + [Entry([highlightedRange])]
     }
 
-    /// Returns the alternative labels for the values that only one side holds, longest first.
-    private func labels(ofSide name: String, in partition: Partition) -> [String] {
+    /// Returns the labels for the values that only the side called `name` holds.
+    private func labels(ofSide name: String, in partition: Partition) -> HolderLabels {
         // A bare list of nodes would not read as a label for values, so it begins with "from".
         let longLabel = partition.areNamesPlaces ? "\(name) only" : "from \(name)"
 
-        // A narrow chart has room for "left" and "right". Longer names fall back to "side".
-        let areNamesShort = partition.names.allSatisfy {
+        // The narrowest chart has just room for a name like "right". If either side has a longer
+        // name, both get the word "side" as a last resort.
+        let namesAlwaysFit = partition.names.allSatisfy {
             $0.columns <= ValueSetChart.minLabelColumns
         }
-        return areNamesShort ? [longLabel, name] : [longLabel, name, "side"]
+        return HolderLabels(long: longLabel, short: name, fallback: namesAlwaysFit ? nil : "side")
     }
 
     /// Returns the entries for the values that nodes on both sides hold: one for all of them or,
-    /// with `separatesComplete`, one for the complete values and one for the rest.
+    /// with `separatesComplete`, one for the complete values and one for the rest. An entry that
+    /// would be empty is left out.
     private func sharedEntries(of ranges: [HeldRange], separatesComplete: Bool) -> [Entry] {
-        let bothSidesLabels = ["both sides", "both"]
+        let bothSidesLabels = HolderLabels(long: "both sides", short: "both")
         guard separatesComplete else {
             return [Entry(gathering: ranges, as: bothSidesLabels)].compactMap(\.self)
         }
@@ -99,7 +110,7 @@ extension ValueSets {
         let complete = ranges.filter(isComplete)
         let partial = ranges.filter { !isComplete($0) }
         return [
-            Entry(gathering: complete, as: ["all nodes", "all"]),
+            Entry(gathering: complete, as: HolderLabels(long: "all nodes", short: "all")),
             Entry(gathering: partial, as: bothSidesLabels),
         ].compactMap(\.self)
     }
