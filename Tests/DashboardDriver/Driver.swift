@@ -56,9 +56,10 @@ struct Driver {
     }
 
     init(_ run: ClusterRun = ClusterRun(.playground)) {
-        shown = DashboardState(snapshot: run.snapshot(columns: 100), columns: 100, rows: 30)
+        shown = DashboardState(
+            snapshot: run.snapshot(recentValueCount: 100), columns: 100, rows: 30)
         model = DashboardModel(run, shown)
-        model.clock = WallClock { [clock] in clock.advance(by: .milliseconds(1)) }
+        model.wallClock = WallClock { [clock] in clock.advance(by: .milliseconds(1)) }
     }
 
     /// The mode, the view and the popup on the screen.
@@ -68,7 +69,7 @@ struct Driver {
             case .intro: "intro"
             case .playground: shown.run.cluster.realNodes == nil ? "playground" : "real-nodes"
             case .race: "race"
-            case .lesson(let mode): mode.shown.puzzle == nil ? "lesson" : "puzzle"
+            case .lesson(let mode): mode.chapterState.puzzle == nil ? "lesson" : "puzzle"
             case .minimalRun: "minimal-run"
             }
         let popup = "\(shown.input.popup)".prefix(while: \.isLetter)
@@ -93,12 +94,12 @@ struct Driver {
         case "audit": audit()
         case "intro":
             self = Driver()
-            model.begin(with: .run(.intro), speed: .real)
+            model.replaceInitialRun(with: .run(.playIntro), speed: .realTime)
         case "replay": self = Driver(ClusterRun(try WatchedTest(recordedIn: text)))
         default:
             guard let gesture = Self.gestures[verb] else { throw InputFailure("no verb: \(line)") }
             let point = cell(at: words[1], numbers)
-            press([.mouse(Mouse(action: gesture, column: point.column, row: point.row))])
+            press([.mouse(Mouse(gesture: gesture, column: point.column, row: point.row))])
         }
         if !isBusy { takeTurn(finishingSearch: verb == "search") }
         let canvas = ClusterLayout.$skipsSlowLayouts.withValue(isBusy) { render(shown) }
@@ -116,10 +117,11 @@ struct Driver {
         precondition(seen.valueStates == expected.valueStates, "the states of values differ")
         let (periods, report) = (replay.stretches.map(\.statistics), replay.report)
         precondition(
-            periods.map(\.deliveries.count).reduce(0, +) == report.deliveryLatencies.count,
+            periods.map(\.deliveryLatencies.count).reduce(0, +) == report.deliveryLatencies.count,
             "a delivery is in no period, or in two")
         precondition(
-            periods.compactMap(\.deliveries.maximum).max() == report.deliveryLatencies.maximum,
+            periods.compactMap(\.deliveryLatencies.maximum).max()
+                == report.deliveryLatencies.maximum,
             "the slowest delivery differs")
         precondition(
             periods.map(\.traffic.serverSendCount).reduce(0, +) == report.traffic.serverSendCount,
@@ -146,11 +148,11 @@ struct Driver {
             !replay.faultLog.outages(of: NodeID($0)).isEmpty
         }
         guard let comparison = shown.run.cluster.comparison,
-            let sides = comparison.sides
+            let sides = comparison.measuredSides
         else { return }
 
         guard !hasOutages else { return }
-        if let result = comparison.controlResult {
+        if let result = comparison.controlRunResult {
             return auditControl(of: sides, with: result.values, in: replay)
         }
 
@@ -162,7 +164,7 @@ struct Driver {
             var latencies = paths.flatMap { path in
                 path.arrivals.dropFirst().map { $0.at - path.acceptedAt }
             }
-            if comparison.change.isAboutPartition, index == 1 {
+            if comparison.change.isCutOrHealing, index == 1 {
                 latencies += lateLatencies(before: side.period, in: replay)
             }
             let deliveries = side.period.deliveries
@@ -208,7 +210,9 @@ struct Driver {
     private mutating func press(_ keys: [Key]) {
         input.keys += keys
         guard isBusy else { return }
-        ClusterLayout.$skipsSlowLayouts.withValue(true) { for key in keys { _ = shown.preview(key) } }
+        ClusterLayout.$skipsSlowLayouts.withValue(true) {
+            for key in keys { _ = shown.preview(key) }
+        }
     }
 
     /// Returns the cell of a node, or the cell at a share of the screen's width and height.
@@ -229,15 +233,15 @@ struct Driver {
         shown = model.update(input).state
         (input, model.hasQuit) = (DashboardInput(), false)
         // The pace of a search depends on the machine, so it ends before the next line.
-        while finishingSearch, model.search != nil || model.shrinker != nil {
+        while finishingSearch, model.paretoRuns != nil || model.shrinker != nil {
             sched_yield()
             model.updateState()
             shown = model.state
         }
-        if model.search != nil {
-            _ = model.state.perform(.pareto(.toggleSearch), at: model.clock.now)
+        if model.paretoRuns != nil {
+            _ = model.state.perform(.pareto(.toggleSearch), at: model.wallClock.now)
         }
-        if model.shrinker != nil { _ = model.state.perform(.run(.shrink), at: model.clock.now) }
-        (model.search, model.shrinker) = (nil, nil)
+        if model.shrinker != nil { _ = model.state.perform(.run(.shrink), at: model.wallClock.now) }
+        (model.paretoRuns, model.shrinker) = (nil, nil)
     }
 }

@@ -32,7 +32,7 @@ struct Tour {
         model = DashboardModel(
             run,
             Configuration().state(showing: run, size: (120, 38), glyphs: .braille, speed: .opening))
-        model.begin(with: .run(.play))
+        model.replaceInitialRun(with: .run(.startPlayground))
         model.state.notice.clear()
 
         for (index, scene) in Self.scenes.enumerated() {
@@ -60,7 +60,7 @@ struct Tour {
 
     private mutating func takeTurn(_ input: DashboardInput) {
         now += input.elapsed
-        model.clock = WallClock { [now] in now }
+        model.wallClock = WallClock { [now] in now }
         _ = model.update(input)
     }
 
@@ -75,7 +75,7 @@ struct Tour {
         var canvas = Canvas(columns: screen.columns, rows: screen.rows + 2)
         canvas.draw(screen, column: 0, row: 0)
         canvas.write(
-            .joining(titles, by: " → ", style: .faint), centeredIn: canvas.bounds.lowest(1))
+            .joining(titles, by: " → ", style: .faint), centeredIn: canvas.bounds.bottomRows(1))
         return canvas
     }
 }
