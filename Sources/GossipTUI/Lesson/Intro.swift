@@ -21,32 +21,33 @@ enum Intro {
     /// The cluster and the cues of the animation.
     static let scene: Chapter.Scene = {
         // Only the cues broadcast values, and anti-entropy is off until the last cue.
-        var scenario = Scenario.wave
+        var scenario = Scenario.wave  // The grid, defined at the end of this file.
         scenario.workload.rate = 0
         scenario.broadcastProtocol.antiEntropy = nil
 
         var withAntiEntropy = scenario.broadcastProtocol
-        // The interval is long so that individual exchanges can be seen.
+        // Each node's timer has a random phase, so about 25 of the 1,024 nodes push in any second:
+        // few enough to see each exchange. With `relays`, a repaired node floods the value onward.
         withAntiEntropy.antiEntropy = .push(every: .seconds(40), fanout: 1, relays: true)
 
         return Chapter.Scene(
             name: "opening", scenario: scenario,
             cues: [
-                .broadcast(at: middle, after: firstValueTime),
+                .broadcast(at: middleNode, after: firstValueTime),
                 partition(after: partitionTime),
-                .broadcast(at: leftOfPartition, after: secondValueTime),
+                .broadcast(at: nodeLeftOfPartition, after: secondValueTime),
                 Chapter.Cue(time: healingTime, command: .heal),
                 Chapter.Cue(
                     time: antiEntropyTime, command: .change(.broadcastProtocol(withAntiEntropy))),
             ])
     }()
 
-    /// The scene of `gossip-tui wave`: the same grid, which the user controls. Clients keep sending
-    /// values, and there is a temporary partition.
+    /// The scene of `gossip-tui wave`: the same grid, but under the user's control. Clients keep
+    /// sending values, and there is a temporary partition.
     static let wave = Chapter.Scene(
         name: "wave", scenario: .wave,
         cues: [
-            .broadcast(at: middle, after: .milliseconds(300)),
+            .broadcast(at: middleNode, after: .milliseconds(300)),
             partition(after: .seconds(6)),
             Chapter.Cue(time: .seconds(14), command: .heal),
         ])
@@ -54,21 +55,21 @@ enum Intro {
     // MARK: The grid
 
     /// The number of nodes in a row of the square grid, which is numbered row by row.
-    private static let side = 32
+    private static let sideLength = 32
     /// The number of columns to the left of the partition.
     private static let leftColumnCount = 19
 
     // The nodes at which the first and the second value start.
-    private static let middle = node(row: side / 2, column: side / 2)
-    private static let leftOfPartition = node(row: 13, column: 6)
+    private static let middleNode = node(row: sideLength / 2, column: sideLength / 2)
+    private static let nodeLeftOfPartition = node(row: 13, column: 6)
 
-    private static func node(row: Int, column: Int) -> NodeID { NodeID(row * side + column) }
+    private static func node(row: Int, column: Int) -> NodeID { NodeID(row * sideLength + column) }
 
     /// Returns a cue that cuts all links between the left and the right part of the grid.
     private static func partition(after time: TimeSpan) -> Chapter.Cue {
-        let leftIndices = (0..<side * side).filter { $0 % side < leftColumnCount }
+        let leftIndices = (0..<sideLength * sideLength).filter { $0 % sideLength < leftColumnCount }
         let left = NodeSet(leftIndices.map(NodeID.init))
-        let right = left.complement(nodeCount: side * side)
+        let right = left.complement(nodeCount: sideLength * sideLength)
         let links = LinkGroup(from: .nodes(left), to: .nodes(right), isMutual: true)
         return Chapter.Cue(time: time, command: .strike(.cut(links)))
     }

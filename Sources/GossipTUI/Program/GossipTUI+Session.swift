@@ -13,26 +13,24 @@ extension GossipTUI {
         // For a large cluster, a debug build may replace itself here with an optimized build.
         UnoptimizedBuild.relaunchOptimized(ifLarge: [session.scenario])
 
-        let isExported = session.digest != nil
-        if isExported {
-            try openAtEnd(session, configuration)
-        } else {
-            try playFromStart(session, configuration)
-        }
-    }
+        guard session.digest != nil else { return try playFromStart(session, configuration) }
 
-    private func openAtEnd(_ session: Session, _ configuration: Configuration) throws {
         // Simulate the recording up to its end. A session without a recording ends at time 0.
         let run = session.isRecorded ? ClusterRun(session) : ClusterRun(session.scenario)
+        let replayedDigest = run.session.digest
 
-        // Check the run against the session's digest. If the file seems to be edited, this throws.
-        // If it is from a release of this program that ran the protocol differently, the substitute
-        // has the same commands and no digest.
-        let digest = run.session.digest
-        if let substitute = try sessionOptions.substitute(for: session, endingWith: digest) {
-            return try openSession(substitute, configuration)
+        // A wrong digest throws an error, unless another version of the program may be the cause.
+        // Then we get a copy of the session without a digest, which plays from the start.
+        if let copy = try sessionOptions.substitute(for: session, endingWith: replayedDigest) {
+            return try openSession(copy, configuration)
         }
+        try openAtEnd(session, in: run, configuration)
+    }
 
+    /// Shows `run`, which has been simulated to the end of `session`.
+    private func openAtEnd(
+        _ session: Session, in run: ClusterRun, _ configuration: Configuration
+    ) throws {
         let time = defaultPrintTime(of: session)
         if try printIfRequested(session, in: run, at: time, speed: .realTime, configuration) {
             return
@@ -52,7 +50,7 @@ extension GossipTUI {
         let withoutEnd = Session(scenario: session.scenario, entries: session.entries)
         var run = session.isRecorded ? ClusterRun(withoutEnd) : ClusterRun(session.scenario)
 
-        // `--do` without a preset runs the default scenario, which plays in slow motion.
+        // Recorded commands, from `--do` or a file, play in slow motion unless `--preset` is given.
         let playsSlowly = session.isRecorded && !options.presetWasGiven
         let speed: Speed = playsSlowly ? .opening : .realTime
 
@@ -76,7 +74,7 @@ extension GossipTUI {
         session.isRecorded ? nil : PrintOptions.defaultPrintTime
     }
 
-    /// Prints the session's notes, and its `run`. Returns false if `--print` was not given.
+    /// Prints the session's warnings (`notes`) and its `run`. Returns false without `--print`.
     ///
     /// Unless `--at` names a time, the run is shown at `time`, or as it is if that is nil.
     private func printIfRequested(
@@ -89,11 +87,10 @@ extension GossipTUI {
         return try output.printIfRequested(run, defaultMoment: time, speed: speed, configuration)
     }
 
-    /// Remembers the opening settings for `:reset`, and shows the session's notes.
+    /// Remembers the opening settings for `:reset`, and shows the session's warnings.
     private func finishOpening(_ session: Session, in model: inout DashboardModel) {
-        // The dashboard may change how often clients broadcast, unless the user has chosen that
-        // pace. The options are no evidence of a choice: a command line that the dashboard has
-        // printed spells out even the default pace.
+        // The dashboard may change the *pace*, how often clients broadcast, unless the user has
+        // chosen it. In a session, only an interval between values counts as such a choice.
         let hasValueInterval = session.scenario.workload.valueInterval != nil
         model.state.run.exploration.hasChosenPace = hasValueInterval
 

@@ -9,14 +9,15 @@ extension PrintOptions {
     func printIfRequested(
         race scenarios: [Scenario], names: [String], _ configuration: Configuration
     ) throws -> Bool {
-        guard let size = print else { return false }
+        guard let size = requestedSize else { return false }
 
         // `forRace` silences the clients, because the race starts all values itself.
         let runs = scenarios.map { ClusterRun($0.forRace) }
         var state = configuration.state(
             showing: runs[0], size: (size.columns, size.rows),
             glyphs: configuration.glyphs ?? .braille, speed: .realTime)
-        // Enter race mode. The result only asks for the clusters, which `runs` has already.
+
+        // Enter race mode. Discard the returned effect: it would create the clusters a second time.
         _ = state.start(race: scenarios, names: names)
         state.run.clock.speed = configuration.speed ?? state.run.clock.speed
         state.run.views.open(configuration.view ?? .map)
@@ -44,23 +45,24 @@ extension PrintOptions {
         let end = requestedMoment ?? Self.defaultPrintTime
         let player = RunPlayer(initial: initial)
 
-        // `encode` calls one of its two closures, which sets this.
         var finalState = initial
+        func play(frameRate: Int64, onFrame: (DashboardState, Double) -> Void = { _, _ in }) {
+            finalState = player.race(clusters, until: end, rate: frameRate, onFrame)
+        }
+
+        // The format decides which of the two closures runs.
         let text = encode(
             in: initial.preferences.theme,
             still: {
-                // The clusters of a race get their values only as it is played. So play it as for
-                // an animation, and draw only the last frame.
-                finalState = player.race(clusters, until: end, rate: Self.animationFrameRate) {
-                    _, _ in
-                }
+                // A race starts its values only while it is played, so a picture must play it too.
+                play(frameRate: Self.animationFrameRate)
                 return render(finalState)
             },
-            recording: { rate, receive in
-                finalState = player.race(clusters, until: end, rate: rate) { state, time in
-                    receive(render(state), time)
-                }
+            recording: { frameRate, receive in
+                play(frameRate: frameRate) { state, time in receive(render(state), time) }
             })
+
+        // A protocol file, the user's own code, may have stopped the race with an error.
         try write(text, thenReport: finalState.run.cluster.fileStatus.failure)
     }
 }

@@ -57,6 +57,9 @@ struct PrintOptions: ParsableArguments {
     /// True if `--print` was given.
     var isRequested: Bool { print != nil }
 
+    /// The size of `--print`; nil if it was not given.
+    var requestedSize: FrameSize? { print }
+
     // MARK: Printing a run
 
     /// The default of `--at`, unless a run has an end.

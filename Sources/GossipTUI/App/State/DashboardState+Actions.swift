@@ -199,7 +199,7 @@ extension DashboardState {
         // The second press chooses the other end.
         if let start = run.selection.linkStart.take() {
             return start == node
-                ? .notice("no link is changed") : clusterCommands.toggleLink(start, node)
+                ? .notice("no link is changed") : clusterCommands.pickPair(start, node)
         }
 
         // The first press chooses the start, if links can be changed at all.

@@ -14,7 +14,7 @@ import Lessons
 /// nodes* are the user's own programs, which run in place of a simulated cluster.
 enum Action: Hashable {
     case quit
-    /// Closes the open popup or the selection, or leaves the mode.
+    /// Closes the open popup, clears the selection, or leaves the mode, such as a race.
     case close
     /// A mouse event: a click on a node starts a value there, a drag adds or cuts links.
     case mouse(Mouse)
@@ -107,13 +107,18 @@ enum ViewAction: Hashable {
     case filterLog(LogFilter?)
 }
 
-/// A request about the selected node, or about the *followed* value, whose spread the map shows.
+/// A request about the selected node, or about the followed value.
+///
+/// The map shows the spread of one value at a time, which the dashboard normally chooses. If the
+/// user *follows* a value, the map shows that one, and draws the tree of its paths as it spreads.
 enum SelectionAction: Hashable {
     /// Selects the next node in this direction.
     case move(Direction)
     case node(NodeID)
-    /// Follows the value on the map or else the newest, or stops following.
+    /// Starts or stops following whichever value the dashboard chooses. If it has chosen none,
+    /// following starts with the newest value.
     case toggleFollowing
+    /// Follows this value, and stays with it when newer values start.
     case follow(ValueID)
     /// Follows the value with the longest latency.
     case slowestValue
@@ -152,8 +157,8 @@ enum ClusterAction: Hashable {
     case cycleBatchInterval
     /// Partitions the cluster in halves, or heals the partition.
     case togglePartition
-    /// Partitions the cluster in halves that keep neighbours together, in place of any other
-    /// partition.
+    /// Partitions the cluster in halves that keep neighbours together. This replaces the user's
+    /// other partitions.
     case cutInHalves
     case openPartitionMenu
     case partition(PartitionKind)
@@ -196,8 +201,8 @@ enum RunAction: Hashable {
     case openThousandNodes
     /// Returns to the previous run.
     case returnToPrevious
-    /// Starts or stops *shrinking*, the search for a minimal run that fails as this run did, or
-    /// shows the run that it has found.
+    /// Starts or stops *shrinking*, the search for a minimal run that fails as this run did. Once
+    /// the search has found such a run, shows it.
     case shrink
 }
 
@@ -206,8 +211,8 @@ enum RunAction: Hashable {
 /// A request about lessons. A lesson, which the screen calls a course, is a series of chapters. A
 /// `LessonStep` is a chapter, or the puzzle that follows a chapter.
 enum LessonAction: Hashable {
-    /// Starts the chapter with this index in the latest lesson. Nil resumes that lesson or, if it
-    /// is on the screen, leaves it.
+    /// Starts the chapter with this index in the latest lesson. Nil toggles: it resumes that
+    /// lesson, or leaves it if it is on the screen.
     case openChapter(Int?)
     /// Starts a lesson at the chapter with this index; nil for the chapter where the user left off.
     indirect case openLesson(Lesson, chapter: Int?)
@@ -217,7 +222,7 @@ enum LessonAction: Hashable {
     case showContents(ContentsSelection?)
     /// Answers the chapter's question with the choice at this index.
     case answer(Int)
-    /// Goes to the question, to the answer, and to the puzzle or the chapter after it.
+    /// Goes one stage on: from the chapter's text to its question, its answer, and the next step.
     case forward
     /// Goes back within the chapter: from the answer to the question, and then to the text.
     case back

@@ -4,18 +4,40 @@ import Formats
 
 /// The commands and notices for single links, which the user picks with the mouse or with keys.
 ///
-/// *Adding* and *removing* a link edit the topology. *Cutting* a link is a fault: the link stays in
-/// the topology, but loses its messages until it is *healed*.
+/// *Adding* and *removing* a link edit the topology (`Overlay`). *Cutting* a link is a fault: the
+/// link stays in the topology, but loses its messages until it is *healed*.
 extension ClusterCommands {
-    /// Removes the link between two nodes, or adds it if there is none in either direction.
-    func toggleLink(_ one: NodeID, _ other: NodeID) -> ActionResult {
+    /// Handles a drag between two nodes. If the mode lets a drag cut links, a link of the original
+    /// topology is cut or healed. Any other drag picks the two nodes, as the keys do.
+    func drag(from source: NodeID, to destination: NodeID) -> ActionResult {
+        let bothNodesExist = max(source, destination).index < snapshot.neighbors.count
+        guard bothNodesExist else { return .done }
+        // Some modes, such as a race, refuse every drag.
+        if let reason = context.refusal(of: .clusterSettings) { return .notice(reason) }
+
+        let isOriginalLink =
+            snapshot.hasLink(between: source, and: destination)
+            && !snapshot.overlay.hasAddedLink(between: source, and: destination)
+        if isOriginalLink, context.mode.traits.drag == .cutOrLink {
+            return cutOrHeal([LinkGroup(between: source, and: destination)])
+        }
+        return pickPair(source, destination)
+    }
+
+    /// Acts on two nodes that the user has picked. That adds or removes their link, except in some
+    /// puzzles, where it drops the next message from `one` to `other`.
+    func pickPair(_ one: NodeID, _ other: NodeID) -> ActionResult {
+        // This is refused in more cases than a cut, for example if real nodes form their own links.
         if let reason = context.refusal(of: .cluster(.pickLinkEnd)) { return .notice(reason) }
 
-        // In some puzzles, the same gesture drops a message between the two nodes instead.
         if context.mode.traits.drag == .drop {
             return .perform(.message(.alter(MessageCommand(.drop, .next(from: one, to: other)))))
         }
+        return toggleLink(one, other)
+    }
 
+    /// Removes the link between two nodes, or adds it if there is none in either direction.
+    private func toggleLink(_ one: NodeID, _ other: NodeID) -> ActionResult {
         let isNew = !snapshot.hasLink(between: one, and: other)
         do {
             let edited = try snapshot.scenario.setting(link: (one, other), isPresent: isNew)
@@ -26,24 +48,8 @@ extension ClusterCommands {
                 [.change(.overlay(edited.overlay))],
                 notice: words + remark + snapshot.topologyWarning(in: edited))
         } catch {
-            return .notice(snapshot.names.naming("\(error)"))
+            return .notice(substitutingNodeNames(in: "\(error)"))
         }
-    }
-
-    /// Handles a drag between two nodes. If the mode lets a drag cut links, a link of the original
-    /// topology is cut or healed. Any other drag does what `toggleLink` does.
-    func drag(from source: NodeID, to destination: NodeID) -> ActionResult {
-        let bothNodesExist = max(source, destination).index < snapshot.neighbors.count
-        guard bothNodesExist else { return .done }
-        if let reason = context.refusal(of: .clusterSettings) { return .notice(reason) }
-
-        let isOriginalLink =
-            snapshot.hasLink(between: source, and: destination)
-            && !snapshot.overlay.hasAddedLink(between: source, and: destination)
-        if isOriginalLink, context.mode.traits.drag == .cutOrLink {
-            return cutOrHeal([LinkGroup(between: source, and: destination)])
-        }
-        return toggleLink(source, destination)
     }
 
     /// Cuts the links, or heals them if each of them is cut already. `links` is empty after a drag
@@ -51,7 +57,7 @@ extension ClusterCommands {
     func cutOrHeal(_ links: [LinkGroup]) -> ActionResult {
         guard let first = links.first else { return .notice("no link crossed") }
 
-        let name = links.count == 1 ? snapshot.names.naming("\(first)") : "\(links.count) links"
+        let name = links.count == 1 ? substitutingNodeNames(in: "\(first)") : "\(links.count) links"
         let areCut = links.allSatisfy { link in
             snapshot.faults.contains { fault in
                 if case .cut(let cut) = fault { link.isSame(as: cut) } else { false }
@@ -60,6 +66,9 @@ extension ClusterCommands {
         if areCut { return request(links.map { .healLinks($0) }, notice: "healed \(name)") }
         return request(links.map { .strike(.cut($0)) }, notice: "cut \(name); do it again to heal")
     }
+
+    /// Returns `text` with the user's names for nodes and groups in place of `n0`, `n1` and so on.
+    private func substitutingNodeNames(in text: String) -> String { snapshot.names.naming(text) }
 }
 
 extension ClusterSnapshot {

@@ -4,14 +4,10 @@ import Formats
 
 /// The commands and notices for partitioning the cluster, and for healing it.
 ///
-/// `cutInHalves` chooses the sides itself, and cuts the links between them (`Fault.cut`). A
-/// `PartitionKind` has random sides (`Fault.partition`). In the partition menu, the digits 1 to 5
-/// choose a partition, and 0 heals.
-///
-/// Two commands heal. `.healLinks` ends the user's fault on the given links. `.heal` ends all the
-/// user's faults of links, and also a partition that the run has started at a random time. Neither
-/// ends a *scheduled* fault, to which the option `--fault` has given a fixed time.
+/// A *cut* is a fault that blocks some links. A *partition* is a cut that splits the cluster. The
+/// user can heal a cut unless it is *scheduled*: given a fixed time by the option `--fault`.
 extension ClusterCommands {
+    /// Starts a partition with random sides, such as one from the partition menu.
     func partition(_ kind: PartitionKind) -> ActionResult {
         guard snapshot.scenario.nodeCount <= kind.largestNodeCount else {
             return .notice("this partition works with at most \(kind.largestNodeCount) nodes")
@@ -32,19 +28,30 @@ extension ClusterCommands {
         return request(commandsToHealPartitions + [.strike(.cut(links))], notice: words)
     }
 
-    /// The commands that heal the current partitions; empty if there is none. A scheduled partition
-    /// gets a command too, which has no effect on it.
-    private var commandsToHealPartitions: [LiveCommand] {
-        // The fault of a random partition does not list its links, which `.healLinks` would need.
-        let hasRandomPartition = snapshot.faults.contains { fault in
+    // MARK: The current partitions
+
+    private var isPartitioned: Bool { hasRandomPartition || !explicitPartitions.isEmpty }
+
+    /// True if a partition with random sides is active. Its fault does not list its links.
+    private var hasRandomPartition: Bool {
+        snapshot.faults.contains { fault in
             if case .partition = fault { true } else { false }
         }
-        if hasRandomPartition { return [.heal] }
+    }
 
-        return snapshot.faults.compactMap { fault in
+    /// The links of each active partition that lists them, such as that of `cutInHalves`.
+    private var explicitPartitions: [LinkGroup] {
+        snapshot.faults.compactMap { fault in
             guard case .cut(let links) = fault, isPartition(links) else { return nil }
-            return .healLinks(links)
+            return links
         }
+    }
+
+    /// The commands that heal the partitions. They have no effect on a scheduled one.
+    private var commandsToHealPartitions: [LiveCommand] {
+        // Without a list of links we need `.heal`, which also ends the user's other link faults.
+        if hasRandomPartition { return [.heal] }
+        return explicitPartitions.map { .healLinks($0) }
     }
 
     /// Returns true if cutting `links` separates some nodes from all others, in both directions.
@@ -63,23 +70,18 @@ extension ClusterCommands {
 
     /// The meanings of the key, which depend on the links that are cut now.
     private enum ToggleMeaning {
-        /// There is no partition, and no cut that can be healed.
         case cutInHalves
-        /// There is a partition, and no cut is scheduled.
         case healPartitions
-        /// The cuts form no partition, and none is scheduled.
+        /// The key heals cuts that form no partition.
         case healAllLinks
-        /// Some cuts can be healed, and others are scheduled.
+        /// The key heals what it can, and says that a scheduled cut stays.
         case healBesideScheduledCut
-        /// There is a partition, but no cut can be healed. The key only says so.
+        /// The key only says that it cannot heal the partition.
         case refuseToHeal
     }
 
     private var toggleMeaning: ToggleMeaning {
-        let hasCutLinks = !snapshot.blockedLinks.isEmpty
-        guard hasCutLinks else { return .cutInHalves }
-
-        let isPartitioned = !commandsToHealPartitions.isEmpty
+        if snapshot.blockedLinks.isEmpty { return .cutInHalves }
         guard snapshot.hasHealableCut else { return isPartitioned ? .refuseToHeal : .cutInHalves }
 
         if snapshot.scheduledCutCount > 0 { return .healBesideScheduledCut }
@@ -91,16 +93,18 @@ extension ClusterCommands {
 
     /// Partitions the cluster in halves, or heals it, according to `toggleMeaning`.
     ///
-    /// While the notice is shown, the digits of the partition menu work without opening the menu.
+    /// While the notice is shown, the digits of the partition menu work without opening the menu:
+    /// 1 to 5 choose a partition, and 0 heals.
     func togglePartition() -> ActionResult {
         switch toggleMeaning {
         case .cutInHalves:
             let result = cutInHalves(hint: "\(toggleKey) or 0 heals, \(Self.digitsHint)")
             return offeringDigits(with: result, includingHeal: true)
         case .healPartitions:
-            return requestHealing(by: commandsToHealPartitions)
+            return requestHealing(
+                by: commandsToHealPartitions, leavesFaults: healingPartitionsLeavesFaults)
         case .healAllLinks:
-            return requestHealing(by: [.heal])
+            return requestHealing(by: [.heal], leavesFaults: false)
         case .healBesideScheduledCut:
             return request([.heal], notice: "your faults are healed; \(Self.scheduledCutNote)")
         case .refuseToHeal:
@@ -108,12 +112,15 @@ extension ClusterCommands {
         }
     }
 
-    /// Requests the healing `commands`, with a notice that says whether other faults remain.
-    private func requestHealing(by commands: [LiveCommand]) -> ActionResult {
-        // No cut is scheduled here, so each `.healLinks` ends one fault.
-        let linkFaultCount = snapshot.faults.count(where: \.isOfLinks)
-        let leavesFaults = commands != [.heal] && linkFaultCount > commands.count
+    /// True if `commandsToHealPartitions` leave another link fault, such as a lossy link, in place.
+    private var healingPartitionsLeavesFaults: Bool {
+        let healsAllLinks = hasRandomPartition
+        return !healsAllLinks
+            && snapshot.faults.count(where: \.isOfLinks) > explicitPartitions.count
+    }
 
+    /// Requests the healing `commands`, with a notice that says whether other faults remain.
+    private func requestHealing(by commands: [LiveCommand], leavesFaults: Bool) -> ActionResult {
         let words =
             leavesFaults
             ? "partition healed: 0 heals the other links" : "healed: \(toggleKey) partitions again"
@@ -137,10 +144,14 @@ extension ClusterCommands {
 }
 
 extension ClusterSnapshot {
-    /// True if a command can heal some cut or partition.
-    var hasHealableCut: Bool { isHealable && faults.count(where: \.isCut) > scheduledCutCount }
+    /// True if a command can heal some cut.
+    var hasHealableCut: Bool {
+        // `isHealable` covers any link fault, so it may be true only because of a lossy link.
+        let hasUnscheduledCut = faults.count(where: \.isCut) > scheduledCutCount
+        return isHealable && hasUnscheduledCut
+    }
 
-    /// The number of active cuts and partitions that the scenario has scheduled.
+    /// The number of active cuts that the scenario has scheduled.
     fileprivate var scheduledCutCount: Int {
         let elapsed = now - Instant.zero
         return scenario.faults.count { scheduled in

@@ -4,37 +4,29 @@ import Formats
 
 /// The commands and notices for the keys that step through topologies and batch intervals.
 ///
-/// A new setting applies to the present run, or the model starts a new run with it. `request`
-/// refuses all commands once the run is over. So where a new run should follow such a run, these
-/// methods return their commands directly.
+/// A new setting usually applies to the present run. But some runs end in a *verdict*
+/// (`getsVerdict`), such as a pass or a fail against the limits of a challenge. There, each setting
+/// should be judged in a run of its own.
 extension ClusterCommands {
-    /// True if the mode lets a change start a new run. A race and a lesson do not.
-    private var modeAllowsNewRun: Bool { context.mode.traits.mayBroadcastOrStartNewRun }
-
     // MARK: The topology
 
     /// Switches to the next (`offset` 1) or the previous (-1) topology that allows this many nodes.
     func switchTopology(by offset: Int, in exploration: Exploration) -> ActionResult {
-        // If the nodes ignore the topology, a new run would only repeat this one.
-        let needsNewRun = getsVerdict || cluster.isOver
-        if snapshot.isTopologyUnused, needsNewRun {
+        // Another topology may need a new run, which is pointless if the nodes ignore the topology.
+        let mayNeedNewRun = getsVerdict || cluster.isOver
+        if snapshot.isTopologyUnused, mayNeedNewRun {
             return .notice("the topology has no effect: the nodes do not use its links")
         }
 
-        let userGraph = exploration.topologies.extraTopologyInCycle
-        let next = snapshot.scenario.topology(offset: offset, own: userGraph)
+        let userTopology = exploration.topologies.extraTopologyInCycle
+        let next = snapshot.scenario.topology(offset: offset, own: userTopology)
         let commands: [LiveCommand] = [.change(.overlay(next))]
         let words = "topology \(next.title)"
 
-        if topologyRestartsEndedRun { return .perform(.commands(commands), notice: words) }
+        if topologyRestartsEndedRun { return requestAfterEnd(commands, notice: words) }
 
         let remark = snapshot.isTopologyUnused ? ": the nodes do not use its links" : ""
         return request(commands, notice: words + remark + snapshot.nodeRenamingNote(for: next))
-    }
-
-    /// True if a simulation is over, so that only a new run can show another topology.
-    private var topologyRestartsEndedRun: Bool {
-        cluster.isOver && cluster.realNodes == nil && modeAllowsNewRun
     }
 
     // MARK: The batch interval
@@ -54,8 +46,7 @@ extension ClusterCommands {
         var next = snapshot.scenario.broadcastProtocol
         let interval = Self.nextBatchInterval(of: next)
 
-        // `.eager`, which means no batches, has no place for the option to send empty batches. So
-        // `exploration` remembers that option until the cycle returns to batches.
+        // Switching batches off forgets the option `sendsEmpty`, so `exploration` remembers it.
         if case .every(_, let sendsEmpty) = next.batching {
             exploration.sendsEmptyBatches = sendsEmpty
         }
@@ -69,17 +60,8 @@ extension ClusterCommands {
             words = "no batching: values are sent at once"
         }
         let commands: [LiveCommand] = [.change(.broadcastProtocol(next))]
-        if batchesRestartEndedRun { return .perform(.commands(commands), notice: words) }
+        if batchesRestartEndedRun { return requestAfterEnd(commands, notice: words) }
         return request(commands, notice: words)
-    }
-
-    /// True if the run has finished with a verdict. A verdict holds for one batch interval, so the
-    /// next interval gets a run of its own. False while a fault is active, because a new run would
-    /// drop the user's faults.
-    private var batchesRestartEndedRun: Bool {
-        let hasVerdict = cluster.phase == .finished && getsVerdict
-        return hasVerdict && snapshot.faults.isEmpty && cluster.isSingleSimulation
-            && modeAllowsNewRun
     }
 
     /// Returns the batch interval that follows the protocol's present one; nil for no batches.
@@ -96,5 +78,29 @@ extension ClusterCommands {
 
         if present == shortest && !broadcastProtocol.traits.sending.alwaysBatches { return nil }
         return ascending.first { $0 > present } ?? shortest
+    }
+
+    // MARK: Changing a run that has ended
+
+    /// Returns `commands` for the model to start a new run with. The usual `request` would refuse
+    /// them, because the present run is over.
+    private func requestAfterEnd(_ commands: [LiveCommand], notice: String) -> ActionResult {
+        .perform(.commands(commands), notice: notice)
+    }
+
+    /// True if another topology restarts the run, which may have ended for any reason.
+    private var topologyRestartsEndedRun: Bool { canRestart && cluster.isOver }
+
+    /// True if another batch interval restarts the run, to get a verdict of its own. An active
+    /// fault prevents that, because a new run would drop the user's faults.
+    private var batchesRestartEndedRun: Bool {
+        let hasFinalVerdict = getsVerdict && cluster.phase == .finished
+        let isOnlyCluster = cluster.rivals.isEmpty
+        return canRestart && hasFinalVerdict && isOnlyCluster && snapshot.faults.isEmpty
+    }
+
+    /// True if the nodes are simulated, and the mode allows a new run. Races and lessons do not.
+    private var canRestart: Bool {
+        cluster.realNodes == nil && context.mode.traits.mayBroadcastOrStartNewRun
     }
 }

@@ -2,22 +2,8 @@ import Engine
 
 /// One side of a comparison: some broadcast values, and how fast they have spread.
 ///
-/// A *period* is a part of a run, with the values that were broadcast in it and their latencies.
-/// Each side is a `Selection` of the values of one period.
-///
-/// A *delivery* is the arrival of one value at one node. Each delivery is in one of these groups:
-///
-///     timely    it has happened, and no fault has delayed it
-///     late      it has happened, but a fault has delayed it
-///     pending   it is under way, perhaps on a detour around a fault
-///     blocked   it is stuck, as behind a cut, but may still happen
-///     missing   it will never happen
-///
-/// A `LatencyMeasure` chooses the *samples* of a histogram:
-///
-///     .delivery   one for each delivery
-///     .lastNode   one for each value: the time until every live node has it (`propagation`)
-///     .stable     one for each value: the time until no client's read misses it
+/// Each side selects its values from one *period*, a part of a run. A *delivery* is the arrival of
+/// one value at one node. It is *late* if a fault has delayed it, and otherwise *timely*.
 struct ComparedValues: Hashable {
     /// The values of a period that are compared.
     enum Selection {
@@ -30,7 +16,8 @@ struct ComparedValues: Hashable {
         case paired
     }
 
-    /// The settings of this side, and the latencies of all its values.
+    /// The settings of this side, and the latencies of the values that the period covers. On a
+    /// `.paired` side, it covers only the paired values.
     let period: RunPeriod
     let selection: Selection
     /// The number of values that are compared.
@@ -41,12 +28,13 @@ struct ComparedValues: Hashable {
     let origin: NodeID?
     /// The latencies of the timely deliveries of the selected values.
     let deliveries: LatencyHistogram
-    /// The pending, blocked and missing deliveries of the selected values.
+    /// The deliveries of the selected values that have not happened. Each is *pending* (under way),
+    /// *blocked* (stuck, as behind a cut) or *missing* (it will never happen).
     var backlog: Backlog
     /// True if we can tell that the pending and blocked deliveries will still happen. We cannot
     /// with real nodes, for example, whose next steps are unknown.
     let willBacklogArrive: Bool
-    /// True if a fault that blocks deliveries still lasts.
+    /// True if a fault that blocks deliveries is still in force. They may stay stuck after its end.
     let hasBlockingFault: Bool
     /// True if this side begins with a cut, and also counts the deliveries of older values that the
     /// cut has delayed. `valueCount` leaves those values out.
@@ -54,7 +42,10 @@ struct ComparedValues: Hashable {
 
     var scenario: Scenario { period.scenario }
 
-    /// True if any delivery is late, blocked or missing, or is on a detour and so will be late.
+    /// The number of values that have reached every live node without a late delivery.
+    private var timelyValueCount: Int { period.timely.propagation.count }
+
+    /// True if any delivery is late, blocked or missing, or is on a detour around a fault.
     var hasDisturbedDeliveries: Bool { lateCount(.delivery) > 0 || backlog.expectsLateOrMissing }
 
     /// True if enough values have finished spreading for a maximum latency to be shown. While the
@@ -67,23 +58,33 @@ struct ComparedValues: Hashable {
         case .all where hasDisturbedDeliveries:
             // A value may have stopped spreading only because it is blocked. So require one that
             // was timely at every node.
-            return period.timely.propagation.count > 0
+            return timelyValueCount > 0
         case .all, .undisturbed:
             // A value that is no longer spreading has reached every node, or has died out.
             return valueCount > backlog.spreadingValueCount
         }
     }
 
-    /// The screen's word for the blocked deliveries.
+    /// The screen's word for the deliveries that are stuck (`backlog.blocked`):
+    ///
+    ///     blocked      a fault is still in their way
+    ///     overdue      no fault is in their way now, and they will happen
+    ///     unfinished   we cannot tell if they will happen
     var blockedDeliveriesWord: String {
         if hasBlockingFault { return "blocked" }
         return willBacklogArrive ? "overdue" : "unfinished"
     }
 
-    /// Returns the latencies that are not late.
+    // MARK: The samples of a histogram
+
+    /// Returns the timely *samples* of a `measure`:
     ///
-    /// `period.timely` has only the values that were timely at every node. Such a value has met no
-    /// fault, so its sample serves for any `selection`.
+    ///     .delivery   one for each delivery
+    ///     .lastNode   one for each value: the time until every live node has it (`propagation`)
+    ///     .stable     one for each value: the time until no client's read misses it
+    ///
+    /// A value's sample is timely only if the value is undisturbed. Every `selection` includes all
+    /// such values of its period, so the last two measures need no filtering.
     func timelyLatencies(_ measure: LatencyMeasure) -> LatencyHistogram {
         switch measure {
         case .delivery: deliveries
@@ -92,7 +93,7 @@ struct ComparedValues: Hashable {
         }
     }
 
-    /// Returns the longest latency that is not late; nil until a value has finished.
+    /// Returns the longest timely latency; nil until enough values have finished.
     func maximum(_ measure: LatencyMeasure) -> TimeSpan? {
         hasEnoughFinishedValues ? timelyLatencies(measure).maximum : nil
     }
@@ -104,7 +105,7 @@ struct ComparedValues: Hashable {
         if measure == .delivery { return period.lateDeliveryCount }
 
         let completeValueCount = period.propagation.count
-        return completeValueCount - period.timely.propagation.count
+        return completeValueCount - timelyValueCount
     }
 
     /// Returns the number of samples that the screen sums up as "held up". Even undisturbed values
@@ -121,9 +122,9 @@ extension Backlog.Count {
 }
 
 extension ClusterSnapshot {
-    /// Returns a latency of `side` as the screen shows it. Where it can, `roundedToWholeHops` removes the
-    /// jitter, so that six hops of 100 ms show as 600 ms and not 603. A stable latency is only an
-    /// estimate from the clients' reads, and is shown as measured.
+    /// Returns a latency of `side` as the screen shows it. Where possible, the jitter is removed,
+    /// so that six hops of 100 ms show as 600 ms and not 603. A stable latency is only an estimate
+    /// from the clients' reads, and is shown as measured.
     func shownTime(_ latency: TimeSpan, _ measure: LatencyMeasure, of side: ComparedValues)
         -> TimeSpan
     {
