@@ -7,10 +7,12 @@ import Text
 /// the sentences how the missing values get across the former cut. The bars compare the slowest
 /// value before the cut with the slowest value since.
 ///
-/// The sentences follow one example, `healing.exampleValue`, which some nodes lacked at the healing. Each
-/// `[String]` is one text in several lengths, longest first.
+/// The sentences follow `healing.exampleValue`, one of the values that some nodes lacked at the
+/// healing. Each `[String]` is one text in several lengths, longest first. *Gossip* is the screen's
+/// word for anti-entropy, the periodic repair of lost values.
 extension ChangeSummary {
-    /// Shows how the repair goes, and what the cut has cost.
+    /// Shows how the repair goes, and what the cut has cost. The `comparison` has the healing as
+    /// its `change`, but its measurements are divided at the earlier moment of the cut.
     mutating func explain(
         _ healing: LatestChange.Healing, of comparison: Comparison,
         in context: ActionContext
@@ -39,9 +41,11 @@ extension ChangeSummary {
         titles = ["healed \(time.inSeconds.withOneDecimal) s ago"]
         reasonWordings = Self.fate(of: healing.unrepairedValues)
         if snapshot.needsGossip {
+            // Values have stopped spreading, and switching on gossip may deliver them.
             consequenceWordings = Self.gossipAdvice(in: context)
-        } else if let repairAdvice = snapshot.repairAdvice {
-            consequenceWordings = [repairAdvice]
+        } else if let rejoinAdvice = snapshot.repairAdvice {
+            // Groups of nodes have declared each other dead, so they must rejoin first.
+            consequenceWordings = [rejoinAdvice]
         } else {
             consequenceWordings = Self.crossingStory(of: healing, in: snapshot)
         }
@@ -83,43 +87,52 @@ extension ChangeSummary {
     private mutating func addLatencyBars(
         of healing: LatestChange.Healing, in comparison: Comparison, at snapshot: ClusterSnapshot
     ) {
-        guard let sides = comparison.measuredSides else { return }
-        headings = LatencyMeasure.lastNode.maximumHeadings(from: nil)
+        guard let periods = comparison.measuredSides else { return }
+        let beforeCut = periods.baseline
+        let sinceCut = periods.changed
+        headings = Self.latencyHeadings
 
         // The first bar is left out if a setting has changed since the cut. The bars would then
         // differ because of that setting too, and not only because of the cut.
         let hasSameSettings = comparison.change.difference.isEmpty
-        if hasSameSettings, let bar = Self.barBeforeCut(sides.baseline, at: snapshot) {
-            bars = [bar]
-        }
-        bars.append(Self.barSinceCut(sides.changed, of: healing, at: snapshot))
+        if hasSameSettings, let bar = Self.barBeforeCut(beforeCut, at: snapshot) { bars = [bar] }
+        bars.append(Self.barSinceCut(sinceCut, of: healing, at: snapshot))
     }
 
-    /// Returns the bar of the slowest of those `values` that met no fault; nil if there is none.
+    /// The heading "max time to the last node", without the name of an origin.
+    private static var latencyHeadings: [String] {
+        let originName: String? = nil
+        return LatencyMeasure.lastNode.maximumHeadings(from: originName)
+    }
+
+    /// Returns the bar of the slowest of the *timely* `values`, which no fault has delayed; nil if
+    /// there is none.
     private static func barBeforeCut(_ values: ComparedValues, at snapshot: ClusterSnapshot) -> Bar?
     {
-        guard let longest = values.timelyLatencies(.lastNode).maximum else { return nil }
-        return bar("before cut", snapshot.shownTime(longest, .lastNode, of: values), style: .faint)
+        let timesToLastNode = values.period.timely.propagation
+        guard let longest = timesToLastNode.maximum else { return nil }
+        let rounded = snapshot.roundedToWholeHops(longest, under: values.scenario)
+        return bar("before cut", rounded, style: .faint)
     }
 
-    /// Returns the bar of the slowest of all `values` since the cut.
+    /// Returns the bar of the slowest of all `values` since the cut, delayed or not.
     private static func barSinceCut(
         _ values: ComparedValues, of healing: LatestChange.Healing, at snapshot: ClusterSnapshot
     ) -> Bar {
         let label = "since cut"
         let timesToLastNode = values.period.propagation
         let longest = timesToLastNode.maximum ?? .zero
-        guard let oldestPendingStart = healing.waitingSince else {
-            // No value is pending any more, so the maximum is final.
-            return bar(label, snapshot.shownTime(longest, .lastNode, of: values), style: .lagging)
+        guard let oldestUnrepairedStart = healing.waitingSince else {
+            // The repair is over.
+            let rounded = snapshot.roundedToWholeHops(longest, under: values.scenario)
+            return bar(label, rounded, style: .lagging)
         }
 
-        // A pending value will take longer than it has waited so far, so the bar grows with its
-        // age, and the number is a lower bound.
-        let age = max(longest, snapshot.now - oldestPendingStart)
+        // An unrepaired value will take longer than it has waited so far, so the bar keeps growing.
+        let lowerBound = max(longest, snapshot.now - oldestUnrepairedStart)
         let isLost = healing.unrepairedValues.incomplete.contains(where: \.state.hasStopped)
-        let number = isLost ? "never" : "> \(age.wholeMilliseconds) ms"
-        return Bar(label: label, length: age.inSeconds, number: number, style: .lagging)
+        let number = isLost ? "never" : "> \(lowerBound.wholeMilliseconds) ms"
+        return Bar(label: label, length: lowerBound.inSeconds, number: number, style: .lagging)
     }
 
     private static func bar(_ label: String, _ time: TimeSpan, style: Style) -> Bar {
@@ -130,7 +143,7 @@ extension ChangeSummary {
 
     // MARK: Across the former cut
 
-    /// Returns the remark that gossip picks random peers, if gossip (anti-entropy) has brought the
+    /// Returns the remark that gossip picks random peers, if gossip has brought the
     /// `arrival` between two nodes that have no link on the map. Otherwise it is empty.
     private static func gossipRemark(
         on arrival: ValueArrivals.Arrival?, in snapshot: ClusterSnapshot

@@ -8,16 +8,18 @@ import Text
 /// second what will become of the missing values. Each `[String]` is one text in several lengths,
 /// longest first. `ChangeSummary+Healing.swift` takes over once the cut has healed.
 ///
-/// `PartitionSides` puts the nodes into two groups, however many sides the partition has: the
-/// `originSide`, on which the value began, and the `farSide`, which has all other nodes.
+/// `PartitionSides` puts the nodes into two groups. If the partition has more than two sides, the
+/// groups are the side of the value's origin, and all other nodes.
 extension ChangeSummary {
-    /// Shows how far the value on the map has got on each side.
+    /// Shows how far a value has got on each side. `shown` has the cluster and the value on its
+    /// map, and `map` is the map's frame on the screen.
     mutating func explainPartition(
         _ comparison: Comparison, of shown: ShownValue, map: Rect?,
         in context: ActionContext
     ) {
         let snapshot = shown.cluster.snapshot
-        guard let valuesSinceCut = comparison.valuesSinceCut else { return }
+        guard let periods = comparison.measuredSides else { return }
+        let valuesSinceCut = periods.changed  // The `baseline` period is the one before the cut.
 
         // These differ if the user has cut again without healing.
         let firstCutTime = valuesSinceCut.period.start
@@ -53,7 +55,7 @@ extension ChangeSummary {
     ) {
         headings = ["nodes that have value \(spread.value)"]
         mainFigure = (spread.holderCount.grouped, "of \(snapshot.liveCount.grouped) nodes")
-        fullBarLength = 1
+        fullBarLength = 1  // The lengths are shares, from 0 to 1.
         bars = sides.inReadingOrder.map { side in
             let count = side.nodes.intersection(spread.holders).count
             return Bar(
@@ -66,9 +68,9 @@ extension ChangeSummary {
     private static func effectOfCut(between sides: PartitionSides, in snapshot: ClusterSnapshot)
         -> [String]
     {
-        // In a one-way cut, messages still pass from side `open.from` to side `open.to`.
+        // In a one-way cut, messages still pass from side number `open.from` to number `open.to`.
         if let open = snapshot.openDirectionOfCut {
-            let sidesByNumber = sides.both
+            let sidesByNumber = sides.both  // In the partition's order, wherever the origin is.
             let blockedSender = sidesByNumber[open.to]
             let blockedReceiver = sidesByNumber[open.from]
             let direction = "from \(blockedSender.name) to \(blockedReceiver.name)"
@@ -86,79 +88,10 @@ extension ChangeSummary {
         ]
     }
 
-    // MARK: Surprising bars
-
-    /// Returns the sentence that explains unexpected bars; nil if there is nothing to explain.
-    ///
-    /// The user expects a value to reach all nodes on the origin's side, and none on the far side.
-    private static func explainSurprise(
-        in spread: ValueSpread, on sides: PartitionSides, cutAt cutTime: Instant,
-        of shown: ShownValue
-    ) -> [String]? {
-        let snapshot = shown.cluster.snapshot
-        let isOneWayCut = snapshot.openDirectionOfCut != nil
-        guard !isOneWayCut else { return nil }
-
-        // A node counts as reached if it has the value, or if a message is bringing it.
-        let progress = snapshot.valueStates.incomplete.first { $0.value == spread.value }
-        let reached = spread.holders.union(progress?.receiversOfMessagesInFlight ?? NodeSet())
-
-        // First surprise: a value that began no later than the cut has got across.
-        let hasReachedFarSide = !sides.farSide.nodes.intersection(reached).isEmpty
-        if spread.acceptedAt <= cutTime, hasReachedFarSide {
-            return explainCrossing(of: spread.value, to: sides.farSide, cutAt: cutTime, of: shown)
-        }
-
-        // Second surprise: a flood has missed nodes on the origin's side, because of the cut.
-        // A value is *stranded* once the protocol's ordinary dissemination has missed some node.
-        let isStranded = progress?.state.isStranded ?? false
-        let hasFloodFailed = isStranded && snapshot.scenario.broadcastProtocol.rule.floods
-        let isCutTheOnlyFault = snapshot.faults.count == 1 && snapshot.scenario.network.loss == 0
-        let isCutToBlame = isCutTheOnlyFault && spread.acceptedAt >= cutTime
-        guard hasFloodFailed, isCutToBlame else { return nil }
-        return explainMisses(of: spread, on: sides.originSide, of: shown)
-    }
-
-    /// Returns the sentence on how a `value` from before the cut has reached the `farSide`.
-    private static func explainCrossing(
-        of value: ValueID, to farSide: PartitionSides.Side, cutAt cutTime: Instant,
-        of shown: ShownValue
-    ) -> [String] {
-        let underWay = [
-            "The cut drops new messages, but a message already under way still arrives.",
-            "A message already under way still arrives.",
-        ]
-        let olderThanCut = [
-            "Value \(value) was broadcast before the cut, so it got across.",
-            "Value \(value) is older than the cut.",
-        ]
-
-        guard let arrivals = shown.mainArrivals?.arrivals else { return olderThanCut }
-        let hadCrossedBeforeCut = arrivals.contains {
-            $0.at <= cutTime && farSide.nodes.contains($0.node)
-        }
-        return hadCrossedBeforeCut ? olderThanCut : underWay
-    }
-
-    /// Returns the sentence on the nodes of the `originSide` that a flood has missed; nil if it has
-    /// missed none.
-    private static func explainMisses(
-        of spread: ValueSpread, on originSide: PartitionSides.Side, of shown: ShownValue
-    ) -> [String]? {
-        let missedCount =
-            originSide.nodes.count - originSide.nodes.intersection(spread.holders).count
-        guard missedCount > 0 else { return nil }
-
-        let isPartlyRepaired = shown.mainArrivalMap?.hasRepairedLateNode ?? false
-        let misses = isPartlyRepaired ? "still misses" : "also misses"
-        let fact = "The flood \(misses) \(missedCount.grouped("node")) on the origin's side"
-        return ["\(fact), because all paths there cross the cut.", "\(fact)."]
-    }
-
     // MARK: The remedy
 
     /// Returns true if a delivery of the values since the cut will be late or will never happen,
-    /// or if any value is stranded.
+    /// or if any value is *stranded*: the protocol's ordinary dissemination has missed some node.
     private static func needsRemedy(_ valuesSinceCut: ComparedValues, in snapshot: ClusterSnapshot)
         -> Bool
     {
@@ -201,15 +134,4 @@ extension ChangeSummary {
             "Fix it with \(command)",
         ]
     }
-}
-
-extension Comparison {
-    /// The measurements of the values since the cut; nil if there are none.
-    fileprivate var valuesSinceCut: ComparedValues? { measuredSides?.changed }
-}
-
-// The arrays of `ShownValue` have an entry for the main cluster, and then one for each rival.
-extension ShownValue {
-    fileprivate var mainArrivals: ValueArrivals? { arrivalsByCluster[0] }
-    fileprivate var mainArrivalMap: ArrivalMap? { arrivalMaps[0] }
 }

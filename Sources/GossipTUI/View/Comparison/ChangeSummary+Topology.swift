@@ -3,14 +3,21 @@ import Engine
 import Text
 
 /// The summary of a change of topology. The bars show the maximum latency that was measured on each
-/// topology, and the title names the winner by those bars. The sentences, which come from
-/// `TopologyExplanation`, explain the result by the shapes of the two graphs.
+/// topology, and the title names the winner by those bars. The previous topology is the `baseline`
+/// side, and the present one the `changed` side.
+///
+/// `TopologyExplanation` words the two sentences below the bars:
+///
+///                               first (`reasonWordings`)    second (`consequenceWordings`)
+///     usually                   the graphs' distances       a consequence of their shapes
+///     nothing is measured yet   the graphs' distances       the user's next step, if any
+///     nodes lack values         on which topology           why
+///     gossip distorts a time    a remark about that         the graphs' distances
 extension ChangeSummary {
     /// The largest difference between two times that is put down to the jitter of messages.
     private static let jitterAllowance = TimeSpan.milliseconds(2)
 
-    /// Fills in the summary, as far as the values have been measured. The `baseline` side is the
-    /// previous topology, and the `changed` side the present one.
+    /// Fills in the summary, as far as the values have been measured.
     mutating func compare(
         _ topologies: TopologyComparison, in comparison: Comparison, by measure: LatencyMeasure,
         with commands: ClusterCommands
@@ -19,68 +26,72 @@ extension ChangeSummary {
         let names = comparison.change.difference.sideLabels.map(\.short)
         let explanation = TopologyExplanation(topologies, of: comparison, in: snapshot)
         titles = ["\(names.changed) against \(names.baseline)"]
-        reasonWordings = explanation.distanceWordings
 
-        // 1. Without measured values, there are no bars and no winner.
         guard let sides = comparison.measuredSides else {
             let purposes = ["compare \(names.changed) and \(names.baseline)", "compare them"]
             let advice = comparison.nextStepAdvice(to: purposes, with: commands)
+            reasonWordings = explanation.distanceWordings
             consequenceWordings = advice.isEmpty ? explanation.consequenceWordings : advice
             return
         }
 
         headings = measure.maximumHeadings(from: sides.changed.origin.map { snapshot.names[$0] })
-        var pair = Pair { Self.bar(of: sides[$0], names[$0], measure, in: snapshot) }
-        pair.baseline.style = .faint
+        var sideBars = Pair { Self.bar(of: sides[$0], names[$0], measure, in: snapshot) }
+        sideBars.baseline.style = .faint
 
-        // 2. A side is *disturbed* if some delivery will be late, or will never happen. Its time is
-        // not shown: it covers only the nodes that were reached, and would make the side look fast.
-        guard !sides.isDisturbed else {
-            reportMissedNodes(of: sides, in: pair)
+        // A side *misses* a node if the node still lacks a value, and will get it late or never.
+        let sidesWithMisses = sides.sides(where: \.backlog.expectsLateOrMissing)
+        guard sidesWithMisses.isEmpty else {
+            reportMisses(on: sidesWithMisses, of: sides, in: sideBars)
             reasonWordings = explanation.missedNodesWordings(of: sides)
             consequenceWordings = explanation.causeOfMisses
             return
         }
 
-        bars = pair.both
-        consequenceWordings = explanation.consequenceWordings
+        bars = sideBars.both
         let isPresentTimeKnown = sides.changed.maximum(measure) != nil
-        if isPresentTimeKnown { mainFigure = (pair.changed.number, "ms, \(names.changed)") }
+        if isPresentTimeKnown { mainFigure = (sideBars.changed.number, "ms, \(names.changed)") }
 
-        // 3. Once both times are known, the title names the winner.
-        guard let maxima = sides.maxima(measure, in: snapshot) else { return }
-        titles = Self.verdict(on: pair, with: maxima)
-        if explanation.isDecidedByGossip(maxima) { titles = titles.map { "\($0), by luck" } }
+        var gossipRemark: [String] = []
+        if let maxima = sides.maxima(measure, in: snapshot) {
+            titles = Self.verdict(on: sideBars, with: maxima)
+            if explanation.isDecidedByGossip(maxima) { titles = titles.map { "\($0), by luck" } }
+            gossipRemark = explanation.gossipRemark(on: maxima, measure)
+        }
 
-        // 4. Gossip between random peers can make a time longer or shorter than the links explain.
-        // A remark about that comes first, and the distances move to the second sentence.
-        let remark = explanation.gossipRemark(on: maxima, measure)
-        if !remark.isEmpty {
-            reasonWordings = remark
+        if gossipRemark.isEmpty {
+            reasonWordings = explanation.distanceWordings
+            consequenceWordings = explanation.consequenceWordings
+        } else {
+            reasonWordings = gossipRemark
             consequenceWordings = explanation.distanceWordings
         }
     }
 
-    /// Shows the `pair` of bars, with a word in place of the time of each side that misses nodes,
-    /// and names those sides in the title. At least one side must miss nodes.
-    private mutating func reportMissedNodes(of sides: Pair<ComparedValues>, in pair: Pair<Bar>) {
-        // A failing side gets a bar twice as long as any measured bar. The minimum keeps that bar
+    /// Names the one or two `sidesWithMisses` in the title, and shows a word in place of their
+    /// times. Such a time covers only the nodes that were reached, and would look too fast.
+    private mutating func reportMisses(
+        on sidesWithMisses: [ComparisonSide], of values: Pair<ComparedValues>,
+        in measuredBars: Pair<Bar>
+    ) {
+        // Such a side gets a bar twice as long as any measured bar. The minimum keeps that bar
         // visible if no time has been measured at all.
         let minimumLength = 0.001
-        let failureLength = 2 * max(minimumLength, pair.baseline.length, pair.changed.length)
+        let longest = max(minimumLength, measuredBars.baseline.length, measuredBars.changed.length)
 
-        let failing = sides.sides(where: \.backlog.expectsLateOrMissing)
-        var pair = pair
-        for side in failing {
-            let hasLostValues = sides[side].backlog.missing.valueCount > 0
+        let names = measuredBars.map(\.label)
+        var sideBars = measuredBars
+        for side in sidesWithMisses {
+            let hasLostValues = values[side].backlog.missing.valueCount > 0
             // The `blockedDeliveriesWord` is "blocked", "overdue" or "unfinished".
-            let word = hasLostValues ? "never" : sides[side].blockedDeliveriesWord
-            pair[side] = Bar(
-                label: pair[side].label, length: failureLength, number: word, style: .lagging)
+            let word = hasLostValues ? "never" : values[side].blockedDeliveriesWord
+            sideBars[side] = Bar(
+                label: names[side], length: 2 * longest, number: word, style: .lagging)
         }
-        bars = pair.both
+        bars = sideBars.both
 
-        let subject = failing.count > 1 ? "both miss" : "\(pair[failing[0]].label) misses"
+        let doBothMiss = sidesWithMisses.count > 1
+        let subject = doBothMiss ? "both miss" : "\(names[sidesWithMisses[0]]) misses"
         titles = ["\(subject) some nodes", "some nodes are missed"]
     }
 
@@ -100,15 +111,14 @@ extension ChangeSummary {
         return ["\(names[winner]) beats \(names[winner.opposite])", "\(names[winner]) wins"]
     }
 
-    /// Returns the bar of a side's maximum latency; an empty bar while there is no maximum. That
-    /// bar says "pending" until enough values have finished spreading, and has a dash afterwards.
+    /// Returns the bar of a side's maximum latency; an empty bar if there is no maximum.
     private static func bar(
         of side: ComparedValues, _ label: String, _ measure: LatencyMeasure,
         in snapshot: ClusterSnapshot
     ) -> Bar {
         guard let maximum = side.maximum(measure) else {
-            return Bar(
-                label: label, length: 0, number: side.hasEnoughFinishedValues ? "–" : "pending")
+            let isWaitingForValues = !side.hasEnoughFinishedValues
+            return Bar(label: label, length: 0, number: isWaitingForValues ? "pending" : "–")
         }
 
         // `shownTime` removes the jitter where it can, so that 603 ms show as 600.

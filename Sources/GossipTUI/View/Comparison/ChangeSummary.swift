@@ -49,8 +49,10 @@ struct ChangeSummary {
 extension ChangeSummary {
     /// Creates the summary of the cluster's `Comparison`; an empty summary if it has none.
     ///
-    /// `map` is the frame of the map on the screen. The sides of a partition are called left and
-    /// right if the map shows them so.
+    /// - Parameters:
+    ///   - shown: The cluster, together with the broadcast value whose spread its map shows.
+    ///   - map: The frame of the map on the screen. The sides of a partition are called left and
+    ///     right if the map shows them so.
     init(_ shown: ShownValue, measure: LatencyMeasure, map: Rect?, commands: ClusterCommands) {
         self.init()
         guard let comparison = shown.cluster.comparison else { return }
@@ -67,8 +69,8 @@ extension ChangeSummary {
 }
 
 extension Comparison {
-    /// Returns the sentence that tells the user what to do to get a comparison, such as "End the
-    /// pause with :resume to compare them." Empty if nothing is needed, or nothing helps.
+    /// Returns the wordings, longest first, of the advice on how to get a comparison, such as "End
+    /// the pause with :resume to compare them." Empty if nothing is needed, or nothing helps.
     ///
     /// A comparison needs a new value that meets no fault. A second simulation, the *control run*,
     /// then repeats that value with the old setting.
@@ -77,15 +79,16 @@ extension Comparison {
     func nextStepAdvice(to purposeWordings: [String], with commands: ClusterCommands) -> [String] {
         let isComparedAlready = measuredSides != nil
         guard !isComparedAlready else { return [] }
-        let controlRunAwaitsValues = controlRunResult?.takesNoMoreValues == false
-        guard controlRunAwaitsValues, let step = commands.stepToComparison else { return [] }
+        guard let controlRunResult else { return [] }
+        if controlRunResult.takesNoMoreValues { return [] }  // A new value would not be compared.
+        guard let step = commands.stepToComparison else { return [] }
 
-        let sentences = purposeWordings.map { "\(step) to \($0)." }
-        guard commands.snapshot.hasHealableCut else { return sentences }
+        let wordings = purposeWordings.map { "\(step) to \($0)." }
+        guard commands.snapshot.hasHealableCut else { return wordings }
 
         // After a healing, the dashboard first shows the repair, and only then the comparison.
         let longestPurpose = purposeWordings[0]
-        return ["\(step) to \(longestPurpose) after the repair."] + sentences
+        return ["\(step) to \(longestPurpose) after the repair."] + wordings
     }
 }
 

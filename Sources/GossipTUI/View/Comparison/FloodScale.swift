@@ -38,7 +38,12 @@ struct FloodScale {
 
     /// Returns the length of `flood`: its hops if the scale counts hops, or else its microseconds.
     func length(of flood: FloodProfile.Flood) -> Int64 {
-        countsHops ? Int64(flood.hopCount) : flood.timeOrHopCount
+        let hops = Int64(flood.hopCount)
+        if countsHops { return hops }
+        if flood.time > .zero { return flood.time.microseconds }
+
+        // A flood that takes no time counts one microsecond for each hop.
+        return hops
     }
 
     /// Returns a `length` as a label in this scale's unit, such as `7`, `2.5` or `120`. Only

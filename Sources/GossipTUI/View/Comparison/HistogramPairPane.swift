@@ -10,7 +10,7 @@ import Text
 /// values with the old setting. For a partition, the sides are the values before and since the cut.
 ///
 /// The bars count the *timely* samples, which no fault has delayed. An extra column counts the
-/// *held up* samples, which are late or have failed to arrive.
+/// samples that are late or missing, including those that a fault still blocks.
 struct HistogramPairPane: Pane {
     private let comparison: Comparison
     private let sides: Pair<ComparedValues>
@@ -45,9 +45,9 @@ struct HistogramPairPane: Pane {
     private static func percents(for measure: LatencyMeasure, isBrief: Bool) -> [Int] {
         guard isBrief else { return [50, 95, 99] }
 
-        // A brief heading shows only the maximum, which decides which side is faster. The stable
-        // latency (until no client's read misses a value) keeps its median, which the challenges of
-        // the Maelstrom test bench limit too.
+        // A brief heading shows only the maximum, which decides which side is faster. The exception
+        // is the stable latency, the time until no client's read misses a value. The challenges of
+        // the Maelstrom test bench set a limit on its median, so that is shown too.
         return measure == .stable ? [50] : []
     }
 
@@ -58,18 +58,21 @@ struct HistogramPairPane: Pane {
         return measure.title(within: columns - note.columns) + note
     }
 
-    /// True if the title must end in ", with gossip": gossip has brought some node a value before
-    /// ordinary forwarding did, and no other text on the screen says so.
+    /// True if the title must end in ", with gossip", the screen's word for anti-entropy. That is
+    /// so if anti-entropy has brought some node a value before ordinary forwarding did, and no
+    /// other text on the screen says so.
     private var needsGossipNote: Bool {
         let change = comparison.change
         let isExplainedInSummaryPane = change.hasSummary
         if isExplainedInSummaryPane { return false }
 
         // The headings name the settings in which the sides differ.
-        let differInGossip = change.difference.scenarios.differs {
+        let isNamedInHeadings = change.difference.scenarios.differs {
             $0.broadcastProtocol.antiEntropy
         }
-        guard !differInGossip, let controlResult = comparison.controlRunResult else { return false }
+        if isNamedInHeadings { return false }
+
+        guard let controlResult = comparison.controlRunResult else { return false }
         return controlResult.sides.both.contains(where: \.hasAntiEntropyShortcut)
     }
 
@@ -77,9 +80,9 @@ struct HistogramPairPane: Pane {
     func summary(within columns: Int) -> StyledText {
         let parts = [ComparisonSide.changed, .baseline].map { side -> StyledText in
             let heading = heading(of: side)
-            let figures = heading.figures
-            let figure = figures.first { $0.columns < columns / 2 } ?? figures.last ?? .empty
-            return .label("\(heading.names.last ?? ""): ") + figure
+            let forms = heading.figureForms
+            let figures = forms.first { $0.columns < columns / 2 } ?? forms.last ?? .empty
+            return .label("\(heading.names.last ?? ""): ") + figures
         }
         return .joining(parts, within: columns)
     }
@@ -94,8 +97,8 @@ struct HistogramPairPane: Pane {
         }
 
         let histograms = Pair { histogram(of: $0, columns: area.columns) }
-        var chart = HistogramPair(histograms, scale: scale, expectations: axisExpectations)
-        chart.lateOrMissingLabel = heldUpLabel
+        var chart = HistogramPair(histograms, scale: scale, expectations: initialAxis)
+        chart.lateOrMissingLabel = extraColumnLabel
         chart.hasLimits = marksChallengeLimits
         chart.draw(on: &canvas, in: area)
     }
@@ -108,7 +111,7 @@ struct HistogramPairPane: Pane {
 
     /// The initial layout of the latency axis. It reaches to `expectedLatency`, and its bars are
     /// aligned with the multiples of `hopTime`, the time over one link.
-    private var axisExpectations: LatencyChart.Expectations {
+    private var initialAxis: LatencyChart.Expectations {
         // Expect a run without batches, so that the axis starts the same for every batch interval.
         var unbatched = snapshot.scenario
         unbatched.broadcastProtocol.batching = .eager
@@ -138,10 +141,11 @@ struct HistogramPairPane: Pane {
         // A bar shows its share of all samples, or of `expectedCount` if that is larger. Only the
         // number of deliveries is known in advance: each value goes to all nodes but its origin.
         let deliveryCount = compared.valueCount * (compared.scenario.nodeCount - 1)
+        let extraColumnCount = compared.lateBlockedOrMissingCount(measure)
         var histogram = HistogramPair.Histogram(
             heading: heading(of: side).line(within: columns),
             latencies: compared.timelyLatencies(measure),
-            lateOrMissingCount: compared.lateBlockedOrMissingCount(measure),
+            lateOrMissingCount: extraColumnCount,
             expectedCount: measure == .delivery ? deliveryCount : 0)
 
         if compared.valueCount == 0 { histogram.placeholder = placeholder(of: side) }
@@ -169,7 +173,7 @@ struct HistogramPairPane: Pane {
 
     /// The label of the extra column: the word for its samples, such as `late`, or `held up` if
     /// they are of several kinds.
-    private var heldUpLabel: String {
+    private var extraColumnLabel: String {
         let kinds = sides.both.flatMap { ComparisonHeading.heldUpKinds(of: $0, measure) }
         let words = Set(kinds.map(\.word))
         return words.count > 1 ? "held up" : words.first ?? ""

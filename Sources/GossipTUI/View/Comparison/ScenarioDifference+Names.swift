@@ -4,8 +4,9 @@ import Formats
 import Text
 
 /// The labels of the two sides of a comparison, `baseline` and `changed`, such as `grid, tcp off`
-/// and `heap, tcp on`. A label is a `SideLabel`, joined from *parts*. It lists the topology, the
-/// *rule* by which nodes forward values, and the other settings, each if the sides differ in it.
+/// and `heap, tcp on`. A label lists the topology, the *rule* by which nodes forward values, and
+/// the other settings, each if the sides differ in it. Each of these *parts*, such as `heap`, is a
+/// small `SideLabel`, and joining them gives the whole one.
 ///
 /// One choice by the user can make several settings differ. Switching gossip on also gives it an
 /// interval. A setting that differs as part of such a larger choice is a *detail*. To stay short, a
@@ -58,35 +59,33 @@ extension ScenarioDifference {
         return settingCount + (changesRule ? 1 : 0)
     }
 
-    /// Returns the parts of the label of `side`: its topology, its protocol, and its values of the
+    /// Returns the parts of the label of `side`: its topology, its rule, and its values of the
     /// other `differing` settings.
     private func labelParts(for differing: [Setting], on side: ComparisonSide) -> [SideLabel] {
         let scenario = scenarios[side]
-        var parts: [SideLabel] = []
-        var alreadyNamed = ["topology"]
-        if changesTopology { parts.append(topologyPart(on: side)) }
+        let others = otherSettingsWorthNaming(among: differing, on: side)
 
-        // A rule is followed by its batches and its gossip, even if they have their defaults:
-        // `flood, 50 ms batches, push gossip`.
-        if changesRule {
-            let rule = scenario.broadcastProtocol.rule
-            if !rule.sendsNothing { parts.append(SideLabel(rule.name)) }
-            alreadyNamed += Self.settingsThatSelectRule
-
-            let batchesAndGossip = batchAndGossipSettings(on: side)
-            parts += batchesAndGossip.compactMap(Setting.named).map {
-                SideLabel(of: $0, in: scenario, isOnlyPart: false)
-            }
-            alreadyNamed += batchesAndGossip
-        }
-
-        let others = settingsWorthNaming(among: differing, on: side, except: alreadyNamed)
+        // An only part may have a terser short form, such as `on` for `tcp on`.
         let isSingleSetting = others.count == 1 && !changesTopology && !changesRule
         if isSingleSetting { return [SideLabel(of: others[0], in: scenario, isOnlyPart: true)] }
+
+        var parts: [SideLabel] = []
+        if changesTopology { parts.append(topologyPart(on: side)) }
+        if changesRule { parts += ruleParts(on: side) }
 
         // A list leaves out the settings that have no value, such as an unlimited bandwidth.
         let withValues = others.filter { $0.value(scenario) != .absent }
         return parts + withValues.map { SideLabel(of: $0, in: scenario, isOnlyPart: false) }
+    }
+
+    /// Returns the parts for a side's rule, followed by its batches and its gossip even if those
+    /// have their defaults: `flood, 50 ms batches, push gossip`.
+    private func ruleParts(on side: ComparisonSide) -> [SideLabel] {
+        let scenario = scenarios[side]
+        let rule = scenario.broadcastProtocol.rule
+        let ruleName: [SideLabel] = rule.sendsNothing ? [] : [SideLabel(rule.name)]
+        let settings = batchAndGossipSettings(on: side).compactMap(Setting.named)
+        return ruleName + settings.map { SideLabel(of: $0, in: scenario, isOnlyPart: false) }
     }
 
     /// Returns the title of a side's topology or, if both have the same title, `old links` or
@@ -121,12 +120,18 @@ extension ScenarioDifference {
 
     /// Returns the `differing` settings for the label of `side`. It leaves out:
     ///
-    /// - a setting that is `alreadyNamed` by an earlier part of the label;
+    /// - a setting that the parts for the topology and the rule already name;
     /// - a setting that is active only on the other side, like an interval without gossip;
     /// - a detail that has its default.
-    private func settingsWorthNaming(
-        among differing: [Setting], on side: ComparisonSide, except alreadyNamed: [String]
-    ) -> [Setting] {
+    private func otherSettingsWorthNaming(among differing: [Setting], on side: ComparisonSide)
+        -> [Setting]
+    {
+        var alreadyNamed = ["topology"]
+        if changesRule {
+            alreadyNamed += Self.settingsThatSelectRule
+            alreadyNamed += batchAndGossipSettings(on: side)
+        }
+
         let scenario = scenarios[side]
         let namesAtDefault = scenario.protocolSettingsAtDefault.map(\.name)
         return differing.filter { setting in

@@ -5,8 +5,8 @@ import Text
 /// The sentences about faults that have disturbed a comparison of two topologies: nodes that were
 /// down, and lost messages. Each sentence is a list of wordings, longest first.
 ///
-/// To compare the topologies, the dashboard simulates the same values on both, with the same nodes
-/// down. `measurement.controlRunResult` is the record of that experiment.
+/// To compare the topologies, the dashboard replays the same values on both, with the same nodes
+/// down. A `Pair` has one element for each *side*: the previous topology, and the present one.
 extension TopologyExplanation {
     /// True if a node was down while the values spread, or if the network loses messages.
     var hasFault: Bool { faultClause != nil }
@@ -19,9 +19,9 @@ extension TopologyExplanation {
 
     /// `n3 is down`; nil unless a node was down while the values spread.
     private var downNodesClause: String? {
-        guard measurement.controlRunResult?.hasDownNodes == true else { return nil }
+        guard let replay = measurement.controlRunResult, replay.hasDownNodes else { return nil }
 
-        // The record says that some node was down, but not which. So name the nodes that are down
+        // The replay tells that some node was down, but not which. So name the nodes that are down
         // now. There are none if all have restarted since.
         let down = Array(snapshot.downNodes)
         return switch down.count {
@@ -42,15 +42,12 @@ extension TopologyExplanation {
     /// Returns the sentence that says on which topology values have not reached every node. The
     /// caller has checked that this is so on at least one.
     func missedNodesWordings(of values: Pair<ComparedValues>) -> [String] {
-        // A side's `backlog` has the deliveries that have not happened. It is disturbed if some are
-        // delayed or will never happen, rather than just being on their way.
-        let sidesWithMisses = values.sides(where: \.backlog.expectsLateOrMissing)
+        let sidesWithMisses = values.sides(where: \.hasMisses)
         guard sidesWithMisses.count == 1, let side = sidesWithMisses.first else {
             return ["On both topologies, some nodes lack values.", "Some nodes lack values."]
         }
 
-        // The measure `.lastNode` counts whole values, and not their deliveries to single nodes.
-        let count = values[side].lateBlockedOrMissingCount(.lastNode)
+        let count = values[side].heldUpValueCount
         let fact = "\(count.grouped("value has", plural: "values have")) not reached every node."
         return ["On \(names[side]), \(fact)", "Some nodes lack values."]
     }
@@ -68,4 +65,12 @@ extension TopologyExplanation {
             "That is because \(faultClause), and gossip is off.", "That is because \(faultClause).",
         ]
     }
+}
+
+extension ComparedValues {
+    /// True if some node still lacks one of the values, and will get it late or never.
+    fileprivate var hasMisses: Bool { backlog.expectsLateOrMissing }
+
+    /// The number of values that reach their last node late or never.
+    fileprivate var heldUpValueCount: Int { lateBlockedOrMissingCount(.lastNode) }
 }

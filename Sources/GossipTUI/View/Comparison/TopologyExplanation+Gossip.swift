@@ -2,79 +2,98 @@ import Drawing
 import Engine
 import Text
 
-/// The sentences for measured times that gossip has distorted.
+/// The remarks on measured times that gossip has distorted.
 ///
-/// Gossip can make a side faster than its graph explains, by a *shortcut*: a delivery that gossip
-/// made before the protocol's usual forwarding did. And after a fault, a value may be slower,
-/// because it has to wait for gossip.
+/// The same values are simulated on two *sides*: the previous topology and the present one. A
+/// side's time is its longest latency, and `maxima` has both times.
 ///
-/// The two *sides* are the previous topology and the present one. `maxima` are their measured
-/// times: the longest latency on each side. The graphs predict those times by a computed *flood*,
-/// in which each node forwards a value to its neighbours.
+/// Values usually travel by a *flood*, in which each node forwards them to its neighbours. Gossip
+/// (anti-entropy) also passes values between random peers, which can distort a time in two ways:
+///
+///     luck     gossip finds a *shortcut*: it reaches a node before the usual forwarding does
+///     a wait   after a fault, a node has to wait until gossip brings it the value
 extension TopologyExplanation {
-    /// The record of what gossip did to the measured values on each side; nil unless the same
-    /// values were simulated on both topologies.
-    private var gossipEffects: Pair<ControlledResult.SideResult>? {
-        measurement.controlRunResult?.sides
+    /// Returns the wordings of a remark on a wait or else on luck, longest first; empty if there
+    /// is neither. `measure` is the kind of latency in `maxima`.
+    func gossipRemark(on maxima: Pair<TimeSpan>, _ measure: LatencyMeasure) -> [String] {
+        let luckySides = sidesWithShortcut.filter { side in
+            winsOrTiesDespiteLongerFlood(side, maxima: maxima)
+                || isFasterThanItsHops(side, maximum: maxima[side], measure)
+        }
+
+        // If gossip reached the last node, and that was not luck, the node was waiting for it.
+        let waitingSides = sidesFinishedByGossip.filter { !luckySides.contains($0) }
+        return waitRemark(on: waitingSides, maxima: maxima)
+            ?? luckRemark(on: luckySides, maxima: maxima)
     }
 
+    /// Returns true if a shortcut has let a side win or tie although its flood is the longer one.
+    func isDecidedByGossip(_ maxima: Pair<TimeSpan>) -> Bool {
+        sidesWithShortcut.contains { winsOrTiesDespiteLongerFlood($0, maxima: maxima) }
+    }
+
+    // MARK: The wordings
+
+    /// Returns the remark on the slowest of the `waitingSides`; nil if there is none, or if no
+    /// fault explains the wait.
+    private func waitRemark(on waitingSides: [ComparisonSide], maxima: Pair<TimeSpan>) -> [String]?
+    {
+        guard let faultClause, let side = waitingSides.max(by: { maxima[$0] < maxima[$1] }) else {
+            return nil
+        }
+        let time = "\(maxima[side].wholeMilliseconds) ms"
+        let fact = "The \(time) on \(names[side]) includes a wait for gossip"
+        return ["\(fact), because \(faultClause).", "\(fact)."]
+    }
+
+    /// Returns the remark on the `luckySides`; empty if there are none.
+    private func luckRemark(on luckySides: [ComparisonSide], maxima: Pair<TimeSpan>) -> [String] {
+        guard let side = luckySides.first else { return [] }
+        let times = maxima.map { "\($0.wholeMilliseconds) ms" }
+        if luckySides.count == 1 {
+            return [
+                "The \(times[side]) on \(names[side]) is luck: gossip found a shortcut.",
+                "\(times[side]) is luck: gossip found a shortcut.",
+            ]
+        }
+        return [
+            "The \(times.baseline) and the \(times.changed) are luck: gossip found shortcuts.",
+            "Both are luck: gossip found shortcuts.",
+        ]
+    }
+
+    // MARK: The evidence
+
+    /// The result of the simulation on each side; nil if the values were not simulated on both.
+    private var results: Pair<ControlledResult.SideResult>? { measurement.controlRunResult?.sides }
+
     private var sidesWithShortcut: [ComparisonSide] {
-        gossipEffects?.sides(where: \.hasAntiEntropyShortcut) ?? []
+        results?.sides(where: \.hasAntiEntropyShortcut) ?? []
     }
 
     /// The sides on which the slowest value reached its last node by gossip.
     private var sidesFinishedByGossip: [ComparisonSide] {
-        gossipEffects?.sides(where: \.isSlowestByAntiEntropy) ?? []
+        results?.sides(where: \.isSlowestByAntiEntropy) ?? []
     }
 
-    /// Returns true if gossip has upset the result: a side that should have lost has won or tied,
-    /// and has had a shortcut.
-    func isDecidedByGossip(_ maxima: Pair<TimeSpan>) -> Bool {
-        sidesWithShortcut.contains { shouldHaveLost($0, among: maxima) }
-    }
-
-    /// Returns true if a `side` has the longer flood, and yet its measured time is shorter than the
-    /// other's, or within 5 % of it.
-    private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
-        // A fault may have slowed the other side down, and so explain the result without gossip.
+    /// Returns true if the flood that is computed from the graph is longer for `side`, and yet its
+    /// measured time is shorter than the other's, or within 5 % of it.
+    private func winsOrTiesDespiteLongerFlood(_ side: ComparisonSide, maxima: Pair<TimeSpan>)
+        -> Bool
+    {
+        // The floods tell what to expect only if both sides flood, differ just in their links, and
+        // meet no fault.
         guard areFloodsComparable, !hasFault else { return false }
 
+        // In a large graph, the flood from a given origin may not have been computed.
         let other = side.opposite
-        guard let floods = graphs.mapBoth(floodFromMeasuredOrigins),
-            floods[side].timeOrHopCount > floods[other].timeOrHopCount
+        guard let ownFlood = floodFromMeasuredOrigins(in: graphs[side]),
+            let otherFlood = floodFromMeasuredOrigins(in: graphs[other])
         else { return false }
+
+        // Floods are compared by their times, or by their hops if links take no time.
+        guard ownFlood.timeOrHopCount > otherFlood.timeOrHopCount else { return false }
         return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
-    }
-
-    /// Returns the wordings of a remark, longest first; empty unless gossip has made a side's time
-    /// longer or shorter than its links explain. `measure` is the kind of latency in `maxima`.
-    func gossipRemark(on maxima: Pair<TimeSpan>, _ measure: LatencyMeasure) -> [String] {
-        guard gossipEffects != nil else { return [] }
-        let times = maxima.map { "\($0.wholeMilliseconds) ms" }
-
-        let spedUpSides = sidesWithShortcut.filter { side in
-            shouldHaveLost(side, among: maxima)
-                || isFasterThanItsHops(side, maximum: maxima[side], measure)
-        }
-        let delayedSides = sidesFinishedByGossip.filter { !spedUpSides.contains($0) }
-
-        // A delay is reported only if a fault explains it. Of two delayed sides, take the slower.
-        if let faultClause, let side = delayedSides.max(by: { maxima[$0] < maxima[$1] }) {
-            let fact = "The \(times[side]) on \(names[side]) includes a wait for gossip"
-            return ["\(fact), because \(faultClause).", "\(fact)."]
-        }
-
-        guard let side = spedUpSides.first else { return [] }
-        guard spedUpSides.count == 1 else {
-            return [
-                "The \(times.baseline) and the \(times.changed) are luck: gossip found shortcuts.",
-                "Both are luck: gossip found shortcuts.",
-            ]
-        }
-        return [
-            "The \(times[side]) on \(names[side]) is luck: gossip found a shortcut.",
-            "\(times[side]) is luck: gossip found a shortcut.",
-        ]
     }
 
     /// Returns true if the measured `maximum` of a `side` is less than the hops of its flood need:
