@@ -1,9 +1,14 @@
 /// A node that sends its clients' values directly to all other nodes, and detects losses by
 /// comparing version vectors with random peers.
 ///
-/// A version vector summarizes the broadcasts that a node has seen. A node sends its vector with
-/// `compare`, and the peer replies with `tell`: the values that the vector lacks, and its own
-/// vector if it lacks values itself.
+/// A version vector summarizes the values that a node has. From time to time, each node starts
+/// an exchange, in which it is the asker:
+///
+///     asker ── compare: the asker's vector ────────────────────────────────────────▶ peer
+///     asker ◀─ tell: what the asker lacks, and a request if the peer lacks values ── peer
+///     asker ── tell: what the peer lacks ──────────────────────────────────────────▶ peer
+///
+/// The request is the peer's own vector.
 ///
 /// Without batching, a value costs n-1 messages and one hop, which is the minimum. A comparison
 /// that finds no difference is a single message.
@@ -19,17 +24,18 @@ struct DirectNode: DisseminationStrategy {
     private var pending: [SequencedValue] = []
 
     // A comparison uses old vectors, because a newer value may still be in flight, and a repair
-    // would send it twice. The receiver's vector must not be newer than the sender's, or values
-    // would seem to be missing at the sender. With an exchange every second, for example:
+    // would send it twice. The peer's vector must not be newer than the asker's, or the asker would
+    // seem to lack the latest values. With an exchange every second, for example:
     //
-    //      9.0 s   the receiver saves what will be its `vectorTwoExchangesAgo`
-    //      9.3 s   the sender saves its `vectorAtLastExchange`
-    //     10.0 s   the receiver saves its `vectorAtLastExchange`, too new for this comparison
-    //     10.3 s   the sender sends `compare` with the vector from 9.3 s
+    //      9.0 s   the peer saves its vector
+    //      9.3 s   the asker saves its vector
+    //     10.0 s   the peer saves its vector again
+    //     10.3 s   the asker sends its vector from 9.3 s (`vectorAtLastExchange`), and the peer
+    //              compares that with its own from 9.0 s (`vectorTwoExchangesAgo`)
 
     /// The node's vector as it was at its last exchange. The next `compare` carries it.
     private var vectorAtLastExchange = VersionVector()
-    /// The vector one exchange before that, against which the node checks a peer's `compare`.
+    /// The vector one exchange before that, against which the node checks an asker's vector.
     private var vectorTwoExchangesAgo = VersionVector()
 
     init(
@@ -79,20 +85,20 @@ struct DirectNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         switch VectorMessage(controlMessage, carrying: values, nodeCount: nodeCount) {
-        case .compare(let vector):
-            let entries = log.entries(of: vectorTwoExchangesAgo, missingFrom: vector)
+        case .compare(let askersOldVector):
+            let lostByAsker = log.entries(of: vectorTwoExchangesAgo, missingFrom: askersOldVector)
 
-            // If this node still lacks a value of the peer's old vector, that value has had an
-            // interval to arrive, and counts as lost. The node then sends its current vector.
-            let request = log.vectorIfLackingEntries(for: vector)
-            answer(entries, request: request, to: source, on: &host)
+            // The values of the asker's old vector have had an interval to arrive here. If one is
+            // still missing, it counts as lost; the request is this node's current vector.
+            let request = log.vectorIfLackingEntries(for: askersOldVector)
+            answer(lostByAsker, request: request, to: source, on: &host)
 
         case .tell(let entries, let request):
             for entry in entries where log.insert(entry) {
                 _ = host.learn(entry.value, from: source)
             }
 
-            // Send all that the request lacks, however new. That may repeat a value in flight, but
+            // Send all that the peer lacks, however new. That may repeat a value in flight, but
             // only after the peer has found a loss, and not in every comparison.
             if let request {
                 answer(log.entries(missingFrom: request), request: nil, to: source, on: &host)

@@ -26,7 +26,7 @@ struct AckedFloodNode: DisseminationStrategy {
     private var outboxes: [Outbox] = []
     /// The index of each peer's outbox in `outboxes`.
     private var outboxIndices: [NodeID: Int] = [:]
-    /// True if a value was taken since the outboxes were last sent.
+    /// True if `take` has been called since the node last sent from its outboxes.
     private var hasNewValues = false
     /// True if the retry timer is pending, and was set under the present settings.
     private var isTimerSet = false
@@ -41,6 +41,7 @@ struct AckedFloodNode: DisseminationStrategy {
 
     // MARK: Queueing and acknowledging
 
+    /// Queues a new value for all neighbours but its `source`, which is nil for a client.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         for peer in host.neighbors where peer != source {
             outboxes[outboxIndex(of: peer)].neverSent.append(value)
@@ -60,6 +61,7 @@ struct AckedFloodNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
+        // Store the values, and call `take` for each that is new.
         learnAndTake(values, from: source, on: &host)
 
         if controlMessage.verb == Verb.ack.name {
@@ -78,8 +80,8 @@ struct AckedFloodNode: DisseminationStrategy {
         if let interval = batching.interval {
             sendBatches(every: interval, on: &host)
         } else if hasNewValues {
-            // Retries are left to the timer, which the host of a real node backs off under load.
-            // Retrying after each input would let a long backlog starve the input.
+            // Leave retries to the timer, which a real process delays under load. If it retried
+            // after each input, a long backlog of retries would keep it from reading further input.
             sendSingly(withRetries: false, on: &host)
         }
     }
@@ -91,14 +93,15 @@ struct AckedFloodNode: DisseminationStrategy {
         let indicesSentEvenIfEmpty =
             batching.sendsEmpty ? host.neighbors.map { outboxIndex(of: $0) } : []
 
-        // The batch timer of a real node fires late by varying amounts. Without some slack, a value
-        // that is just short of overdue would wait a whole batch longer. A simulation has no slack.
-        let slack = min(interval / 10, host.headStart)
-        let retryLimit = now + slack - retryInterval
+        // In a real process, the batch timer fires late by varying amounts. Without some slack, a
+        // value that is just short of overdue would wait a whole batch longer.
+        let marginForLateTimers = host.headStart  // Zero in a simulation.
+        let slack = min(interval / 10, marginForLateTimers)
+        let overdueIfSentBy = now + slack - retryInterval
 
         for index in outboxes.indices {
-            let neverSent = outboxes[index].neverSent
-            let overdue = outboxes[index].takeValues(sentUpTo: retryLimit)
+            let neverSent = outboxes[index].takeNeverSent()
+            let overdue = outboxes[index].takeValues(sentUpTo: overdueIfSentBy)
             let values = overdue + neverSent
             guard !values.isEmpty || indicesSentEvenIfEmpty.contains(index) else { continue }
 
@@ -114,11 +117,11 @@ struct AckedFloodNode: DisseminationStrategy {
     /// each in a message of its own. Then sets the retry timer, unless that is already set.
     private mutating func sendSingly(withRetries: Bool, on host: inout some NodeHost) {
         let now = host.now
-        let retryLimit = now - retryInterval
+        let overdueIfSentBy = now - retryInterval
 
         for index in outboxes.indices {
-            let neverSent = outboxes[index].neverSent
-            let overdue = withRetries ? outboxes[index].takeValues(sentUpTo: retryLimit) : []
+            let neverSent = outboxes[index].takeNeverSent()
+            let overdue = withRetries ? outboxes[index].takeValues(sentUpTo: overdueIfSentBy) : []
             let values = overdue + neverSent
             if values.isEmpty { continue }
 

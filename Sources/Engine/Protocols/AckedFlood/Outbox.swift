@@ -1,13 +1,13 @@
 /// The values that one neighbour of an `AckedFloodNode` has not acknowledged.
 ///
-/// A value begins in `neverSent`, and moves to `queue` when it is sent. It leaves the queue when it
-/// is acknowledged, or when it is overdue; sending it again puts it at the back.
+/// The node adds each value to `neverSent`, and later takes it from there and sends it. The value
+/// then awaits an acknowledgement. If that is overdue, the node takes the value and sends it again.
 struct Outbox: Sendable {
     let peer: NodeID
     var neverSent: [ValueID] = []
-    /// The sent values with the times of their latest sending, oldest first. An acknowledged value
-    /// stays until it reaches the front, so that an acknowledgement needs no search. There it is
-    /// dropped, so the first value in the queue is unacknowledged.
+    /// The sent values with the times of their latest sending, oldest first. The first value is
+    /// always unacknowledged. Later values may be acknowledged already: they are dropped only when
+    /// they reach the front, so that an acknowledgement needs no search.
     private var queue: ArraySlice<(value: ValueID, sentAt: Instant)> = []
     /// The values that the peer has acknowledged since they were last sent.
     private var acknowledged = ValueSet()
@@ -26,9 +26,14 @@ struct Outbox: Sendable {
         return fixedBytes + bytesPerQueuedValue * queue.capacity + acknowledged.bufferBytes
     }
 
-    /// Records that `values` are sent now. They must include all `neverSent` values.
+    /// Removes and returns the values that were never sent, so that the caller can send them.
+    mutating func takeNeverSent() -> [ValueID] {
+        defer { neverSent = [] }
+        return neverSent
+    }
+
+    /// Records that `values` are sent now, and await an acknowledgement.
     mutating func recordSending(of values: [ValueID], at now: Instant) {
-        neverSent = []
         for value in values {
             queue.append((value, now))
 

@@ -1,10 +1,13 @@
 import Text
 
-/// The map of a protocol file, a user's Python code. There, a node can record named numbers, and
-/// choose its links and its mark. A mark has a symbol, its character, and a shade, its colour.
+/// The dashboard's map of the nodes, for a protocol that the user has written in a Python file.
 ///
-/// A census (`NodeCensus`) sums up the numbers and marks at one instant, and `history` holds the
-/// earlier censuses.
+/// The Python code can give a node links to other nodes, named numbers, and a *mark*: a character
+/// beside the node's name. The map can *feature* one of the named numbers: it then shows each
+/// node's number below the node's name.
+///
+/// A census (`NodeCensus`) counts the marks at one instant, and has a `Summary` of each named
+/// number: its name, its range and other statistics. `history` holds the earlier censuses.
 extension FileMonitor {
     /// The live nodes' part of the map.
     struct NodeMap {
@@ -15,20 +18,22 @@ extension FileMonitor {
         var links: [[NodeID]]?
     }
 
-    /// The shades that marks get, in the order in which the marks first appear. The first three are
-    /// blue, orange and green; see `NodeMark.shade`.
+    /// The shades (colours) that marks get, in the order in which the marks first appear. Negative
+    /// shades are blue, 0 is green, and positive shades are orange. Further from 0 is darker.
     private static let palette = [-3, 3, 0, -1, 1, -4, 4, -2, 2]
 
-    /// Returns the mark, the links and the `featured` number of each live node. `symbols` holds the
-    /// marks that have appeared so far.
-    func readMarkingAndLinks(
-        of cluster: MonitoredCluster, _ census: NodeCensus, _ symbols: [Unicode.Scalar],
+    /// Returns the mark and the links of each live node, and its number with the name of
+    /// `featured`. The order of `marksSeen` decides the shades of the marks.
+    func nodeMap(
+        of cluster: MonitoredCluster, census: NodeCensus, marksSeen: [Unicode.Scalar],
         featuring featured: NodeCensus.Summary?
     ) -> NodeMap {
         let nodeCount = cluster.nodes.count
-        let emptyGroups = shaded(census.marks, among: symbols).map { mark in
-            let legend = mark.count.grouped("node")
-            return Marking.Group(mark: NodeMark(mark.symbol, shade: mark.shade, legend))
+
+        // Begin with an empty group for each mark that a node has now.
+        let emptyGroups = shaded(census.marks, among: marksSeen).map { markCount in
+            let legend = markCount.count.grouped("node")
+            return Marking.Group(mark: NodeMark(markCount.symbol, shade: markCount.shade, legend))
         }
         var marking = Marking(groups: emptyGroups)
         if featured != nil { marking.numbers = Array(repeating: nil, count: nodeCount) }
@@ -51,33 +56,33 @@ extension FileMonitor {
 
     // MARK: Colours
 
-    /// Returns the symbols of all marks so far, in the order in which they first appeared.
-    func markSymbolsSoFar(including census: NodeCensus) -> [Unicode.Scalar] {
-        var symbols: [Unicode.Scalar] = []
-        for mark in (history + [census]).flatMap(\.marks) where !symbols.contains(mark.symbol) {
-            symbols.append(mark.symbol)
+    /// Returns all marks that nodes have had so far, in the order in which they first appeared.
+    func marksSeenSoFar(including census: NodeCensus) -> [Unicode.Scalar] {
+        var seen: [Unicode.Scalar] = []
+        for markCount in (history + [census]).flatMap(\.marks) {
+            if !seen.contains(markCount.symbol) { seen.append(markCount.symbol) }
         }
-        return symbols
+        return seen
     }
 
-    /// Returns `marks`, the count of nodes for each mark, with the shade that each mark has by its
-    /// place in `symbols`.
-    func shaded(_ marks: [ProtocolChart.Part], among symbols: [Unicode.Scalar])
+    /// Gives each count of nodes the shade of its mark. `marksSeen` must include those marks.
+    func shaded(_ markCounts: [ProtocolChart.Part], among marksSeen: [Unicode.Scalar])
         -> [ProtocolChart.Part]
     {
-        marks.map { mark in
-            // `symbols` has every mark. With more marks than shades, the shades repeat.
-            let place = symbols.firstIndex(of: mark.symbol) ?? 0
+        markCounts.map { markCount in
+            // With more marks than shades, the shades repeat.
+            let place = marksSeen.firstIndex(of: markCount.symbol) ?? 0
             let shade = Self.palette[place % Self.palette.count]
-            return ProtocolChart.Part(symbol: mark.symbol, count: mark.count, shade: shade)
+            return ProtocolChart.Part(
+                symbol: markCount.symbol, count: markCount.count, shade: shade)
         }
     }
 
-    /// Colours the nodes by their numbers, on a scale from the lowest to the highest so far.
-    func colorOnScale(_ marking: inout Marking, by summary: NodeCensus.Summary) {
-        let ranges = history.compactMap { $0[summary.name]?.range }
-        let low = ranges.reduce(summary.range.lowerBound) { min($0, $1.lowerBound) }
-        let high = ranges.reduce(summary.range.upperBound) { max($0, $1.upperBound) }
+    /// Colours the nodes by the featured number, on a scale from its lowest to its highest so far.
+    func colorOnScale(_ marking: inout Marking, by featured: NodeCensus.Summary) {
+        let ranges = history.compactMap { $0[featured.name]?.range }
+        let low = ranges.reduce(featured.range.lowerBound) { min($0, $1.lowerBound) }
+        let high = ranges.reduce(featured.range.upperBound) { max($0, $1.upperBound) }
 
         // There is one group of nodes for each step of the scale.
         marking.groups = Marking.scaleGroups
@@ -91,7 +96,7 @@ extension FileMonitor {
         }
 
         marking.scale = Marking.Scale(
-            low: "\(summary.name) \(low.significant())", middle: ((low + high) / 2).significant(),
+            low: "\(featured.name) \(low.significant())", middle: ((low + high) / 2).significant(),
             high: high.significant())
     }
 }

@@ -1,12 +1,13 @@
 import Text
 
-/// A protocol file on the dashboard: the map, the headline and the charts.
+/// The dashboard's map, headline and charts, for a protocol that the user has written in Python.
 ///
-/// In the user's Python code, a node can record named numbers, and choose a mark: its character on
-/// the map. If clients broadcast values, the dashboard is about those, and the file adds only its
-/// marks, its links and one chart. In a run without values, the numbers and marks take their place.
+/// The Python code can give a node links to other nodes, named numbers, and a *mark*: its character
+/// on the map. A census (`NodeCensus`) sums up the numbers and marks at one instant. A `Marking`
+/// says how to draw the nodes: with which characters, colours and numbers.
 ///
-/// A census (`NodeCensus`) sums up the numbers and marks at one instant.
+/// If clients broadcast values, the dashboard is about those values, and gains only the marks, the
+/// links and one chart. In a run without values, it is about the numbers and marks.
 extension FileMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         let census = NodeCensus(cluster)
@@ -18,8 +19,9 @@ extension FileMonitor {
     private func stateWithValues(of cluster: MonitoredCluster, _ census: NodeCensus)
         -> ProtocolState
     {
-        var map = readMarkingAndLinks(
-            of: cluster, census, markSymbolsSoFar(including: census), featuring: nil)
+        let marksSeen = marksSeenSoFar(including: census)
+        var map = nodeMap(of: cluster, census: census, marksSeen: marksSeen, featuring: nil)
+
         // The nodes keep the colours that show when a value arrived.
         map.marking.hasColors = false
 
@@ -31,36 +33,38 @@ extension FileMonitor {
     }
 
     /// Returns a map, a headline and charts about the numbers and marks. The map and the headline
-    /// feature the first number that any node has recorded.
+    /// feature one number: the first, by name, that any node has recorded.
     private func stateWithoutValues(of cluster: MonitoredCluster, _ census: NodeCensus)
         -> ProtocolState
     {
-        let symbols = markSymbolsSoFar(including: census)
+        let marksSeen = marksSeenSoFar(including: census)
         let featured = census.summaries.first { $0.count > 0 }
         let headline = headline(about: census, featuring: featured)
 
-        var map = readMarkingAndLinks(of: cluster, census, symbols, featuring: featured)
+        var map = nodeMap(of: cluster, census: census, marksSeen: marksSeen, featuring: featured)
         map.marking.caption = Marking.Caption(versions: headline.captions)
         // Marks decide the colours if there have been any, and otherwise the featured number does.
-        if let featured, symbols.isEmpty { colorOnScale(&map.marking, by: featured) }
+        if let featured, marksSeen.isEmpty { colorOnScale(&map.marking, by: featured) }
 
         return ProtocolState(
             metrics: census.metrics, hasValues: false, headline: headline, markings: [map.marking],
-            charts: charts(of: census, symbols, nodeCount: cluster.nodes.count), links: map.links)
+            charts: charts(of: census, marksSeen, nodeCount: cluster.nodes.count), links: map.links)
     }
 
     /// Returns a headline with the mean of the featured number, or else the count of the most
-    /// frequent mark, or else the number of messages in flight.
-    private func headline(about census: NodeCensus, featuring summary: NodeCensus.Summary?)
+    /// frequent mark, or else the number of messages in flight. Its `captions` are alternative
+    /// texts for the map.
+    private func headline(about census: NodeCensus, featuring featured: NodeCensus.Summary?)
         -> ProtocolState.Headline
     {
         var headline: ProtocolState.Headline
-        if let summary {
-            let mean = summary.mean.significant()
-            let variance = "variance \(summary.variance.significant())"
+        if let featured {
+            let mean = featured.mean.significant()
+            let variance = "variance \(featured.variance.significant())"
             headline = .init(
-                "mean \(summary.name) of \(summary.count.grouped("node"))", mean, notes: [variance])
-            headline.captions = ["\(summary.name): mean \(mean), \(variance)", "mean \(mean)"]
+                "mean \(featured.name) of \(featured.count.grouped("node"))", mean,
+                notes: [variance])
+            headline.captions = ["\(featured.name): mean \(mean), \(variance)", "mean \(mean)"]
         } else if let mostFrequent = census.marks.max(by: { $0.count < $1.count }) {
             headline = .init(
                 "nodes marked \(mostFrequent.symbol)", mostFrequent.count.grouped,

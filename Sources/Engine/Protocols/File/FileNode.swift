@@ -3,10 +3,14 @@ import Text
 
 /// A node of a `ProtocolFile`: a protocol that the user has written in Python.
 ///
-/// The file's code runs in a `ProtocolRunner`, but this node keeps its state and its timers. Every
-/// input takes the same path through `handle`:
+/// The file's code runs in a `ProtocolRunner`, but this node keeps its state and its timers. Each
+/// input (start, value, message, timer or stop) becomes a `NodeEvent`, and goes to `handle`:
 ///
-///     start, value, message, timer, stop ──▶ NodeEvent ──▶ runner ──▶ NodeEffects ──▶ host
+///     NodeEvent ─┬─▶ runner ──▶ NodeEffects ──▶ host
+///                └─▶ during a look-ahead: the host's list of expected events
+///
+/// A *look-ahead* saves slow round trips to Python. A throwaway copy of the simulation runs ahead
+/// and lists the coming events, so that the runner can compute them all in one trip.
 ///
 /// The host is the node's environment: the simulation, or a real process. An error in the file, or
 /// effects beyond the `RunawayLimits`, stop the host. `FileNode+Sending` sends the messages.
@@ -71,6 +75,7 @@ struct FileNode: DisseminationStrategy {
     }
 
     var estimatedBytes: Int {
+        // The Python object is stored as bytes: a checkpoint, and the history of events since then.
         let stateBytes = context.state.checkpoint.count + context.state.history.count
         let peerBytes = (links?.bufferBytes ?? 0) + context.disconnected.bufferBytes
         let fixedBytes = 300
@@ -112,8 +117,8 @@ struct FileNode: DisseminationStrategy {
     }
 
     mutating func stop(on host: inout some NodeHost) {
-        // n0 gets the event even without a handler. At n0's stop, the runner checks in full that
-        // the file has changed none of the Python variables that all nodes share.
+        // The first node gets the event even without a handler. The runner takes that occasion to
+        // check that the file has changed none of the Python variables that all nodes share.
         let getsStopEvent = declarations.handlesStopEvent || context.id == NodeID(0)
         if isRunning, getsStopEvent { handle(.stop, on: &host) }
         isRunning = false
@@ -184,17 +189,13 @@ struct FileNode: DisseminationStrategy {
         }
     }
 
-    /// Lists `event` as expected, without running its handler.
-    ///
-    /// A round trip to Python is slow. So a throwaway copy of the simulation runs ahead and lists
-    /// the events of the messages in flight and of the timers already set. The runner then computes
-    /// them in one trip.
+    /// Lists `event` as expected during a look-ahead, without running its handler.
     @inline(__always)
     private mutating func listAsExpected(_ event: NodeEvent, on host: inout some NodeHost) {
         host.expect(ExpectedEvent(event: event, node: context))
 
-        // Python is sent only the change in the node's values since the previous event. Remember
-        // the present values for the next event, as the runner would.
+        // With each event, Python gets only the difference between these two sets of values. The
+        // runner normally updates the previous set, but it does not run here.
         context.state.previousHeldValueBits = context.heldValueBits
     }
 

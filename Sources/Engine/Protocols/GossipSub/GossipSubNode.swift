@@ -48,7 +48,8 @@ struct GossipSubNode: DisseminationStrategy {
     /// The heartbeats for which an IDONTWANT holds.
     private static let refusalLifetime = 3
 
-    // The state that most events read comes first, so that it shares a few cache lines.
+    // The state that most events read comes first, so that it shares a few CPU cache lines.
+
     /// The schedule of the heartbeats; nil before the start.
     private var ticker: Ticker?
     private var heartbeatCount = 0
@@ -75,8 +76,10 @@ struct GossipSubNode: DisseminationStrategy {
     /// True if the node forwards only the values of its own clients.
     var isSilent: Bool { parameters.isSilent(id) }
 
+    /// The values that the node has yet to forward, because they are under validation.
     var unsent: [ValueID] { validations.map(\.value) }
 
+    /// True if a timer may still forward or announce a value.
     var maySendLater: Bool { !validations.isEmpty || hasGossip }
 
     /// Returns the values that await the end of their validation, and the next heartbeat's gossip.
@@ -85,13 +88,6 @@ struct GossipSubNode: DisseminationStrategy {
         var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
         gossip.skippedPeers = peersSkippedByGossip
         return [PlannedSend(unsent, awaiting: .validation), gossip]
-    }
-
-    /// The mesh, and also the other neighbours if the settings let gossip pick none of them.
-    private var peersSkippedByGossip: [NodeID] {
-        if parameters.minGossipPeerCount > 0 { return mesh.peers }
-        let candidates = mesh.connectedNonMeshNeighbors()
-        return gossipPeerCount(among: candidates.count) > 0 ? mesh.peers : mesh.peers + candidates
     }
 
     /// The length of the lists that the node searches, by which a run estimates its work.
@@ -166,7 +162,7 @@ struct GossipSubNode: DisseminationStrategy {
         // just after connections have changed.
         if mesh.needsConnectionUpdate(on: &host) { maintainMesh(on: &host) }
         var receivers = mesh.peers
-        receivers.removeAll { $0 == source || hasRefused(value, $0) }
+        receivers.removeAll { $0 == source || isRefused(value, by: $0) }
         random.shuffle(&receivers)
 
         // Flood publishing: a client's value also goes to neighbours outside the mesh, as long as
@@ -181,7 +177,7 @@ struct GossipSubNode: DisseminationStrategy {
         for peer in receivers { host.send(.disseminating(value), to: peer) }
     }
 
-    private func hasRefused(_ value: ValueID, _ peer: NodeID) -> Bool {
+    private func isRefused(_ value: ValueID, by peer: NodeID) -> Bool {
         refusals.contains { $0.value == value && $0.peer == peer }
     }
 
@@ -191,6 +187,7 @@ struct GossipSubNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
+        // Store the values, and call `take` for each that is new.
         learnAndTake(values, from: source, on: &host)
 
         let named = controlMessage.namedValues
@@ -211,14 +208,16 @@ struct GossipSubNode: DisseminationStrategy {
             }
 
         case Verb.iwant.name:
-            let found = cache.map(\.value).filter { named.contains($0) && !hasRefused($0, source) }
+            let found = cache.map(\.value).filter {
+                named.contains($0) && !isRefused($0, by: source)
+            }
             if !found.isEmpty {
                 host.send(Message.Content(Verb.reply, payload: .batch(found)), to: source)
             }
 
         case Verb.graft.name:
             // The sender may be a former mesh peer that has reconnected since the latest update.
-            if mesh.peersAwaitingReconnection.contains(source) { maintainMesh(on: &host) }
+            if mesh.suspendedPeers.contains(source) { maintainMesh(on: &host) }
             mesh.handleGraft(from: source, parameters, on: &host)
 
         case Verb.prune.name:
@@ -299,6 +298,15 @@ struct GossipSubNode: DisseminationStrategy {
     /// Returns the number of peers outside the mesh that get a heartbeat's gossip.
     private func gossipPeerCount(among candidateCount: Int) -> Int {
         max(parameters.minGossipPeerCount, Int(parameters.gossipFactor * Double(candidateCount)))
+    }
+
+    /// The peers that a heartbeat's gossip cannot go to: the mesh or, if the settings make it pick
+    /// nobody, the other connected neighbours too.
+    private var peersSkippedByGossip: [NodeID] {
+        let picksNobody =
+            parameters.minGossipPeerCount <= 0
+            && gossipPeerCount(among: mesh.connectedNonMeshNeighbors().count) <= 0
+        return picksNobody ? mesh.peers + mesh.connectedNonMeshNeighbors() : mesh.peers
     }
 
     /// Returns true if an entry of the cache is recent enough to be announced.

@@ -24,8 +24,8 @@ struct Mesh: Sendable {
     private var backoffs: [(peer: NodeID, end: Instant)] = []
     /// The neighbours and previous mesh peers to which the node has no connection.
     private var disconnected: [NodeID] = []
-    /// The disconnected nodes that were in the mesh, and will be grafted when they are back.
-    private(set) var peersAwaitingReconnection: [NodeID] = []
+    /// The former peers whose connections have closed. Each is grafted again when it is back.
+    private(set) var suspendedPeers: [NodeID] = []
     private let id: NodeID
 
     private typealias Verb = GossipSubNode.Verb
@@ -34,7 +34,7 @@ struct Mesh: Sendable {
 
     var estimatedBytes: Int {
         peers.bufferBytes + backoffs.bufferBytes + disconnected.bufferBytes
-            + peersAwaitingReconnection.bufferBytes
+            + suspendedPeers.bufferBytes
     }
 
     /// The length of the lists in which a heartbeat looks up each neighbour, as a measure of work.
@@ -64,7 +64,7 @@ struct Mesh: Sendable {
         connectionVersion != host.connectionVersion
     }
 
-    /// Drops the peers whose connections have closed, and grafts them again once they are back.
+    /// Suspends the peers whose connections have closed, and grafts them again once they are back.
     /// Returns the peers that are back.
     ///
     /// Here we differ from libp2p, which forgets a disconnected peer. With that rule, the two sides
@@ -78,13 +78,18 @@ struct Mesh: Sendable {
 
         followTopology(on: &host)
 
-        // A peer whose connection was interrupted may have missed pushes, or lost its own mesh. So
-        // even if it is connected again by now, it is first dropped, and then grafted anew.
-        dropInterruptedPeers(since: previousVersion, on: &host)
-        findDisconnectedNodes(on: &host)
-        let returned = takeReconnectedPeers()
-        dropDisconnectedPeers()
+        // Suspend the peers that have crashed, or come back from a network cut, since the previous
+        // update. They may have missed pushes or lost their own mesh, so they need a new GRAFT.
+        for peer in peers where host.hasLostConnection(to: peer, since: previousVersion) {
+            suspend(peer)
+        }
 
+        // Suspend the peers that have no connection now, as behind a cut that still lasts.
+        disconnected = findDisconnectedNodes(on: &host)
+        for peer in peers where disconnected.contains(peer) { suspend(peer) }
+
+        // Graft the suspended peers that are connected, even if they were suspended just now.
+        let returned = takeReconnectedPeers()
         for peer in returned where !peers.contains(peer) { graft(peer, on: &host) }
         return returned
     }
@@ -95,38 +100,29 @@ struct Mesh: Sendable {
         guard current != neighbors else { return }
 
         neighbors = current
-        peersAwaitingReconnection.removeAll { !current.contains($0) }
+        suspendedPeers.removeAll { !current.contains($0) }
         for peer in peers where !current.contains(peer) { prune(peer, for: .zero, on: &host) }
     }
 
-    /// Drops the peers that, since `version`, have crashed or have come back from a network cut.
-    private mutating func dropInterruptedPeers(since version: Int, on host: inout some NodeHost) {
-        for peer in peers where host.hasLostConnection(to: peer, since: version) {
-            remove(peer)
-            peersAwaitingReconnection.append(peer)
-        }
+    private mutating func suspend(_ peer: NodeID) {
+        remove(peer)
+        suspendedPeers.append(peer)
     }
 
-    /// Lists the neighbours, and the present and awaited peers, to which there is no connection.
-    private mutating func findDisconnectedNodes(on host: inout some NodeHost) {
+    /// Returns the neighbours, peers and suspended peers to which there is no connection.
+    private func findDisconnectedNodes(on host: inout some NodeHost) -> [NodeID] {
         // A peer need not be a neighbour, because `handleGraft` also accepts other nodes.
         let known =
             Array(neighbors)
-            + (peers + peersAwaitingReconnection).filter { !neighbors.contains($0) }
-        disconnected = known.filter { !host.isConnected(to: $0) }
+            + (peers + suspendedPeers).filter { !neighbors.contains($0) }
+        return known.filter { !host.isConnected(to: $0) }
     }
 
-    /// Removes and returns the awaited peers that are connected again.
+    /// Removes and returns the suspended peers that are connected again.
     private mutating func takeReconnectedPeers() -> [NodeID] {
-        let reconnected = peersAwaitingReconnection.filter { !disconnected.contains($0) }
-        peersAwaitingReconnection.removeAll { !disconnected.contains($0) }
+        let reconnected = suspendedPeers.filter { !disconnected.contains($0) }
+        suspendedPeers.removeAll { !disconnected.contains($0) }
         return reconnected
-    }
-
-    /// Drops the peers to which there is no connection now, as behind a cut that still lasts.
-    private mutating func dropDisconnectedPeers() {
-        peersAwaitingReconnection += peers.filter(disconnected.contains)
-        for peer in peersAwaitingReconnection { remove(peer) }
     }
 
     // MARK: Maintenance
@@ -225,8 +221,8 @@ struct Mesh: Sendable {
         from peer: NodeID, _ parameters: GossipSubParameters, on host: inout some NodeHost
     ) {
         guard peer != id, !peers.contains(peer) else { return }
-        // An awaited peer returns through `updateConnections`, and any peer needs a connection.
-        guard !peersAwaitingReconnection.contains(peer), host.isConnected(to: peer) else { return }
+        // A suspended peer returns through `updateConnections`, and any peer needs a connection.
+        guard !suspendedPeers.contains(peer), host.isConnected(to: peer) else { return }
 
         if nextExpiry <= host.now { expireBackoffs(at: host.now) }
         let isFull = peers.count >= parameters.highDegree

@@ -51,7 +51,7 @@ extension HubNode {
         // nodes and the hub n3, n4 has rank 1 and n0 has rank 2.
         let rank = (id.index - leadership.hub.index + nodeCount) % nodeCount
 
-        // Rank 1 need not wait. For a node that was awaiting its turn, this time-out is that turn.
+        // Rank 1 need not wait. Any other node calls `awaitTurn`, and is back here at its turn.
         if isWaitingToTakeOver || rank == 1 {
             takeOver(on: &host)
         } else {
@@ -65,9 +65,11 @@ extension HubNode {
         isAwaitingVectorAnswer = false
         failedReportCount += 1
 
-        // Repeated retries go on detours through the other nodes. Once all nodes have been tried,
-        // leave the entries to anti-entropy, if it runs.
-        let givesUp = hasVectorAntiEntropy && failedReportCount > nodeCount
+        // As the count grows, `reportReceiver` sends the retries through one node after another.
+        // After a whole round, leave the entries to anti-entropy (comparisons with random peers),
+        // if it runs.
+        let hasGoneRoundAllNodes = failedReportCount > nodeCount
+        let givesUp = hasGoneRoundAllNodes && hasVectorAntiEntropy
         if !givesUp { queuedEntries = unacknowledged + queuedEntries }
         unacknowledged = []
         scheduleNextSend(on: &host)
@@ -77,7 +79,7 @@ extension HubNode {
     private mutating func takeOver(on host: inout some NodeHost) {
         followIfHigher(Leadership(term: leadership.term + 1, hub: id), on: &host)
 
-        // A change of hub calls for a comparison with the new hub, but that is this node itself.
+        // `followIfHigher` has asked for a comparison with the new hub, but that is this node.
         gaps.mayHaveUnknownGaps = false
         isWaitingToTakeOver = false
 

@@ -13,7 +13,7 @@ extension HubNode {
     /// Schedules the next message, unless an earlier send is already scheduled.
     mutating func scheduleNextSend(on host: inout some NodeHost) {
         let next =
-            isHub ? batchTime(host.now) : reportTime(host.now, headStart: host.headStart)
+            isHub ? nextBatchTime(host.now) : nextReportTime(host.now, headStart: host.headStart)
         guard let time = next else { return }
         if let nextSendTime, nextSendTime <= time { return }
         nextSendTime = time
@@ -24,7 +24,7 @@ extension HubNode {
     mutating func forgetNextSendTime() { nextSendTime = nil }
 
     /// Returns when the hub should send its next batch or, if nothing is queued, a heartbeat.
-    private func batchTime(_ now: Instant) -> Instant {
+    private func nextBatchTime(_ now: Instant) -> Instant {
         let previous = latestBatchSendTime ?? now
         if queuedEntries.isEmpty { return previous + heartbeatInterval }
         if queuedEntries.count >= Self.earlySendEntryCount { return now }
@@ -36,7 +36,8 @@ extension HubNode {
         return wasIdle ? earliest : max(earliest, previous + batchInterval)
     }
 
-    /// Returns when to send a report so that it arrives just before a batch; nil if none is needed.
+    /// Returns when a spoke should report, to reach the hub just before a batch leaves; nil if it
+    /// has nothing to report.
     ///
     /// The batches of a busy hub arrive here at `latestBatchArrival` plus whole intervals. The
     /// report must travel to the hub, and the batch must travel back. To be in a batch, a report
@@ -47,7 +48,7 @@ extension HubNode {
     ///
     /// `headStart` lengthens the lead for a real process, whose timer may fire so late that the
     /// report would miss its batch. It is zero in the simulation.
-    private func reportTime(_ now: Instant, headStart: TimeSpan) -> Instant? {
+    private func nextReportTime(_ now: Instant, headStart: TimeSpan) -> Instant? {
         guard !queuedEntries.isEmpty || wantsToCompare else { return nil }
         if queuedEntries.count >= Self.earlySendEntryCount { return now }
 
@@ -76,15 +77,16 @@ extension HubNode {
     /// True if the next report should include the node's version vector, because the node may have
     /// missed a batch or a report has timed out.
     private var wantsToCompare: Bool {
-        // One comparison at a time. An answer, a time-out or a change of hub clears this flag.
+        // Only one comparison runs at a time.
         if isAwaitingVectorAnswer { return false }
 
         if !gaps.areClosed { return true }
 
-        // The retry of a failed report compares as well. But if it has no entries to carry, it
-        // leaves the comparison to anti-entropy, if that runs.
+        // The retry of a failed report compares as well. But a retry without entries would only
+        // compare, and anti-entropy (comparisons with random peers) does that anyway if it runs.
         guard failedReportCount > 0 else { return false }
-        return !queuedEntries.isEmpty || !hasVectorAntiEntropy
+        let leavesItToAntiEntropy = queuedEntries.isEmpty && hasVectorAntiEntropy
+        return !leavesItToAntiEntropy
     }
 
     // MARK: Sending

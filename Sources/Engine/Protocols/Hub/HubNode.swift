@@ -25,7 +25,7 @@
 /// lost the hub. Lasting faults therefore need anti-entropy, such as a `VectorExchange`. A value is
 /// lost if its origin crashes before passing it on, unless nodes store their values durably.
 ///
-/// This file has the state. The rest is in `HubNode+Sending`, `+Receiving` and `+Recovery`.
+/// This file has the state. The behaviour is in the extensions, beginning with `HubNode+Sending`.
 struct HubNode: DisseminationStrategy {
     let id: NodeID
     let nodeCount: Int
