@@ -5,8 +5,9 @@ import Formats
 /// Following the repair after a partition has healed, to find out when playback should pause on
 /// the repaired map.
 ///
-/// The *old* values are those from before the healing. Clients keep sending during their repair, so
-/// the pause also waits for the *later* values, and then for redundant copies to arrive:
+/// The *old* values are those from before the healing. A value is *complete* once every live node
+/// has it. While the old values are repaired, clients go on sending *later* values. The pause waits
+/// for both, and then for redundant copies to arrive:
 ///
 ///     ────┬──────────────┬─────────────────┬──────────────────────┬────▶ simulated time
 ///       start        repairEnd      convergenceTime    convergenceTime + pauseDelay
@@ -24,19 +25,18 @@ extension ChangeDetector {
             start: start, value: value, readingTime: Demonstration.partitionReadingTime)
 
         // Before `repairEnd`: some node still lacks an old value.
-        let oldValues = healing.unrepairedValues.incomplete
-        guard oldValues.isEmpty else {
-            shown.isBeingRepaired = oldValues.contains(where: \.state.isUnderWay)
+        let incomplete = healing.incompleteOldValues
+        guard incomplete.isEmpty else {
+            shown.isBeingRepaired = incomplete.contains(where: \.state.isUnderWay)
             return shown
         }
 
-        // The pause must fall into the clients' rest between two values. If they are stopped or
-        // take no rest, there is no `pauseDelay`, and nothing more to wait for.
-        guard let repairEnd = healing.latestCompletion,
-            let pauseDelay = snapshot.delayBeforeReadingPause
-        else {
-            return shown
-        }
+        // If no old value has become complete since the healing, there was no repair to wait for.
+        guard let repairEnd = healing.latestCompletion else { return shown }
+
+        // The remaining wait applies only to clients that send one value at a time, and rest once
+        // it has spread. `pauseDelay` is a little shorter than that rest.
+        guard let pauseDelay = snapshot.delayBeforeReadingPause else { return shown }
 
         // A value that begins by the earliest possible pause would be on the paused map, so the
         // pause waits for it. Any value after that is ignored, which bounds the wait.
@@ -58,4 +58,9 @@ extension ChangeDetector {
         shown.isBeingRepaired = snapshot.now <= convergenceTime + pauseDelay
         return shown
     }
+}
+
+extension LatestChange.Healing {
+    /// The values from before the healing that some live node still lacks, each with its state.
+    var incompleteOldValues: [ValueStates.Entry] { unrepairedValues.incomplete }
 }

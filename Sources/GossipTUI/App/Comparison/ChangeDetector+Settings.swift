@@ -8,37 +8,42 @@ import Formats
 /// change undone (`baseline`). A `ScenarioDifference` has both. *Real nodes* are programs under
 /// test, which run in place of simulated nodes.
 extension ChangeDetector {
-    /// The latest change of settings; nil if there is none, or if it makes no difference.
-    var changeOfSettings: LatestChange? {
-        guard let setting = latestSetting else { return nil }
+    /// The latest change of settings, ready to be compared; nil if there is none, or if it makes no
+    /// difference.
+    var settingsToCompare: LatestChange? {
+        guard let change = lastSettingChangeInHistory else { return nil }
 
-        let difference = setting.difference(in: snapshot.scenario)
+        let difference = change.difference(in: snapshot.scenario)
         guard !difference.isEmpty else { return nil }
 
-        // Some protocols choose their own links, and real nodes may ignore the topology.
+        // A new topology makes no difference to a protocol that chooses its own links, or to real
+        // nodes that ignore it.
         if difference.changesTopology, !snapshot.followsTopology { return nil }
 
+        let commandCountAfterChange = change.commandIndices.upperBound
         return LatestChange(
-            id: ChangeID(start: setting.start, commandCount: setting.commandIndices.upperBound),
-            kind: kind(of: difference), difference: difference, settingChange: setting,
+            id: ChangeID(start: change.start, commandCount: commandCountAfterChange),
+            kind: kind(of: difference), difference: difference, settingChange: change,
             antiEntropyStart: commandSummary.antiEntropyStart)
     }
 
-    /// The latest change of a setting, whether or not it makes a difference.
-    private var latestSetting: SettingChange? {
+    /// The time of the last change of settings and the scenario before it; nil if there is none.
+    private var lastSettingChangeInHistory: SettingChange? {
         guard run.hasRealNodes else { return commandSummary.latestSettingChange }
 
         // A recording of real nodes has their changes, but not always the commands that made them.
-        guard let recorded = run.latestPeriodBoundary else { return nil }
-        return SettingChange(from: recorded.before.scenario, at: recorded.at)
+        guard let boundary = run.latestPeriodBoundary else { return nil }
+        return SettingChange(from: boundary.before.scenario, at: boundary.at)
     }
 
     /// Returns the kind of a change of settings, which decides what the summary beside the map
     /// explains. If several settings differ, batching comes first, and then the topology.
     private func kind(of difference: ScenarioDifference) -> LatestChange.Kind {
+        // Batching is explained only in the playground mode, for simulated nodes that just spread
+        // values. Any other cluster has a result of its own to show.
         if comparesBatchIntervals(difference), isPlainPlayground { return .batching }
 
-        // The screen keeps a table of the topologies that the user has tried.
+        // The two topologies are looked up in the screen's table of those that the user has tried.
         if difference.changesTopology,
             let topologies = state.exploration.topologies.comparison(
                 with: difference.scenarios.baseline.overlay, in: snapshot)
@@ -49,7 +54,7 @@ extension ChangeDetector {
     }
 
     /// Returns true if the two sides spread values by the same rule, but with different batch
-    /// intervals. A rule that sends only on a timer does not count.
+    /// intervals. A rule that cannot send without batching does not count.
     private func comparesBatchIntervals(_ difference: ScenarioDifference) -> Bool {
         let protocols = difference.scenarios.map(\.broadcastProtocol)
         let hasOtherInterval = protocols.differs { $0.batching.interval }

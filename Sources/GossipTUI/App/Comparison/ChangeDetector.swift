@@ -52,41 +52,47 @@ struct ChangeDetector {
 
     /// The change to compare, and the value for the map to follow.
     var findings: (change: LatestChange?, demonstration: Demonstration?) {
-        let change = latestChange
-        let demonstration = demonstration(of: change)
+        let latest = latestChange
+        let demonstration = demonstration(of: latest)
 
         // If the user has closed the latest comparison, no earlier one takes its place.
-        if isClosed(change) { return (nil, demonstration) }
+        if isClosed(latest) { return (nil, demonstration) }
 
-        let compared = changeToCompare(
-            latest: change, isBeingRepaired: demonstration?.isBeingRepaired ?? false)
-        return (isClosed(compared) ? nil : compared, demonstration)
+        let isMapShowingRepair = demonstration?.isBeingRepaired ?? false
+        let chosen = chooseComparison(latest: latest, isMapShowingRepair: isMapShowingRepair)
+        return (isClosed(chosen) ? nil : chosen, demonstration)
     }
 
-    /// The change that the last intervention has made; nil if there is nothing to compare.
+    /// The change that the last intervention has made: new settings, a partition or a healing. Nil
+    /// for anything else, such as a crash or a restart.
     var latestChange: LatestChange? {
         let intervention = commandSummary.lastIntervention
         switch intervention.kind {
-        case .settings: return changeOfSettings
+        case .settings: return settingsToCompare
         case .cutOrHealing: return partitionOrHealing(madeBy: intervention)
         case .otherFault: return nil
         }
     }
 
-    /// Chooses between the `latest` change and a setting that was changed during a fault.
-    private func changeToCompare(latest: LatestChange?, isBeingRepaired: Bool) -> LatestChange? {
-        if commandSummary.lastIntervention.kind == .settings { return latest }
+    /// Returns the change to compare. That is usually the `latest`, but the end of a fault brings
+    /// back the settings that were changed during it.
+    private func chooseComparison(latest: LatestChange?, isMapShowingRepair: Bool) -> LatestChange?
+    {
+        switch commandSummary.lastIntervention.kind {
+        case .settings:
+            return latest
+        case .otherFault:
+            return settingsUnlessFaultBeganSince
+        case .cutOrHealing:
+            // Links that are cut or healed without a partition count like any other fault.
+            guard let partitionOrHealing = latest else { return settingsUnlessFaultBeganSince }
 
-        // The intervention has begun or ended a fault. Only a partition or its healing has a
-        // comparison of its own.
-        guard let partitionOrHealing = latest else { return settingAfterEndOfFault }
-
-        if !isBeingRepaired, wasSettingChangedDuringPartition,
-            hasRecovered(after: partitionOrHealing), let setting = changeOfSettings
-        {
-            return setting
+            // A healing stays for as long as the map shows its repair.
+            if !isMapShowingRepair, let settings = settingsToResume(after: partitionOrHealing) {
+                return settings
+            }
+            return isPlainPlayground ? partitionOrHealing : nil
         }
-        return isPlainPlayground ? partitionOrHealing : nil
     }
 
     /// Returns true if the user has closed the comparison of `change`.
@@ -95,40 +101,41 @@ struct ChangeDetector {
         return change.id == cluster.comparisonRunner.facts.closedChange
     }
 
-    // MARK: A setting that was changed during a fault
+    // MARK: Settings that were changed during a fault
 
     /// The latest change of settings; nil if a fault has begun since then.
     ///
     ///     crash, new topology, restart    the topology
-    ///     new topology, crash, restart    nil: the crash has ended the comparison
-    private var settingAfterEndOfFault: LatestChange? {
+    ///     new topology, crash             nil: the crash has ended the comparison
+    ///     new topology, crash, restart    still nil
+    private var settingsUnlessFaultBeganSince: LatestChange? {
         guard commandSummary.latestSettingChange != nil, !commandSummary.hasFaultSinceSetting
         else { return nil }
-        return changeOfSettings
+        return settingsToCompare
+    }
+
+    /// Returns the settings that were changed during the partition; nil if there are none. Also nil
+    /// until it has healed, the values from before have stopped moving, and a new value has begun.
+    private func settingsToResume(after partitionOrHealing: LatestChange) -> LatestChange? {
+        guard wasSettingChangedDuringPartition, let healing = partitionOrHealing.healing,
+            let valueCountAtHealing = run.latestPartition?.valueCountAtHealing
+        else { return nil }
+
+        let haveOldValuesStopped = healing.incompleteOldValues.allSatisfy(\.state.hasStopped)
+        let hasNewValue = snapshot.valueCount > valueCountAtHealing
+        return haveOldValuesStopped && hasNewValue ? settingsToCompare : nil
     }
 
     /// True if the latest partition had already begun at the latest change of a setting.
     private var wasSettingChangedDuringPartition: Bool {
-        guard let setting = commandSummary.latestSettingChange,
+        guard let settingChange = commandSummary.latestSettingChange,
             let partitionStart = run.latestPartition?.periodSinceCut.start
         else { return false }
-        if setting.start > partitionStart { return true }
 
-        // Commands share one time while the clock is paused, so their order decides.
-        return !commandSummary.hasFaultSinceSetting
-    }
-
-    /// Returns true if `change` is a healing, the values from before it have stopped moving, and a
-    /// new value has begun.
-    private func hasRecovered(after change: LatestChange) -> Bool {
-        guard let healing = change.healing,
-            let valueCountAtHealing = run.latestPartition?.valueCountAtHealing
-        else { return false }
-
-        let oldValues = healing.unrepairedValues.incomplete
-        let haveOldValuesStopped = oldValues.allSatisfy(\.state.hasStopped)
-        let hasNewValue = snapshot.valueCount > valueCountAtHealing
-        return haveOldValuesStopped && hasNewValue
+        // The times alone cannot tell, because commands share one time while the clock is paused.
+        let isLaterInTime = settingChange.start > partitionStart
+        let isLaterInCommandOrder = !commandSummary.hasFaultSinceSetting
+        return isLaterInTime || isLaterInCommandOrder
     }
 
     // MARK: The kind of cluster

@@ -6,12 +6,7 @@ import Engine
 /// After the commands `topology heap`, `partition` and `heal`, the last intervention is the
 /// healing, and the latest change of a setting is the new topology.
 ///
-/// Three changes count as neither a setting nor an intervention:
-///
-/// * a new load from the clients;
-/// * new options for the injection of faults at random times;
-/// * adding anti-entropy, the periodic repair of losses, to a protocol that spreads values without
-///   it.
+/// The screen compares a new setting with a *baseline*: the same run with that change undone.
 struct CommandSummary {
     /// A command, or a group of simultaneous commands, that changes a setting, or that starts or
     /// ends a fault.
@@ -27,6 +22,9 @@ struct CommandSummary {
         let kind: Kind
         /// The number of the run's commands up to and including those of this intervention.
         let commandCount: Int
+
+        /// The index of its last command among those of the run.
+        var lastCommandIndex: Int { commandCount - 1 }
     }
 
     /// The latest intervention. Until there is one, the start of the run counts as a change of
@@ -34,14 +32,16 @@ struct CommandSummary {
     private(set) var lastIntervention = Intervention(kind: .settings, commandCount: 0)
     /// The latest change of a setting; nil if there is none, or if its comparison has ended.
     private(set) var latestSettingChange: SettingChange?
-    /// The latest time at which a command switched anti-entropy on; zero if none has.
+    /// The latest time at which a command switched on anti-entropy, the periodic repair of losses;
+    /// zero if none has. Latencies from before that time are not comparable with later ones.
     private(set) var antiEntropyStart = Instant.zero
     /// The number of commands up to and including the latest command that started a fault.
-    private var faultCommandCount = 0
+    private var commandCountAtLatestFault = 0
 
     /// True if a command has started a fault since `latestSettingChange`, or at all if that is nil.
     var hasFaultSinceSetting: Bool {
-        faultCommandCount > (latestSettingChange?.commandIndices.upperBound ?? 0)
+        let commandCountAtSetting = latestSettingChange?.commandIndices.upperBound ?? 0
+        return commandCountAtLatestFault > commandCountAtSetting
     }
 
     /// Reads the `commands` of a run of `scenario`. The slice must start at index 0.
@@ -78,7 +78,7 @@ struct CommandSummary {
                 let kind: Intervention.Kind =
                     entry.liveCommand.cutsLinks ? .cutOrHealing : .otherFault
                 lastIntervention = Intervention(kind: kind, commandCount: readCount)
-                faultCommandCount = readCount
+                commandCountAtLatestFault = readCount
             }
             index = readCount
         }
@@ -97,41 +97,50 @@ struct CommandSummary {
             change.apply(to: &scenario)
         }
 
-        let startsAntiEntropy =
-            previous.broadcastProtocol.antiEntropy == nil
-            && scenario.broadcastProtocol.antiEntropy != nil
-        if startsAntiEntropy { antiEntropyStart = instant }
+        if scenario.hasGainedAntiEntropy(since: previous) { antiEntropyStart = instant }
 
         if changesSetting {
             lastIntervention = Intervention(kind: .settings, commandCount: group.endIndex)
             latestSettingChange = SettingChange(
                 from: previous, at: instant, commands: group.indices)
-            return
+        } else if endsComparison(from: previous, to: scenario) {
+            latestSettingChange = nil
         }
-
-        // A new load ends the comparison of the earlier setting, because later values differ in
-        // more than that setting. Clients that merely stop (rate 0) send no such values.
-        let hasActiveClients = scenario.workload.rate > 0
-        let hasNewLoad = hasActiveClients && scenario.workload != previous.workload
-        if hasNewLoad { latestSettingChange = nil }
-
-        // So does anti-entropy that only the new setting has, which would get the credit for the
-        // repairs.
-        if startsAntiEntropy, !baselineGetsAntiEntropy(of: scenario) { latestSettingChange = nil }
     }
 
-    /// Returns true if the anti-entropy of `scenario` is also added to the *baseline*, the side of
-    /// the comparison that has the settings from before `latestSettingChange`. That happens if the
-    /// baseline has none, and spreads values by the same rule as `scenario`.
-    private func baselineGetsAntiEntropy(of scenario: Scenario) -> Bool {
+    /// Returns true if the step from `previous` to `present`, which changes no setting, makes it
+    /// unfair to go on comparing `latestSettingChange`.
+    private func endsComparison(from previous: Scenario, to present: Scenario) -> Bool {
         guard let latestSettingChange else { return false }
-        return latestSettingChange.difference(in: scenario).addsAntiEntropyToSameRule
+
+        // Values under a new load differ from the earlier ones in more than the setting. Clients
+        // that merely stop (rate 0) send no such values.
+        let hasActiveClients = present.workload.rate > 0
+        if hasActiveClients, present.workload != previous.workload { return true }
+
+        // New anti-entropy is fair if the baseline gets it too, which requires that both spread
+        // values by the same rule. After a change from `flood` to `hub`, only `hub` would get it,
+        // and the repairs would look like a merit of `hub`.
+        guard present.hasGainedAntiEntropy(since: previous) else { return false }
+        let baselineGetsItToo = latestSettingChange.difference(in: present)
+            .addsAntiEntropyToSameRule
+        return !baselineGetsItToo
+    }
+}
+
+extension Scenario {
+    /// Returns true if this scenario has anti-entropy, and `previous` had none.
+    fileprivate func hasGainedAntiEntropy(since previous: Scenario) -> Bool {
+        previous.broadcastProtocol.antiEntropy == nil && broadcastProtocol.antiEntropy != nil
     }
 }
 
 extension LiveChange {
-    /// Returns true if this changes a setting of `scenario`: it makes the run's statistics start
-    /// again, and is not a new load.
+    /// Returns true if this changes a setting of `scenario`: its topology, network or protocol.
+    ///
+    /// A new load from the clients does not count. Nor do the two changes across which the run
+    /// keeps its statistics: new options for random faults, and anti-entropy that is merely added
+    /// to a protocol that already spreads values.
     fileprivate func countsAsSetting(in scenario: Scenario) -> Bool {
         !changesLoad && restartsStatistics(in: scenario)
     }

@@ -3,69 +3,46 @@ import Engine
 
 /// Measuring one side of a comparison, which the screen shows as a histogram of latencies.
 ///
-/// The histogram counts *deliveries*: the arrivals of a value at a node. It leaves out those that a
-/// fault has delayed. The *backlog* counts the deliveries that have not happened yet.
+/// A *delivery* is the arrival of a value at a node, and is *timely* if no fault has delayed it.
+/// The histogram counts timely deliveries. The *backlog* has the deliveries not yet made.
+///
+/// A value is *undisturbed* if a fault has delayed none of its deliveries. Suppose that a value
+/// reaches three nodes in time, and a fault delays it at a fourth. A side of all values counts its
+/// three timely deliveries, while a side of undisturbed values leaves out the whole value.
 extension ComparedValues {
-    /// Measures the values that were broadcast in one `period` of `run`, whose state is `snapshot`.
-    ///
-    /// Suppose that a value reaches three nodes in time, and a fault delays it at a fourth. The
-    /// `selection` `.all` counts its three timely deliveries. `.undisturbed` leaves out the whole
-    /// value.
-    init(
-        _ selection: Selection, of period: RunPeriod, in run: WatchedRun,
-        _ snapshot: ClusterSnapshot
-    ) {
+    /// Measures all values that were broadcast in one `period` of `run`, whose state is `snapshot`.
+    init(allIn period: RunPeriod, of run: WatchedRun, _ snapshot: ClusterSnapshot) {
         let values = period.values.clamped(to: 0..<snapshot.valueCount)
-
-        let valueCount: Int
-        let deliveries: LatencyHistogram
-        let backlog: Backlog
-        if selection == .all {
-            valueCount = values.count
-            deliveries = period.timely.deliveries
-            backlog = run.backlog(of: values, in: snapshot)
-        } else {
-            let undisturbed = run.undisturbedValues(of: period, in: snapshot)
-            valueCount = undisturbed.count
-            deliveries = undisturbed.deliveries
-            backlog = undisturbed.backlog
-        }
-
-        let origin =
-            valueCount == 1 ? Self.originOfSingleValue(among: values, of: period, in: run) : nil
-
-        // For a built-in protocol, the screen can say that the backlog is still to come. It cannot
-        // for the user's own code, in real nodes or a protocol file, which may never send it.
-        let isBacklogForeseeable = !run.hasRealNodes && !snapshot.runsProtocolFile
-
-        // A cut, a pause or a crash may be blocking the backlog, unless its values are undisturbed.
-        let isBacklogBlocked = selection == .all && snapshot.hasBlockingFault
+        let origin = values.count == 1 ? run.spreads(of: values).first?.origin : nil
 
         self.init(
-            period: period, selection: selection, valueCount: valueCount,
-            omittedCount: values.count - valueCount, origin: origin, deliveries: deliveries,
-            backlog: backlog, willBacklogArrive: isBacklogForeseeable,
-            hasBlockingFault: isBacklogBlocked)
+            period: period, selection: .all, valueCount: values.count, omittedCount: 0,
+            origin: origin, deliveries: period.timely.deliveries,
+            backlog: run.backlog(of: values, in: snapshot),
+            willBacklogArrive: Self.isProtocolBuiltIn(run, snapshot),
+            hasBlockingFault: snapshot.hasBlockingFault)
     }
 
-    /// Returns the origin of the only selected value among the `values` of `period`; nil if it is
-    /// not known.
-    private static func originOfSingleValue(
-        among values: Range<Int>, of period: RunPeriod, in run: WatchedRun
-    ) -> NodeID? {
-        if values.count == 1 { return run.spreads(of: values).first?.origin }
+    /// Measures the undisturbed values of one `period` of `run`, whose state is `snapshot`.
+    init(undisturbedIn period: RunPeriod, of run: WatchedRun, _ snapshot: ClusterSnapshot) {
+        let values = period.values.clamped(to: 0..<snapshot.valueCount)
+        let undisturbed = run.undisturbedValues(of: period, in: snapshot)
+        let origin =
+            undisturbed.count == 1
+            ? Self.originOfOnlyUndisturbedValue(among: values, of: period, in: run) : nil
 
-        // The selected value is the only undisturbed one, and therefore also the slowest of them.
-        let slowestUndisturbed = period.timely.slowest
-        guard let index = slowestUndisturbed?.value.index else { return nil }
-        return run.spreads(of: index..<index + 1).first?.origin
+        self.init(
+            period: period, selection: .undisturbed, valueCount: undisturbed.count,
+            omittedCount: values.count - undisturbed.count, origin: origin,
+            deliveries: undisturbed.deliveries, backlog: undisturbed.backlog,
+            willBacklogArrive: Self.isProtocolBuiltIn(run, snapshot), hasBlockingFault: false)
     }
 
     /// Measures the values since the cut that began a `partition`. The backlog includes the
     /// deliveries of earlier values that the cut delays.
     init(since partition: PartitionRecovery, in run: WatchedRun, _ snapshot: ClusterSnapshot) {
         let period = partition.periodSinceCut
-        self.init(.all, of: period, in: run, snapshot)
+        self.init(allIn: period, of: run, snapshot)
 
         let ownBacklog = backlog
         backlog = run.backlog(
@@ -77,11 +54,39 @@ extension ComparedValues {
     /// Takes one `side` of the `result` of a controlled experiment, which has spread the same
     /// values with and without a change.
     init(_ side: ControlledResult.SideResult, of result: ControlledResult) {
-        // In an experiment, a value counts as blocked once it has long made no progress.
-        let hasBlockedValue = side.backlog.blocked.valueCount != 0
+        // The experiment omits values that meet a fault. Its `blocked` values have instead stalled:
+        // they have not moved for a long time, and so may never arrive.
+        let hasStalledValue = side.backlog.blocked.valueCount != 0
         self.init(
             period: side.period, selection: .paired, valueCount: result.values.count,
             omittedCount: 0, origin: result.origin, deliveries: side.period.deliveries,
-            backlog: side.backlog, willBacklogArrive: !hasBlockedValue, hasBlockingFault: false)
+            backlog: side.backlog, willBacklogArrive: !hasStalledValue, hasBlockingFault: false)
+    }
+
+    /// Returns true if the nodes run a built-in protocol, whose backlog is expected to arrive. The
+    /// user's own code, in real nodes or a protocol file, may never send it.
+    private static func isProtocolBuiltIn(_ run: WatchedRun, _ snapshot: ClusterSnapshot) -> Bool {
+        !run.hasRealNodes && !snapshot.runsProtocolFile
+    }
+
+    /// Returns the origin of the only undisturbed value among the `values` of `period`; nil if it
+    /// is not known.
+    private static func originOfOnlyUndisturbedValue(
+        among values: Range<Int>, of period: RunPeriod, in run: WatchedRun
+    ) -> NodeID? {
+        if values.count == 1 { return run.spreads(of: values).first?.origin }
+
+        // The period remembers the slowest value whose deliveries were all timely. With a single
+        // undisturbed value, that is the one.
+        guard let slowest = period.timely.slowest else { return nil }
+        return run.spread(of: slowest.value)?.origin
+    }
+}
+
+extension WatchedRun {
+    /// Returns where and when `value` began, and how far it has spread; nil if no node has accepted
+    /// it from a client.
+    func spread(of value: ValueID) -> ValueSpread? {
+        spreads(of: value.index..<value.index + 1).first
     }
 }

@@ -12,9 +12,9 @@ import Formats
 /// Each `ClusterRun` has a runner. The dashboard calls `measure` for its first cluster whenever it
 /// updates its state.
 struct ComparisonRunner: Sendable {
-    /// The inputs of a comparison that the run's history does not record: the scenario of the run
-    /// that this run has replaced, and the comparison that the user has closed. They are saved with
-    /// the run in a session file, so that it reopens with the same comparison.
+    /// The inputs of a comparison that the run's history does not record, which `ChangeDetector`
+    /// reads and a session file saves. `predecessor` is the scenario of the run that this run has
+    /// replaced, and `closedChange` is the change whose comparison the user has closed.
     var facts = ComparisonFacts()
     /// The experiment with the control run for the latest change; nil if there is none. It is kept
     /// from frame to frame, so that each frame only continues the simulation.
@@ -29,45 +29,60 @@ struct ComparisonRunner: Sendable {
         _ change: LatestChange?, in history: RunHistory, at snapshot: ClusterSnapshot,
         while shouldContinue: () -> Bool
     ) -> Comparison? {
-        // Only a change that has a control run keeps an experiment.
-        let previousExperiment = experiment.take()
-        guard let change else { return nil }
-
-        // A change that is not a change of settings is a partition, or its healing.
-        guard let settingChange = change.settingChange else {
-            return Comparison(
-                change: change, measuredSides: history.run.valuesBeforeAndSinceCut(at: snapshot))
+        guard let change else {
+            experiment = nil
+            return nil
         }
-        guard ControlledExperiment.isPossible(for: settingChange, in: history.run) else {
-            let sides = history.run.valuesBeforeAndSince(change, at: snapshot)
-            return Comparison(change: change, measuredSides: sides)
+        if let settingChange = change.settingChange,
+            ControlledExperiment.isPossible(for: settingChange, in: history.run)
+        {
+            if experiment?.change != settingChange { experiment = nil }
+            // `take` empties the property. A second reference would make Swift copy the clusters.
+            var running = experiment.take() ?? ControlledExperiment(of: settingChange, in: history)
+
+            // For a new batch interval, the cost in messages is measured as well as the latency.
+            let result = running.result(
+                for: history, countsMessages: change.kind == .batching, while: shouldContinue)
+            experiment = running
+            return Self.comparison(of: change, from: result, at: snapshot)
         }
 
-        // Continue the previous experiment if it is about the same change. `consume` avoids a
-        // second reference, which would make Swift copy the experiment's clusters.
-        var reusable = consume previousExperiment
-        if reusable?.change != settingChange { reusable = nil }
-        var running = reusable.take() ?? ControlledExperiment(of: settingChange, in: history)
-
-        // For a new batch interval, the cost in messages is measured as well as the latency.
-        let result = running.result(
-            for: history, countsMessages: change.kind == .batching, while: shouldContinue)
-        experiment = running
-
-        // The experiment gives up on a value that stops making progress. If that value has since
-        // moved on in the user's run, the result would contradict the map.
-        guard !result.isOutdated(by: snapshot) else { return nil }
-        return Comparison(
-            change: change, measuredSides: Self.sides(of: result, at: snapshot),
-            controlRunResult: result)
+        experiment = nil
+        return Self.comparisonWithEarlierValues(of: change, in: history.run, at: snapshot)
     }
 
     /// Switches to another version of the protocol file. The experiment ran the old version, so it
-    /// is discarded. The scenario of the replaced run gets the new version if it uses that file.
+    /// is discarded. The `predecessor` gets the new version if it uses that file.
     mutating func switchProtocolFile(_ file: ProtocolFile) {
         experiment = nil
         guard facts.predecessor?.protocolFile?.path == file.path else { return }
         facts.predecessor = facts.predecessor?.replacingProtocolFile(with: file)
+    }
+
+    /// Returns the comparison of a `change` that has no control run.
+    private static func comparisonWithEarlierValues(
+        of change: LatestChange, in run: WatchedRun, at snapshot: ClusterSnapshot
+    ) -> Comparison {
+        let isPartitionOrHealing = change.settingChange == nil
+        let sides =
+            isPartitionOrHealing
+            ? run.valuesBeforeAndSinceCut(at: snapshot)
+            : run.valuesBeforeAndSinceNewSettings(
+                at: snapshot, antiEntropyStart: change.antiEntropyStart)
+        return Comparison(change: change, measuredSides: sides)
+    }
+
+    /// Returns the comparison of `change` from the `result` of its experiment; nil if that result
+    /// is outdated.
+    private static func comparison(
+        of change: LatestChange, from result: ControlledResult, at snapshot: ClusterSnapshot
+    ) -> Comparison? {
+        // The experiment gives up on a value that stops making progress. If that value has since
+        // moved on in the user's run, the result would contradict the map.
+        guard !result.isOutdated(by: snapshot) else { return nil }
+        return Comparison(
+            change: change, measuredSides: sides(of: result, at: snapshot),
+            controlRunResult: result)
     }
 
     /// Returns the histograms of `result`; nil if it has no value, and will not get one soon.

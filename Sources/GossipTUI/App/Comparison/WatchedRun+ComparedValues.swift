@@ -4,6 +4,7 @@ import Formats
 
 /// Comparing the values before an event with those since, within one run. `ComparisonRunner` does
 /// that when it has no *control run*, a second simulation of the same values without the change.
+/// Partitions have none, and neither do real nodes or very large clusters.
 ///
 /// The two *sides* of such a comparison are the earlier values (`baseline`) and the later ones
 /// (`changed`). A value is *undisturbed* if no fault has held it up.
@@ -13,49 +14,53 @@ extension WatchedRun {
     func valuesBeforeAndSinceCut(at snapshot: ClusterSnapshot) -> Pair<ComparedValues>? {
         guard let partition = latestPartition else { return nil }
         return Pair(
-            baseline: ComparedValues(
-                .undisturbed, of: partition.periodBeforeCut, in: self, snapshot),
+            baseline: ComparedValues(undisturbedIn: partition.periodBeforeCut, of: self, snapshot),
             changed: ComparedValues(since: partition, in: self, snapshot))
     }
 
-    /// Returns the values before and since a `change` of settings, which real nodes and very large
-    /// clusters have in place of a control run.
+    /// Returns the values before and since the latest change of settings; nil unless the two sides
+    /// are comparable. Both must have a steady load, or each a single value from the same origin.
     ///
-    /// Returns nil unless the two sides are comparable: both have a steady load, or each has a
-    /// single value and the two have the same origin.
-    func valuesBeforeAndSince(_ change: LatestChange, at snapshot: ClusterSnapshot)
+    /// `antiEntropyStart` is the time at which anti-entropy, the periodic repair of losses, was
+    /// last switched on during the run; zero if it never was.
+    func valuesBeforeAndSinceNewSettings(at snapshot: ClusterSnapshot, antiEntropyStart: Instant)
         -> Pair<ComparedValues>?
     {
         guard let earlier = latestPeriodBoundary?.before else { return nil }
 
-        // Crashes, restarts and new anti-entropy (the periodic repair of losses) also affect the
-        // latencies. Their effect would be mistaken for that of the change.
-        let hasAntiEntropyStartedSince = change.antiEntropyStart > earlier.start
-        guard !hasAntiEntropyStartedSince, !faultLog.hasCrashOrRestart(after: earlier.start)
-        else { return nil }
+        // New anti-entropy, a crash or a restart also affects the latencies. That would be mistaken
+        // for an effect of the settings.
+        if antiEntropyStart > earlier.start { return nil }
+        if faultLog.hasCrashOrRestart(after: earlier.start) { return nil }
 
         // Values that have met a fault are usually left out. But if the rate of loss has changed,
         // they are precisely its effect.
         let periods = Pair(baseline: earlier, changed: currentPeriod)
         let isAboutLoss = periods.differs { $0.scenario.network.loss }
-        let sides = periods.map {
-            ComparedValues(isAboutLoss ? .all : .undisturbed, of: $0, in: self, snapshot)
+        let sides = periods.map { period in
+            isAboutLoss
+                ? ComparedValues(allIn: period, of: self, snapshot)
+                : ComparedValues(undisturbedIn: period, of: self, snapshot)
         }
 
-        let isSteady = sides.both.allSatisfy { hasSteadyLoad($0) }
+        let areBothSteady = sides.both.allSatisfy { hasSteadyLoad($0) }
         // A side has an `origin` only if it consists of a single value.
         let hasSameOrigin = sides.baseline.origin != nil && !sides.differs { $0.origin }
-        guard isSteady || hasSameOrigin else { return nil }
+        guard areBothSteady || hasSameOrigin else { return nil }
         return sides
     }
 
-    /// Returns true if `side` has the load with which the run began, its clients send at random
-    /// times, and at least as many of its values have finished spreading as there are nodes.
+    /// Returns true if `side` is a fair sample of a steady load: the one with which the run began.
     private func hasSteadyLoad(_ side: ComparedValues) -> Bool {
         let initialLoad = scenario.workload
-        // Clients send to the nodes in turn, so fewer values would leave out some origins.
-        let finishedCount = side.valueCount - side.backlog.spreadingValueCount
-        return initialLoad.sendsAtRandomTimes && side.scenario.workload == initialLoad
-            && finishedCount >= side.scenario.nodeCount
+        guard side.scenario.workload == initialLoad else { return false }
+
+        // Clients that send at random times do not wait for earlier values to spread, so their load
+        // is the same under fast and slow settings.
+        guard initialLoad.sendsAtRandomTimes else { return false }
+
+        // Clients send to the nodes in turn, so fewer values than nodes leave out some origins.
+        let finishedValueCount = side.valueCount - side.backlog.spreadingValueCount
+        return finishedValueCount >= side.scenario.nodeCount
     }
 }

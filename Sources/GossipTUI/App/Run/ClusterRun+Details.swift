@@ -80,7 +80,7 @@ extension ClusterRun {
         let hasCompleteValue = period.propagation.count != 0
         if !hasCompleteValue {
             details.firstValues = ComparedValues(
-                .all, of: period, in: history.run, state.run.cluster.snapshot)
+                allIn: period, of: history.run, state.run.cluster.snapshot)
         }
     }
 
