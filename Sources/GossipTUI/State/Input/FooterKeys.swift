@@ -59,7 +59,7 @@ struct FooterKeys {
     }
 
     /// Returns the footer without the key of `action`.
-    private func hiding(_ action: Action) -> FooterKeys { relabeling(action, nil) }
+    func hiding(_ action: Action) -> FooterKeys { relabeling(action, nil) }
 
     /// Returns `bindings`, with the entries of `words` in place of their usual words.
     func applyingWords(_ bindings: [KeyBinding]) -> [KeyBinding] {

@@ -33,7 +33,8 @@ extension LatencyPane {
     /// True if the stable latency and another measure are both given. The full pane does that for
     /// runs that are rated by the clients' reads: Fly.io's challenges, and tests of real programs.
     private var showsTwoMeasures: Bool {
-        (isChallengeLoad || hasVerdict) && !isBrief && areTrueLatenciesKnown
+        (isChallengeLoad || figureOptions.hasVerdict) && !figureOptions.isBrief
+            && areTrueLatenciesKnown
     }
 
     /// Returns the label of a line of quantiles, padded so that the lines of two measures align.
@@ -63,16 +64,16 @@ extension LatencyPane {
     /// Returns the quantiles of the histogram, and the number of deliveries that a fault delayed.
     private func quantilesAndLateCount(width: Int) -> StyledText {
         // "Median" in a lesson's text means the true median, and that of the deliveries differs.
-        let medianWouldContradictLesson = isInLesson && measure == .delivery
+        let medianWouldContradictLesson = figureOptions.isInLesson && measure == .delivery
         // `omitsMedian` is set while a median could pass for the answer to a lesson's question.
-        let showsOnlyMaximum = omitsMedian || medianWouldContradictLesson
+        let showsOnlyMaximum = figureOptions.omitsMedian || medianWouldContradictLesson
         let figures =
             showsOnlyMaximum
             ? maximum(of: latencies)
             : fittingQuantiles(of: latencies, after: .label(ownName(width: width)), width: width)
 
         let lateCount = snapshot.statistics.lateDeliveryCount
-        guard measure == .delivery, lateCount > 0, !isInLesson else { return figures }
+        guard measure == .delivery, lateCount > 0, !figureOptions.isInLesson else { return figures }
         let late = StyledText("\(lateCount.grouped) late", .lagging)
         // The count is dropped if it does not fit, but the figures always stay.
         return .joining([figures, late], by: ", ", within: max(width, figures.columns))
@@ -82,7 +83,7 @@ extension LatencyPane {
     private func ownName(width: Int) -> String {
         if showsTwoMeasures && width >= Self.minColumnsForName { return Self.name(of: measure) }
         // Without its name, a stable median would pass for the true median of a lesson's text.
-        return isInLesson && measure == .stable ? "stable " : ""
+        return figureOptions.isInLesson && measure == .stable ? "stable " : ""
     }
 
     // MARK: Before there are quantiles
@@ -96,7 +97,7 @@ extension LatencyPane {
 
     /// A line such as `5 deliveries blocked`; nil if no delivery of the first values is blocked.
     private var blockedDeliveriesWarning: StyledText? {
-        guard let progress = progressOfFirstValues else { return nil }
+        guard let progress = figureOptions.progressOfFirstValues else { return nil }
         let blocked = progress.backlog.blocked
         guard blocked.deliveryCount > 0 else { return nil }
         return StyledText("\(deliveries(in: blocked)) \(progress.blockedDeliveriesWord)", .lagging)
@@ -104,7 +105,7 @@ extension LatencyPane {
 
     /// A line such as `12 deliveries pending`; nil if none are, or if enough values have finished.
     private var pendingDeliveriesLine: StyledText? {
-        guard let progress = progressOfFirstValues else { return nil }
+        guard let progress = figureOptions.progressOfFirstValues else { return nil }
         let pending = progress.backlog.pending
         guard pending.deliveryCount > 0, !progress.hasEnoughFinishedValues else { return nil }
         return .label("\(deliveries(in: pending)) pending")
@@ -153,7 +154,7 @@ extension LatencyPane {
 
         // The verdict already counts the lost values, and a second count could differ. So say only
         // that the line `stable` may include them, whereas the line `true` does not.
-        if hasVerdict { return StyledText("lost values are only in stable", .fail) }
+        if figureOptions.hasVerdict { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }
         let detailed = groups.map(\.text).joined(separator: ", ")

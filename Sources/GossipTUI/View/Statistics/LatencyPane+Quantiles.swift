@@ -16,19 +16,24 @@ extension LatencyPane {
         var isTight = false
     }
 
+    /// True if the line begins with the mean.
+    var showsMean: Bool { figureOptions.measuresDeliveries && measure == .delivery }
+
     /// Returns `start`, followed by as many quantiles as fit into `width`, and at least by the
     /// maximum.
     func fittingQuantiles(
         of latencies: LatencyHistogram, after start: StyledText = .empty, width: Int
     ) -> StyledText {
-        if showsMean, let text = lineWithMean(start, latencies, width: width) { return text }
+        if showsMean, let line = lineWithMean(of: latencies, after: start, width: width) {
+            return line
+        }
 
         let detailedForms: [Form] = [
             Form(percents: [50, 95, 99]), Form(percents: [50, 95]),
             Form(percents: [50, 95], isTight: true),
         ]
         let medianForms: [Form] = [Form(percents: [50]), Form(percents: [50], isTight: true)]
-        for form in isBrief ? medianForms : detailedForms + medianForms {
+        for form in figureOptions.isBrief ? medianForms : detailedForms + medianForms {
             let text = start + quantiles(form.percents, of: latencies, isTight: form.isTight)
             if text.columns <= width { return text }
         }
@@ -36,12 +41,12 @@ extension LatencyPane {
     }
 
     /// Returns the mean and as many quantiles as fit after `start`; nil if not even p95 fits.
-    private func lineWithMean(_ start: StyledText, _ latencies: LatencyHistogram, width: Int)
-        -> StyledText?
-    {
+    private func lineWithMean(
+        of latencies: LatencyHistogram, after start: StyledText, width: Int
+    ) -> StyledText? {
         let mean = StyledText.label("mean ") + .metric(latencies.meanMilliseconds?.whole ?? "—")
-        let lines = [[50, 95, 99], [50, 95], [95]].map {
-            start + .joining([mean, quantiles($0, of: latencies)])
+        let lines = [[50, 95, 99], [50, 95], [95]].map { percents in
+            start + .joining([mean, quantiles(percents, of: latencies)])
         }
         let tight =
             start + .joining([mean, quantiles([95], of: latencies, isTight: true)], by: " ")
@@ -60,9 +65,7 @@ extension LatencyPane {
     ) -> StyledText {
         let parts = (percents + [100]).map { percent -> StyledText in
             let name = Self.name(ofPercentile: percent)
-            let latency = latencies.quantile(Double(percent) / 100).map {
-                removesJitter ? snapshot.roundedToWholeHops($0) : $0
-            }
+            let latency = latencies.quantile(Double(percent) / 100).map(shownTime)
             return .label("\(name) ") + .metric(latency?.wholeMilliseconds ?? "—")
         }
         return isTight ? .joining(parts, by: " ") : .joining(parts) + .label(" ms")
@@ -77,7 +80,14 @@ extension LatencyPane {
         }
     }
 
-    /// True if times may be rounded to whole hops, such as 612 ms to 600 ms. Stable latencies are
-    /// not multiples of a hop, and challenges and verdicts count the jitter.
-    private var removesJitter: Bool { measure != .stable && !isChallengeLoad && !hasVerdict }
+    /// Returns a measured time as the line shows it. The network adds a little random delay, so six
+    /// hops of 100 ms may take 603 ms. That is usually shown as 600 ms.
+    private func shownTime(_ measured: TimeSpan) -> TimeSpan {
+        // The measure `stable` is timed by the clients' reads, which do not fall on whole hops.
+        if measure == .stable { return measured }
+
+        // A run that passes or fails a test is judged by its exact times.
+        let isRunJudged = isChallengeLoad || figureOptions.hasVerdict
+        return isRunJudged ? measured : snapshot.roundedToWholeHops(measured)
+    }
 }

@@ -25,23 +25,8 @@ struct LatencyPane: Pane {
     var earlierRun: EarlierRun?
     /// The measure that the user has chosen; nil to let the scenario decide.
     var chosenMeasure: LatencyMeasure?
-
-    // MARK: Inputs of `figureLines` and `summary`
-
-    /// True if real nodes (programs under test) have got their verdict.
-    var hasVerdict = false
-    /// True to show only the median and the maximum of the histogram's own measure.
-    var isBrief = false
-    /// True if the pane stands beside a lesson's text.
-    var isInLesson = false
-    /// True to give only the maximum of the histogram: the median of a lesson's few values could
-    /// pass for the answer to its open question.
-    var omitsMedian = false
-    /// True if the statistics count per delivery, and not per client operation.
-    var measuresDeliveries = false
-    /// The progress of the values sent under the present settings; nil once one of them has reached
-    /// every node.
-    var progressOfFirstValues: ComparedValues?
+    /// The options for the lines of figures below the histogram.
+    var figureOptions = LatencyFigureOptions()
 
     // MARK: The histogram
 
@@ -54,15 +39,14 @@ struct LatencyPane: Pane {
     /// The samples of the outline; nil if there is no earlier run.
     var earlierLatencies: LatencyHistogram? { earlierRun?.statistics.latencies(measure) }
 
-    /// True unless a value is *hidden*: real nodes passed it on, but it cannot be found in their
-    /// messages. Only the clients' reads then show its arrival, which leaves the stable latency.
+    /// True unless a value is *hidden*. The arrivals at real nodes (programs under test) are read
+    /// from their messages, and a hidden value has reached a node without appearing in them. The
+    /// stable latency needs only the clients' reads, so it is known even then.
     var areTrueLatenciesKnown: Bool { !snapshot.hasHiddenValues }
 
-    /// True if the run has the cluster and the load of Fly.io's challenges that limit latency.
+    /// True if the run has the cluster and the load of Fly.io's challenges, standard tests
+    /// that limit the stable latency.
     var isChallengeLoad: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
-
-    /// True if the figures begin with the mean.
-    var showsMean: Bool { measuresDeliveries && measure == .delivery }
 
     var title: String { title(within: .max) }
 
@@ -79,9 +63,9 @@ struct LatencyPane: Pane {
 
         let earlierLatencies = earlierLatencies
         let hasSamples = latencies.count > 0 || earlierLatencies != nil
-        // The placeholder is about complete values, so deliveries get an empty chart instead.
-        guard hasSamples || measure == .delivery else {
-            return canvas.write(placeholder, wrappedIn: area)
+        // The notice is about values that reach every node, so it does not suit `delivery`.
+        if !hasSamples && measure != .delivery {
+            return canvas.write(noCompleteValueNotice, wrappedIn: area)
         }
 
         // Without room for the chart and one line below it, show the lines alone.
@@ -102,17 +86,15 @@ struct LatencyPane: Pane {
     }
 
     /// The text in place of the chart if values are hidden. A single one is probably 0, which some
-    /// JSON libraries omit. Several suggest that we look in the wrong fields.
+    /// JSON libraries omit. Several suggest that we look in the wrong fields of the messages.
     private var hiddenValuesNotice: String {
-        // The outcomes of messages (useful or redundant) count as known up to one hidden value.
-        let isSingleValueHidden = snapshot.areOutcomesKnown
-        return isSingleValueHidden
-            ? "Unknown: one value was not found in the messages. Is a 0 left out?"
-            : "Unknown: some values were not found in the messages. See --value-keys."
+        snapshot.hasSeveralHiddenValues
+            ? "Unknown: some values were not found in the messages. See --value-keys."
+            : "Unknown: one value was not found in the messages. Is a 0 left out?"
     }
 
     /// The text in place of a chart without samples.
-    private var placeholder: String {
+    private var noCompleteValueNotice: String {
         let since = snapshot.statistics.since > .zero ? " since the last change" : ""
         return "No value\(since) has reached every node"
             + (snapshot.phase == .finished ? "." : " yet.")
@@ -122,15 +104,16 @@ struct LatencyPane: Pane {
 extension LatencyPane {
     /// Creates the pane for a cluster, as the mode, the preferences and the view ask for it.
     init(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
-        let hasNoSteadyLoad = cluster.snapshot.scenario.workload.rate == 0
         self.init(
             snapshot: cluster.snapshot, scale: preferences.latencyScale,
             earlierRun: cluster.details.earlierRun,
             chosenMeasure: preferences.measure(of: cluster, in: mode),
-            hasVerdict: cluster.realNodes?.verdict != nil, isBrief: view == .map,
-            isInLesson: mode.traits.isNarrated,
-            omitsMedian: mode.traits.withholdsAnswer && hasNoSteadyLoad,
-            measuresDeliveries: cluster.measuresDeliveries,
-            progressOfFirstValues: cluster.details.firstValues)
+            figureOptions: LatencyFigureOptions(cluster, mode, in: view))
     }
+}
+
+extension ClusterSnapshot {
+    /// True if more than one value is hidden. The snapshot has no count of them, but the second
+    /// hidden value is what clears `areOutcomesKnown`.
+    fileprivate var hasSeveralHiddenValues: Bool { !areOutcomesKnown }
 }

@@ -2,9 +2,12 @@ import Drawing
 import Engine
 
 /// The places of the statistics view's panes on the screen: two columns, or three on a wide screen.
-/// The *main pane* is the one that the user has asked for.
+///
+/// Each pane has a *claim* on rows. If a column is too short for all its claims, the earlier ones
+/// have priority. The *main pane* is the one that the user has asked for.
 extension StatisticsView {
-    /// The narrowest screen on which the trade-off chart fits beside other panes.
+    /// The narrowest screen on which the trade-off chart, which plots messages against latency for
+    /// various settings, fits beside other panes.
     private static let minColumnsForTradeOff = 96
 
     static func layOut(_ layout: inout ScreenLayout) {
@@ -13,10 +16,14 @@ extension StatisticsView {
             return layout.fillWithMainPane()
         }
 
-        // If rows are short, earlier panes of a column have priority. Running points of the
-        // trade-off chart fills the table, which must not displace the map that shows those runs.
         let claims = Claims(in: layout)
-        let mapAndTable = isTradeOffMain ? [claims.map, claims.table] : [claims.table, claims.map]
+
+        // From the trade-off chart, the user tries out settings and watches them on the map. Each
+        // new topology lengthens the table of topologies, so the map then has priority over it.
+        let mapAndTable =
+            isTradeOffMain
+            ? [claims.map, claims.topologyTable] : [claims.topologyTable, claims.map]
+
         if layout.isWide {
             let left = [claims.latency, claims.traffic]
             let middle = [claims.path, claims.value, claims.tradeOff]
@@ -34,10 +41,11 @@ extension StatisticsView {
     private struct Claims {
         let latency: PaneClaim
         let traffic: PaneClaim
-        /// The table of topologies.
-        let table: PaneClaim
+        /// The table of the topologies that the user has tried.
+        let topologyTable: PaneClaim
+        /// The reasons why the run has passed or failed.
         let verdict: PaneClaim
-        /// The spread of the followed value over all nodes.
+        /// The spread of one selected value over all nodes.
         let value: PaneClaim
         /// The time that a value took for each hop of one route.
         let path: PaneClaim
@@ -47,34 +55,39 @@ extension StatisticsView {
         init(in layout: ScreenLayout) {
             let content = layout.content
 
-            // In a run that broadcasts no values, the latency pane shows the nodes' replies.
-            let broadcastsValues = content.replyPaneRows == nil
+            // A run that broadcasts no values has a pane of the nodes' replies in this place.
             if let replyRows = content.replyPaneRows {
                 latency = PaneClaim(.latency, rows: min(max(2, replyRows), 12))
             } else {
                 latency = PaneClaim(.latency, rows: 8, weight: 3)
             }
-            value = PaneClaim(.value, rows: broadcastsValues ? 6 : 0, weight: 2)
+            value = PaneClaim(.value, rows: content.broadcastsValues ? 6 : 0, weight: 2)
             path = PaneClaim(.path, rows: content.hasPathPane ? PathPane.rows.usual : 0, weight: 1)
 
-            // Statistics per delivery of a value need more rows, for a table of message kinds.
+            // Traffic is counted per client operation, unless the run `measuresDeliveries` of
+            // values to nodes. The pane then needs more rows, for a table of message kinds.
             traffic = PaneClaim(.traffic, rows: content.measuresDeliveries ? 8 : 4, weight: 1)
 
             let maxTableRows = max(4, layout.body.rows / 4)
-            table = PaneClaim(.topologies, rows: min(content.topologyRows, maxTableRows))
+            topologyTable = PaneClaim(.topologies, rows: min(content.topologyRows, maxTableRows))
 
-            // The verdict explains the result that the bar below the header shows.
+            // The verdict appears together with the bar that announces the run's outcome.
             let hasOutcomeBar = content.outcomeRows > 0
             verdict = PaneClaim(.challenge, rows: hasOutcomeBar ? content.verdictRows : 0)
 
-            // The trade-off chart counts per client operation, so statistics per delivery include
-            // it only if the user asks.
-            let wantsChart =
-                (content.hasTradeOff && !content.measuresDeliveries)
-                || content.mainPane == .tradeOff
-            let hasRoomForChart = layout.columns >= minColumnsForTradeOff
-            let showsChart = broadcastsValues && wantsChart && hasRoomForChart
-            tradeOff = PaneClaim(.tradeOff, rows: showsChart ? 14 : 0, weight: 2)
+            tradeOff = PaneClaim(.tradeOff, rows: showsTradeOff(in: layout) ? 14 : 0, weight: 2)
         }
+    }
+
+    /// Returns true if the trade-off chart is one of the panes.
+    private static func showsTradeOff(in layout: ScreenLayout) -> Bool {
+        let content = layout.content
+        guard content.broadcastsValues, layout.columns >= minColumnsForTradeOff else {
+            return false
+        }
+        if content.mainPane == .tradeOff { return true }
+
+        // The chart counts per client operation, which does not suit a run that counts deliveries.
+        return content.hasTradeOff && !content.measuresDeliveries
     }
 }

@@ -11,29 +11,18 @@ enum StatisticsView: DashboardView {
 
     // MARK: Panes
 
-    /// The factories that make each pane from the dashboard's state. A `name` replaces the label of
-    /// the pane on a small screen, unless it is nil.
+    /// The factories that make each pane from the dashboard's state.
     static let panes = [
-        PaneFactory(
-            .latency,
-            smallScreenLabel: { cluster in cluster.snapshot.hasSpreadingWorkload ? nil : "replies" }
-        ) { state, _ in latencyOrRepliesPane(in: state) },
+        PaneFactory(.latency, smallScreenLabel: repliesLabel) { state, _ in
+            latencyOrRepliesPane(in: state)
+        },
         PaneFactory(.traffic) { state, _ in
             TrafficPane(
                 snapshot: state.run.cluster.snapshot,
                 measuresDeliveries: state.run.cluster.measuresDeliveries)
         },
-        // A simulated cluster is judged by challenges. Real nodes, which are programs under test,
-        // get advice on their mistakes instead.
-        PaneFactory(
-            .challenge, smallScreenLabel: { cluster in cluster.realNodes == nil ? nil : "advice" }
-        ) {
-            state, _ in
-            guard let nodes = state.run.cluster.realNodes else {
-                return ChallengePane(
-                    snapshot: state.run.cluster.snapshot, challenges: state.challenges)
-            }
-            return VerdictPane(nodes: nodes, keys: state.keys)
+        PaneFactory(.challenge, smallScreenLabel: adviceLabel) { state, _ in
+            challengeOrAdvicePane(in: state)
         },
         PaneFactory(.topologies) { state, _ in
             TopologiesPane(state.run.exploration.topologies, of: state.run.cluster)
@@ -64,6 +53,25 @@ enum StatisticsView: DashboardView {
             ?? LatencyPane(run.cluster, run.mode, state.preferences, in: run.views.current)
     }
 
+    /// Returns the label of a latency pane that shows replies; nil to keep the usual label.
+    private static func repliesLabel(for cluster: ClusterState) -> String? {
+        cluster.snapshot.hasSpreadingWorkload ? nil : "replies"
+    }
+
+    /// Returns a simulated cluster's results in the challenges, which are standard tests. Real
+    /// nodes, which are programs under test, get advice on their mistakes instead.
+    private static func challengeOrAdvicePane(in state: DashboardState) -> any Pane {
+        guard let nodes = state.run.cluster.realNodes else {
+            return ChallengePane(snapshot: state.run.cluster.snapshot, challenges: state.challenges)
+        }
+        return VerdictPane(nodes: nodes, keys: state.keys)
+    }
+
+    /// Returns the label of a challenge pane that shows advice; nil to keep the usual label.
+    private static func adviceLabel(for cluster: ClusterState) -> String? {
+        cluster.realNodes == nil ? nil : "advice"
+    }
+
     // MARK: Keys
 
     /// The keys for selecting a point of the Pareto front: the settings in the trade-off chart that
@@ -88,10 +96,9 @@ enum StatisticsView: DashboardView {
             .display(.histogram(nil)), .selection(.slowestValue), .display(.nextLatencyScale),
         ]
 
-        guard showsFront(in: state) else { return FooterKeys(actions: actions, words: [:]) }
-
-        // Enter runs the selected point instead of opening the menu. Nil removes the menu's entry.
-        return FooterKeys(actions: actions, words: [.menu(.open): nil])
+        // While the front is shown, Enter runs the selected point instead of opening the menu.
+        let footer = FooterKeys(actions: actions)
+        return showsFront(in: state) ? footer.hiding(.menu(.open)) : footer
     }
 
     static func action(for key: Key, in state: DashboardState) -> Action? {

@@ -5,8 +5,10 @@ import Engine
 /// The chart of `TradeOffPane`: its points, their signs and labels, and the ranges of its axes.
 ///
 /// A *combination* is a set of settings that the search has tried. The *Pareto front* consists of
-/// the combinations that no other beats in both messages and latency. The chart `showsLimits` if it
-/// is about the cluster and load of the challenges, standard tests that limit both figures.
+/// the combinations that no other beats in both messages and latency.
+///
+/// The *challenges* are standard tests that limit both figures. A chart about their cluster and
+/// load marks those limits (`showsLimits`).
 extension TradeOffPane {
     /// The narrowest chart whose label of the best point also names its settings.
     private static let minColumnsForLongLabel = 60
@@ -65,6 +67,8 @@ extension TradeOffPane {
     }
 
     private func chart(columns: Int) -> TradeOffChart {
+        // The true latency is the time until the last node has a value. The challenges limit the
+        // stable latency, an estimate of it from the clients' reads.
         let latency = showsLimits ? "stable latency" : "true latency"
         let captions = ["messages per operation, \(latency) in ms", "messages per operation"]
         let isNarrow = columns < Self.minColumnsForLongLabel
@@ -105,31 +109,33 @@ extension TradeOffPane {
         switch layer {
         case .dominated: return search.dominatedPoints.map { TradeOffChart.Point($0) }
         case .front:
+            // The search lists only the front's combinations, and mere positions for the others.
             let front = search.combinations
             return front.filter { $0 != best && $0 != selected }
-                .map { Self.point(at: $0.tradeOff, label: $0.label, priority: .usual) }
+                .map { Self.foregroundPoint(at: $0.tradeOff, label: $0.label, priority: .usual) }
         case .best:
             guard let best, best != selected else { return [] }
             let label = isNarrow ? "best" : "best: \(best.label)"
-            return [Self.point(at: best.tradeOff, label: label, priority: .high)]
+            return [Self.foregroundPoint(at: best.tradeOff, label: label, priority: .high)]
         case .selected:
             guard let selected else { return [] }
             let label = selected == best ? "best: \(selected.label)" : selected.label
-            return [Self.point(at: selected.tradeOff, label: label, priority: .absolute)]
+            return [Self.foregroundPoint(at: selected.tradeOff, label: label, priority: .absolute)]
         case .run:
             guard let currentRunTradeOff else { return [] }
             let nodeCount = snapshot.scenario.nodeCount
-            let differsFromFront = hasFront && nodeCount != searchedNodeCount
-            let label = differsFromFront ? "now, \(nodeCount) nodes" : "now"
-            return [Self.point(at: currentRunTradeOff, label: label, priority: .high)]
+            let wasOtherSizeSearched = hasFront && nodeCount != searchedNodeCount
+            let label = wasOtherSizeSearched ? "now, \(nodeCount) nodes" : "now"
+            return [Self.foregroundPoint(at: currentRunTradeOff, label: label, priority: .high)]
         }
     }
 
     /// Returns a labelled point that is drawn on top of the dominated points.
-    private static func point(
+    private static func foregroundPoint(
         at tradeOff: TradeOff, label: String, priority: TradeOffChart.Point.LabelPriority
     ) -> TradeOffChart.Point {
         var point = TradeOffChart.Point(tradeOff, label: label)
+        // The chart draws this rank last, so the current run gets it too, even off the front.
         point.rank = .front
         point.labelPriority = priority
         return point

@@ -12,8 +12,19 @@ import Text
 ///  2,781/s ▂▃▅▅▆▅▅▆▇▆▅▅▅▆▅
 /// ```
 ///
-/// That is the usual form. A run that has no values, or that `measuresDeliveries`, gets the form
-/// *by kind* instead, which centres on a table of the traffic by kind of message.
+/// The first line is the *headline*, with the cost of the run. The bar divides the messages by
+/// their *outcomes*, and the last line is the rate. Further details appear if there is room.
+///
+/// That is the usual form. The form *by kind* puts a table of the kinds of message before the rate,
+/// however few the rows, and has another cost in its headline:
+///
+/// ```
+///  4.87 duplicates per node
+///  (the bar of outcomes and its legend)
+///  kind       messages    bytes
+///  push          5,874   752 MB  ■■■■■■■■
+///  2,781/s ▂▃▅▅▆▅▅▆▇▆▅▅▅▆▅
+/// ```
 struct TrafficPane: Pane {
     let snapshot: ClusterSnapshot
     /// True if the statistics count per delivery of a value to a node, and not per operation.
@@ -26,34 +37,43 @@ struct TrafficPane: Pane {
     /// when the number gains a digit.
     private static let minRateColumns = 9
 
-    private var statistics: RunFigures { snapshot.statistics }
+    var statistics: RunFigures { snapshot.statistics }
 
     /// True if the pane has the form by kind.
-    private var isByKind: Bool { !snapshot.protocolState.hasValues || measuresDeliveries }
+    private var isByKind: Bool {
+        switch costUnit {
+        case .messagesPerOperation, .messagesPerValue: false
+        case .duplicatesPerNode, .messagesSent: true
+        }
+    }
 
     var title: String { "traffic ── messages between nodes" + statistics.sinceNote }
 
     func summary(within columns: Int) -> StyledText {
-        if isByKind { return .joining([byKindHeadline, lost, rateText], within: columns) }
-        guard let headline else { return .faint("after a few values") }
+        guard let cost = costText else { return .faint("after a few values") }
+        if isByKind { return .joining([cost, lostText, rateText], within: columns) }
+
+        let headline = StyledText.joining([cost, lostText])
         return .joining([headline, usefulShare] + perValueDetail + [rateText], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        if isByKind { return drawByKind(on: &canvas, in: area) }
-        drawUsualForm(on: &canvas, in: area)
+        guard let cost = costText else {
+            let text = "This pane will show the messages per client operation, after a few values."
+            return canvas.write(text, wrappedIn: area)
+        }
+        if isByKind {
+            drawByKind(cost: cost, on: &canvas, in: area)
+        } else {
+            drawUsualForm(cost: cost, on: &canvas, in: area)
+        }
     }
 
     // MARK: The two forms
 
-    private func drawUsualForm(on canvas: inout Canvas, in area: Rect) {
-        guard let headline else {
-            let text = "This pane will show the messages per client operation, after a few values."
-            return canvas.write(text, wrappedIn: area)
-        }
-
+    private func drawUsualForm(cost: StyledText, on canvas: inout Canvas, in area: Rect) {
         var rest = area
-        canvas.append([headline], to: &rest)
+        canvas.append([.joining([cost, lostText])], to: &rest)
         canvas.append(outcomeLines(columns: area.columns), to: &rest)
 
         // Each detail gets a line, as long as that leaves a row for the rate.
@@ -68,9 +88,9 @@ struct TrafficPane: Pane {
         drawRate(on: &canvas, in: rest)
     }
 
-    private func drawByKind(on canvas: inout Canvas, in area: Rect) {
+    private func drawByKind(cost: StyledText, on canvas: inout Canvas, in area: Rect) {
         var rest = area
-        canvas.append([.joining([byKindHeadline, lost], within: area.columns)], to: &rest)
+        canvas.append([.joining([cost, lostText], within: area.columns)], to: &rest)
         canvas.append(outcomeLines(columns: area.columns), to: &rest)
         canvas.append(kindTable.lines(columns: area.columns, rows: rest.rows), to: &rest)
         drawRate(on: &canvas, in: rest)
@@ -80,96 +100,12 @@ struct TrafficPane: Pane {
         KindTable(statistics.traffic, under: snapshot.scenario.broadcastProtocol.rule)
     }
 
-    // MARK: The headline
-
-    /// The headline of the usual form: `27.8 messages per operation  1,015 lost`, or the same per
-    /// value. Nil before there are enough values.
-    private var headline: StyledText? {
-        if isHeadlinePerValue, let count = messagesPerValue {
-            return .joining([Self.perValue(count), lost])
-        }
-        guard let cost = OperationCost(snapshot) else { return nil }
-        return .joining([.metric(cost.text) + .label(" messages per operation"), lost])
-    }
-
-    /// The headline of the form by kind: the duplicates per node or, in a run without values, the
-    /// messages sent.
-    private var byKindHeadline: StyledText {
-        snapshot.protocolState.hasValues ? snapshot.duplicatesText : snapshot.sentText
-    }
-
-    /// True if the messages per value replace those per operation in the headline.
-    private var isHeadlinePerValue: Bool { areBothCostsEquivalent && messagesPerValue != nil }
-
-    /// True if the messages per value and the messages per operation measure the same thing: every
-    /// operation is a broadcast, and no steady load keeps some values spreading.
-    private var areBothCostsEquivalent: Bool {
-        let hasSteadyLoad = snapshot.scenario.workload.sendsAtRandomTimes
-        let traffic = statistics.traffic
-        return !hasSteadyLoad && traffic.operationCount == traffic.broadcastCount
-    }
-
-    /// The messages per value; nil until some value has finished spreading.
-    private var messagesPerValue: Double? { snapshot.valueOnceSpread(.messagesPerValue) }
-
-    private static func perValue(_ count: Double) -> StyledText {
-        .metric(count.withOneDecimal) + .label(" messages per value")
-    }
+    // MARK: Details
 
     /// The number of dropped messages, in the style of a cut link; empty if there are none.
-    private var lost: StyledText {
+    private var lostText: StyledText {
         let count = statistics.traffic.droppedCount
         return count == 0 ? .empty : StyledText("\(count.grouped) lost", .cut)
-    }
-
-    // MARK: Outcomes and details
-
-    /// True if the protocol has values, and the workload spreads them. Otherwise every message
-    /// would have the same outcome, "control", so outcomes are not shown.
-    private var spreadsValues: Bool {
-        snapshot.protocolState.hasValues && snapshot.hasSpreadingWorkload
-    }
-
-    /// Returns the bar that divides the messages by their outcomes, and its legend.
-    private func outcomeLines(columns: Int) -> [StyledText] {
-        guard spreadsValues else { return [] }
-        guard snapshot.areOutcomesKnown else {
-            return "Outcomes unknown: some values were not found in the messages."
-                .wrapped(to: columns, style: .label)
-        }
-        return outcomeBar.lines(columns: columns)
-    }
-
-    /// The bar of outcomes: plain numbers of messages in the form by kind, and otherwise in the
-    /// unit of the headline.
-    private var outcomeBar: TrafficBar {
-        let outcomes = statistics.traffic.outcomes
-        if isByKind { return TrafficBar(counts: outcomes) }
-
-        // The bar takes whole numbers, so it gets tenths of a message to keep one decimal.
-        if isHeadlinePerValue, let tenths = snapshot.outcomesPerValue(scale: 10) {
-            return TrafficBar(counts: tenths, divisor: 10)
-        }
-
-        var bar = TrafficBar(counts: outcomes, divisor: statistics.traffic.operationCount)
-        if ChallengeLimits.areMeant(for: snapshot.scenario) {
-            bar.limits = ChallengeLimits.all.map(\.messagesPerOperation).sorted()
-        }
-        return bar
-    }
-
-    /// The share of useful messages, which stands in for the bar in a single line.
-    private var usefulShare: StyledText {
-        let outcomes = statistics.traffic.outcomes
-        guard spreadsValues, snapshot.areOutcomesKnown, outcomes.total > 0 else { return .empty }
-        let percent = 100 * Double(outcomes[.useful]) / Double(outcomes.total)
-        return .metric("\(percent.whole) %") + .label(" useful")
-    }
-
-    /// The messages per value, unless the headline gives them or they are not known yet.
-    private var perValueDetail: [StyledText] {
-        guard !isHeadlinePerValue, let count = messagesPerValue else { return [] }
-        return [Self.perValue(count)]
     }
 
     /// The bytes per operation and per message, and the values per message.
@@ -211,13 +147,5 @@ struct TrafficPane: Pane {
         let newest = Array(statistics.sentPerQuarterSecond.suffix(chart.columns))
         ColumnChart(heights: newest, peak: newest.max() ?? 0).draw(
             on: &canvas, in: chart, style: .bar)
-    }
-}
-
-extension ClusterSnapshot {
-    /// The cost of a run without values: `4,800 messages sent`.
-    var sentText: StyledText {
-        let count = statistics.traffic.serverSendCount
-        return .metric(count.grouped) + .label(count == 1 ? " message sent" : " messages sent")
     }
 }
