@@ -3,18 +3,33 @@ import Formats
 
 /// The help texts of `maelstrom-broadcast`, a node for the test harness Maelstrom.
 ///
-/// The texts often name two defaults, because options are applied to one of two protocols:
+/// The node starts from a base protocol, and applies the user's options on top of it. The texts
+/// often name two defaults, one for each of these bases:
 ///
-/// - The *default node* (the preset `default-node`): a hub distributes the values in batches every
-///   100 ms, and *anti-entropy*, a periodic exchange between nodes, repairs losses.
-/// - A *plain flood*: each node forwards new values to its neighbours at once, with no repair.
-///   `--topology`, `--batch-interval` and `--gossip-mode push` each select it.
+///     base           spreads values       batch interval   anti-entropy (periodic repair)
+///     default node   through one hub      100 ms           vectors
+///     plain flood    along the topology   0 ms             none
 ///
-/// `NodeOptions` has the exact rule. "The article" is Lakshya Singh's "Efficient Gossip in
-/// Distributed Systems", which this project implements. The challenges 3a to 3e are Fly.io's
-/// standard broadcast tests.
+/// The options also choose the base. The first row that matches wins:
+///
+///     the options include                                   base
+///     a preset or `--protocol`                              the one that they name
+///     `--gossip-mode vectors`, which a flood cannot use     default node
+///     another `--gossip-mode`, or `--topology`              plain flood
+///     one for spreading or repair that a flood cannot use   default node
+///     one that it can use, such as `--batch-interval`       plain flood
+///     none of these                                         default node
+///
+/// So `--gossip-mode push` gives a flood with anti-entropy added. `--gossip-interval` alone keeps
+/// the default node, because a plain flood has no anti-entropy whose interval it could set.
+///
+/// "The article" is Lakshya Singh's "Efficient Gossip in Distributed Systems", which this project
+/// implements. The challenges 3a to 3e are Fly.io's standard broadcast tests.
 extension MaelstromBroadcast {
     /// The command's name, and the description of how it behaves.
+    ///
+    /// Its paragraph on neighbours matters to a flood, but not to the hub. "Until then" means until
+    /// Maelstrom's `topology` message, which suggests the neighbours, has arrived.
     static let configuration = CommandConfiguration(
         commandName: "maelstrom-broadcast",
         abstract:
@@ -43,20 +58,25 @@ extension MaelstromBroadcast {
             """,
         version: Release.description)
 
-    /// The content of `--help`: example commands, the options to list, and the texts and defaults
-    /// that differ from those of the simulator, with which the node shares its options.
+    /// The commands with which `--help` begins.
+    private static let examples = [
+        "maelstrom-broadcast",
+        "maelstrom-broadcast blog-heap-batched",
+        "maelstrom-broadcast default-node --batch-interval 200ms",
+        "maelstrom-broadcast --topology heap --batch-interval 50ms --gossip-mode push",
+    ]
+
+    /// The content of `--help`. The node shares its options with the simulator, so `summaries` and
+    /// `defaults` hold just the texts that differ for the node.
     ///
-    /// "(default: hub; flood with --topology)" means: `hub` in the default node, but `flood` once
-    /// `--topology` is given. Each text lists the *other* options that switch its default.
+    /// Read "(default: 100ms; 0ms with --topology)" as: 100 ms in the default node, but 0 ms if
+    /// `--topology` has changed the base.
     static let shortHelp = ShortHelp(
-        [
-            "maelstrom-broadcast", "maelstrom-broadcast blog-heap-batched",
-            "maelstrom-broadcast default-node --batch-interval 200ms",
-            "maelstrom-broadcast --topology heap --batch-interval 50ms --gossip-mode push",
-        ],
+        examples,
         options: [
             "protocol", "topology", "fanout", "batch-interval", "gossip-mode", "preset", "data-dir",
-        ], takesScenario: true,
+        ],
+        takesScenario: true,
         summaries: [
             "protocol": """
             A built-in protocol, such as hub or acked-flood, or a Python file. (default: hub; \

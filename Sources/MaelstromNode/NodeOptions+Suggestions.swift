@@ -3,7 +3,7 @@ import Formats
 
 /// The command lines that the node suggests in its errors and warnings, after "Try:".
 ///
-/// A node that followed advice on a single option could still lose values in a partition. So each
+/// Advice on a single option could leave a node that loses values in a partition. So each
 /// suggestion is a whole command with a *tested repair*: anti-entropy (a periodic exchange of
 /// values) that is tested to deliver all missed values before Maelstrom's final reads. There are
 /// two:
@@ -12,6 +12,9 @@ import Formats
 /// - The tested push: every second, each node sends all its values to four random peers. These
 ///   pushes alone reach every node in time, so they can be added to the user's *design*, which is
 ///   the preset, protocol or topology that the user has named.
+///
+/// If the user names no design, the other options imply one. No options mean the default node, but
+/// some, such as `--batch-interval` or `--gossip-mode push`, switch to a flood.
 ///
 /// For example:
 ///
@@ -48,17 +51,14 @@ extension NodeOptions {
         // These options may be the subject of an error, so skip any that the protocol refuses.
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
-        // Drop a topology that has no effect. Gossip with neighbours would use it, but may need
-        // too many rounds.
+        // Leave out a topology that the protocol ignores.
         let isTopologyUnused = scenario.unusedTopologyRemark != nil
         if namesTopology, isTopologyUnused {
             return removing(["topology"]).withTestedRepair
         }
 
-        // First choice: no added push. Without a design, an option such as `--batch-interval`
-        // selects a flood that the user has not asked for, so try it on the default node.
-        let leavesDesignOpen = hasSpreadingOrRepairOption && !namesPresetProtocolOrTopology
-        let withoutPush = leavesDesignOpen ? withDefaultPreset : self
+        // First choice: options that have a tested repair already.
+        let withoutPush = preferringDefaultNode
         if withoutPush.hasTestedRepair { return withoutPush }
 
         // Second choice: the protocol that runs now, plus the tested push.
@@ -66,11 +66,20 @@ extension NodeOptions {
         return withPush
     }
 
+    /// These options, applied to the default node if they might otherwise imply a flood. For
+    /// example, `--batch-interval 200ms` becomes `default-node --batch-interval 200ms`.
+    private var preferringDefaultNode: NodeOptions {
+        let namesDesign = namesPresetProtocolOrTopology
+        let mayImplyFlood = !namesDesign && hasSpreadingOrRepairOption
+        return mayImplyFlood ? withDefaultPreset : self
+    }
+
     /// Returns these options with the tested push in place of their own anti-entropy.
     private func addingTestedPush() throws -> NodeOptions {
-        // `--gossip-mode push` selects a flood unless a preset or protocol is named. To keep the
-        // default node, name it first.
-        try withDefaultPresetIfImplied.removing(Self.repairSettings).adding(Self.pushArguments)
+        // If these options run the default node without naming it, name it now. Otherwise the added
+        // `--gossip-mode push` would switch them to a flood.
+        let sameProtocol = withDefaultPresetIfImplied
+        return try sameProtocol.removing(Self.repairSettings).adding(Self.pushArguments)
     }
 
     /// True if the node accepts these options, and then runs one of the two tested repairs.
@@ -80,7 +89,8 @@ extension NodeOptions {
         // declared dead.
         if scenario.detectsFailures { return false }
 
-        // The push was tested with peers from the whole cluster, not only from the neighbours.
+        // The push needs peers from the whole cluster. Between neighbours alone, it may take too
+        // many rounds.
         let chosen = scenario.broadcastProtocol
         if chosen.antiEntropy == Self.testedPush { return !chosen.gossipsWithNeighbors }
 
@@ -107,12 +117,14 @@ extension NodeOptions {
     ///    `--topology heap --gossip-interval 2s`, the suggestion is the heap with that push.
     /// 2. Each built-in protocol in turn, unless the user has named a protocol.
     /// 3. The options without the `refused` settings.
+    ///
+    /// Steps 1 and 2 try each design as it is, and then with batches of 50 ms, because some
+    /// settings, such as `--send-empty-batches`, need batches.
     func correction(for refused: [GivenSetting]) -> NodeOptions? {
         let otherProtocols = namesProtocol ? [] : BareWord.protocolNames
         let designs = [self] + otherProtocols.compactMap { try? adding(["--protocol", $0]) }
 
         for design in designs {
-            // Some settings, such as `--send-empty-batches`, need batches.
             let withBatches = try? design.adding(["--batch-interval", "50ms"])
             let candidates = [design, withBatches].compactMap { $0?.withTestedRepair }
             if let options = candidates.first(where: { $0.runsWithoutIgnoring(refused) }) {
