@@ -42,19 +42,17 @@ extension RunOutcome {
         return true
     }
 
-    /// Returns true if `operand` has a value, or if it is known that there was nothing to measure.
+    /// Returns true if `operand` has a value, or a reading of nil, "nothing to measure". A metric
+    /// of the fixed list that is nil counts as unmeasured until it has such a reading.
     package func hasMeasured(_ operand: Quantity) -> Bool {
-        if readings.keys.contains(operand.readingKey) { return true }
-
-        let isInFixedList = value(of: operand) != nil
-        return isInFixedList
+        readings.keys.contains(operand.readingKey) || value(of: operand) != nil
     }
 
     /// Returns the operands that have yet to be measured for `quantities`.
     private func unmeasured(among quantities: [Quantity]) -> [Quantity] {
         let operands = quantities.flatMap(\.operands)
-        // If values have missed some nodes, a goal reads a variant of each latency, in which a miss
-        // is infinitely late. That variant must be measured too.
+        // `quantityForGoal` usually returns the operand itself. For a latency of an invalid run, it
+        // returns a variant in which a missed node is infinitely late, and both must be measured.
         let needed = operands.flatMap { operand in [operand, quantityForGoal(operand)] }
         return needed.filter { !hasMeasured($0) }
     }
@@ -68,7 +66,7 @@ extension Quantity {
 
     /// True if the report on a finished run has the value.
     fileprivate var isInReport: Bool {
-        // A sample needs a look at the running cluster.
+        // A sample is read from the running cluster, which the report does not keep.
         if case .sample = metric.formula { return false }
         // A sweep's report does not count the messages for each value separately.
         if metric.subject == .valueCosts { return false }

@@ -1,14 +1,15 @@
 /// A small summary of a `RunReport`. It is kept of each run where many runs are compared: in a
 /// series (one scenario under many seeds), a sweep (many scenarios) or a race.
 ///
-/// A run *ends early* if its script stops it before it can be judged. It gets no verdict then, and
-/// `isValid` means "not judged invalid". That gives four cases:
+/// `isValid` means only "not judged invalid". A run *ends early* if its script stops it before it
+/// can be judged, so such a run is valid. It has still failed if it had a *stopped value*, one that
+/// some node lacks and no node spreads any more:
 ///
 ///     the run                                  isValid   endsEarly   hasFailed
 ///     passed                                   true      false       false
 ///     did not pass                             false     false       true
-///     ended early, with nothing wrong so far   true      true        false
-///     ended early, but a value was stuck       true      true        true
+///     ended early, without a stopped value     true      true        false
+///     ended early, with a stopped value        true      true        true
 ///
 /// An outcome is made from a report, or read from a file of earlier runs, which stores less.
 public struct RunOutcome: Hashable, Sendable {
@@ -21,9 +22,10 @@ public struct RunOutcome: Hashable, Sendable {
     public let isValid: Bool
     /// True if the scenario's script ended the run before it could be judged.
     package var endsEarly = false
-    /// True if the run ended early with a value stuck: some node lacked it, and it had stopped
-    /// spreading.
+    /// True if the run ended early with a value that some node lacked and no node spread any more.
     package var hasStoppedValues = false
+    /// True if the run was judged invalid, or ended early with a stopped value.
+    package var hasFailed: Bool { !isValid || hasStoppedValues }
 
     /// The values of `Metric.storedInOutcomes`, in that order. An element is nil if there was
     /// nothing to measure, or if the run comes from a file without it.
@@ -53,8 +55,8 @@ public struct RunOutcome: Hashable, Sendable {
 
     /// Creates an outcome, calling `value` for each metric of `Metric.storedInOutcomes`.
     ///
-    /// A call that ends in `{ _ in 10 }` also fits the public `init(seed:digest:isValid:value:)`,
-    /// which the compiler is told to prefer.
+    /// A public initializer differs only in its closure, which takes a `RunFigure`. If a call fits
+    /// both, `@_disfavoredOverload` makes the compiler choose the public one.
     @_disfavoredOverload
     package init(seed: UInt64, digest: UInt64, isValid: Bool, measuring value: (Metric) -> Double?)
     {
@@ -82,9 +84,6 @@ public struct RunOutcome: Hashable, Sendable {
         neededForcedHealing = report.forcedHealing != nil
         hasOnlyFinalReads = report.hasOnlyFinalReads
     }
-
-    /// True if the run is invalid, or had already failed to spread a value when it ended early.
-    package var hasFailed: Bool { !isValid || hasStoppedValues }
 
     /// Returns the value of `quantity`; nil if it is neither stored nor among the `readings`.
     package func value(of quantity: Quantity) -> Double? {
@@ -151,7 +150,7 @@ extension [RunOutcome] {
     /// The runs that have a verdict, because they did not end early.
     package var withVerdict: [RunOutcome] { filter { !$0.endsEarly } }
 
-    /// The protocol's own metrics that any of the runs lists.
+    /// The metrics that the runs' protocols define themselves, without duplicates.
     package var protocolMetrics: [Metric] {
         var metrics: [ProtocolMetric] = []
         for entry in lazy.flatMap(\.protocolMetrics.entries) where !metrics.contains(entry.metric) {

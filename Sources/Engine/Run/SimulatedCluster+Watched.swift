@@ -1,13 +1,16 @@
-/// A simulation as the cluster behind a `WatchedRun`. The main job here is to build the
-/// `ClusterSnapshot` that the dashboard draws, including the state that the trace lacks.
+/// Lets the dashboard watch a simulation. The main job here is to build the `ClusterSnapshot` that
+/// it draws. Besides the measurements, a snapshot shows the simulator's own state: messages in
+/// flight, active faults, pending batches and the state of the protocol.
 extension SimulatedCluster: WatchedCluster {
+    /// The scenario at the start of the run.
     var scenario: Scenario { simulation.initialScenario }
+    /// The scenario with the changes of settings made since.
     var current: Scenario { simulation.currentScenario }
     var digest: UInt64 { simulation.digest.value }
     var measurements: Measurements { simulation.measurements }
     var watchLog: WatchLog { simulation.watchLog }
     var neighbors: [[NodeID]] { simulation.neighborLists }
-    var valueStates: ValueStates { valueStates(inFlight: nil) }
+    var valueStates: ValueStates { valueStates() }
 
     /// Returns the nodes that hold `value`. A durable node keeps its own clients' values on disk.
     /// It counts as a holder even if it has restarted and has yet to load them.
@@ -65,28 +68,38 @@ extension SimulatedCluster: WatchedCluster {
         let monitored = monitoredCluster(for: snapshot)
         snapshot.protocolState = monitor.state(of: monitored)
 
-        // The map draws `snapshot.neighbors`, which so far are the scenario's topology. Two kinds
-        // of protocols replace them with the links that their nodes have chosen.
+        // The map draws `snapshot.neighbors`, which so far are the links of the scenario's
+        // topology. Some protocols replace them with links that their nodes have chosen.
         let broadcastProtocol = current.broadcastProtocol
-        let chosenLinks = snapshot.protocolState.links
         let isPythonFile = broadcastProtocol.traits.file != nil
         if isPythonFile {
-            // Try to recognize a topology, such as a ring, so that the dashboard can name it. The
-            // links of nodes that are down count here, so a crash does not change the name.
-            let linksOfAllNodes = monitor.links(in: monitored)
-            let recognized = overlayOfChosenOrUsedLinks(chosen: linksOfAllNodes)
-            snapshot.observedOverlay = recognized
-            snapshot.ignoresTopology = broadcastProtocol.fileIgnoresTopology
-
-            if let chosenLinks {
-                snapshot.neighbors = chosenLinks
-            } else if let recognized {
-                // The nodes choose no links, but their messages have revealed a topology.
-                snapshot.neighbors = recognized.neighbors(nodeCount: current.nodeCount)
-            }
-        } else if let chosenLinks, broadcastProtocol.routing == .fixedTopology(current.overlay) {
+            addTopologyOfPythonFile(to: &snapshot, linksOfAllNodes: monitor.links(in: monitored))
+        } else if let chosenLinks = snapshot.protocolState.links,
+            broadcastProtocol.routing == .fixedTopology(current.overlay)
+        {
             // The protocol runs on the topology for which it is made, such as `hub` on a star.
             snapshot.neighbors = chosenLinks
+        }
+    }
+
+    /// Adds the topology of a protocol that the user has written in Python. Its nodes may choose
+    /// links, or just send to any node.
+    ///
+    /// `linksOfAllNodes` are the chosen links; nil if there are none. They include those of nodes
+    /// that are down, so that a crash does not change which topology is recognized.
+    private func addTopologyOfPythonFile(
+        to snapshot: inout ClusterSnapshot, linksOfAllNodes: [[NodeID]]?
+    ) {
+        // Try to recognize a topology, such as a ring, so that the dashboard can name it. Without
+        // chosen links, the links that messages have used are examined.
+        let recognized = overlayOfChosenOrUsedLinks(chosen: linksOfAllNodes)
+        snapshot.observedOverlay = recognized
+        snapshot.ignoresTopology = current.broadcastProtocol.fileIgnoresTopology
+
+        if let linksToDraw = snapshot.protocolState.links {
+            snapshot.neighbors = linksToDraw
+        } else if let recognized {
+            snapshot.neighbors = recognized.neighbors(nodeCount: current.nodeCount)
         }
     }
 
@@ -94,12 +107,13 @@ extension SimulatedCluster: WatchedCluster {
     private func monitoredCluster(for snapshot: ClusterSnapshot) -> MonitoredCluster {
         let ledger = measurements.ledger
         let states = snapshot.valueStates
-        let lastChange = snapshot.statistics.since
+        let lastSettingsChange = snapshot.statistics.since
 
         // For its statistics, the monitor may read further back than the snapshot's recent values.
         let newestFirst = (0..<ledger.valueCount).suffix(Self.maxMonitoredValues).reversed()
         let spreadsSinceChange = newestFirst.lazy.map(ValueID.init)
-            .filter(ledger.isAccepted).map(ledger.spread).prefix { $0.acceptedAt >= lastChange }
+            .filter(ledger.isAccepted).map(ledger.spread)
+            .prefix { $0.acceptedAt >= lastSettingsChange }
 
         var cluster = simulation.monitoredCluster(nodes)
         cluster.recentValues = snapshot.recentValues

@@ -9,69 +9,6 @@
 /// limit the messages per operation and the *stable latency*: the time that a value takes to
 /// spread, as Maelstrom estimates it from the clients' reads.
 public struct SweepReport: Sendable {
-    /// A scenario and its runs, which differ only in their seeds.
-    public struct Combination: Sendable {
-        /// The scenario, with the seed of the first run.
-        public let scenario: Scenario
-        /// The runs, by ascending seeds.
-        public let outcomes: [RunOutcome]
-
-        /// Creates a combination from the runs of `scenario`, in any order.
-        public init(scenario: Scenario, outcomes: [RunOutcome]) {
-            self.outcomes = outcomes.sorted { $0.seed < $1.seed }
-            self.scenario = scenario.seeded(self.outcomes.first?.seed ?? scenario.seed)
-        }
-
-        /// True if there are runs and none of them is invalid.
-        public var isValid: Bool { !outcomes.isEmpty && outcomes.allSatisfy(\.isValid) }
-
-        /// True if there are runs and none has failed. This is stricter than `isValid`: a run that
-        /// ended early counts as valid, but has failed if a missing value had already stopped
-        /// spreading.
-        private var isFreeOfFailures: Bool {
-            !outcomes.isEmpty && !outcomes.contains(where: \.hasFailed)
-        }
-
-        /// Returns the mean of `quantity` over the runs in which it is known and finite.
-        package func mean(of quantity: Quantity) -> MeanEstimate {
-            MeanEstimate(of: outcomes.compactMap { value(of: quantity, in: $0) })
-        }
-
-        /// Returns the number of runs that have the quantities of both `axes`.
-        package func measuredCount(by axes: Axes) -> Int {
-            outcomes.count { value(of: axes.x, in: $0) != nil && value(of: axes.y, in: $0) != nil }
-        }
-
-        /// True if no run has failed, and all have the quantities of both `axes`.
-        package func isComparable(by axes: Axes) -> Bool {
-            isFreeOfFailures && measuredCount(by: axes) == outcomes.count
-        }
-
-        /// Returns the value of `quantity`, whose operands may be settings or results of the run;
-        /// nil if it is unknown or not finite.
-        private func value(of quantity: Quantity, in outcome: RunOutcome) -> Double? {
-            let value = quantity.value { operand in
-                operand.metric.setting(in: scenario) ?? outcome.value(of: operand)
-            }
-            guard let value, value.isFinite else { return nil }
-            return value
-        }
-
-        package func result(in challenge: BroadcastChallenge) -> ChallengeResult {
-            challenge.result(of: outcomes, in: scenario)
-        }
-
-        /// Returns the number of runs that stay below `limits`.
-        public func count(within limits: ChallengeLimits) -> Int {
-            outcomes.count { $0.isWithin(limits) }
-        }
-
-        /// True if there are runs and all of them stay below `limits`.
-        public func isWithin(_ limits: ChallengeLimits) -> Bool {
-            !outcomes.isEmpty && count(within: limits) == outcomes.count
-        }
-    }
-
     /// The two quantities by which combinations are compared.
     package struct Axes: Hashable, Sendable {
         package let x: Quantity
@@ -83,7 +20,7 @@ public struct SweepReport: Sendable {
         }
     }
 
-    /// The combinations, in the order of reports.
+    /// The combinations, in the order in which they are listed to the user.
     public let combinations: [Combination]
     /// The axes that the user has chosen; nil for the default `axes`.
     package var chosenAxes: Axes?
@@ -102,29 +39,27 @@ public struct SweepReport: Sendable {
 
     // MARK: Challenges
 
-    /// True if the sweep has the default axes, and every scenario has the cluster and load of 3d
-    /// and 3e, so that their limits apply.
+    /// True if the limits of 3d and 3e apply: every scenario has their cluster and load, and the
+    /// sweep has the default axes.
     public var isChallenge: Bool {
         !combinations.isEmpty && chosenAxes == nil
             && combinations.allSatisfy { ChallengeLimits.areMeant(for: $0.scenario) }
     }
 
-    /// The challenges in which the combinations are judged:
-    ///
-    /// * both 3d and 3e, if `isChallenge` holds and the user has chosen no challenge, or only among
-    ///   these two;
-    /// * otherwise, those that the user has chosen.
+    /// The challenges in which the combinations are judged: those that the user has chosen. Where
+    /// the limits of 3d and 3e apply, it is both of these, unless the user has chosen another one.
     package var challenges: [BroadcastChallenge] {
         let chosen = BroadcastChallenge.all.filter(chosenChallenges.values.contains)
-        guard chosen.allSatisfy(\.is3dOr3e), isChallenge else { return chosen }
-        return BroadcastChallenge.withLimits
+        let hasChosenAnother = chosen.contains { !$0.is3dOr3e }
+        if !hasChosenAnother, isChallenge { return BroadcastChallenge.withLimits }
+        return chosen
     }
 
     /// Returns true if `combination` takes part in `challenge`. A combination that was made for one
     /// challenge takes part in no other, except that 3d and 3e accept each other's combinations.
     package func takesPart(_ combination: Combination, in challenge: BroadcastChallenge) -> Bool {
-        guard let own = chosenChallenges[combination.scenario.seeded(0)] else { return true }
-        return own == challenge || (own.is3dOr3e && challenge.is3dOr3e)
+        guard let chosen = chosenChallenges[combination.scenario.seeded(0)] else { return true }
+        return chosen == challenge || (chosen.is3dOr3e && challenge.is3dOr3e)
     }
 
     // MARK: Trade-offs
@@ -142,8 +77,8 @@ public struct SweepReport: Sendable {
 
     /// The Pareto front: indices in `combinations`, by ascending x. O(c log c) for c combinations.
     ///
-    /// It holds the comparable combinations that are not dominated. A combination dominates another
-    /// if its mean is lower on one of the `axes`, and higher on neither.
+    /// It holds the combinations that no other dominates, by a mean that is lower on one of the
+    /// `axes` and higher on neither. Combinations with a failed or unmeasured run are left out.
     public var front: [Int] { front(among: Array(combinations.indices)) }
 
     /// Returns the Pareto front of some combinations on the `axes`, by ascending x.
@@ -197,15 +132,6 @@ public struct SweepReport: Sendable {
         }
         return candidates.min { $0.cost < $1.cost }?.combination
     }
-}
-
-/// Shorthands for the two quantities that challenges limit, whatever the report's axes are.
-extension SweepReport.Combination {
-    /// The number of runs that measured both messages per operation and stable latencies.
-    public var measuredCount: Int { outcomes.count(where: \.isMeasured) }
-
-    /// True if no run has failed, and all have measured those two quantities.
-    public var isComparable: Bool { isFreeOfFailures && measuredCount == outcomes.count }
 }
 
 extension BroadcastChallenge {

@@ -1,3 +1,27 @@
+/// The part that a value plays in the mean *cost per value*, the number of messages that it takes
+/// to spread one value. The mean covers the finished values since some start time.
+private enum CostStatus {
+    /// The value was accepted before the start, or not at all. It is not part of the mean.
+    case outOfScope
+    /// It has caused only some of its messages. It is left out, or it would lower the mean.
+    case spreading
+    /// It has reached all live nodes, and they have had time to forward it. It counts as
+    /// finished.
+    case settled
+    /// It has stopped, is blocked, or waits for a repair. It counts as finished too, because it may
+    /// stay so and keep costing messages for a long time.
+    case stranded
+
+    /// The form in which `CostLog.meanCost` takes the status.
+    var role: CostLog.ValueRole {
+        switch self {
+        case .outOfScope: .excluded
+        case .spreading: .spreading
+        case .settled, .stranded: .finished
+        }
+    }
+}
+
 /// The statistics that the dashboard shows, computed in the same way for simulated and real nodes:
 /// the cost per value, and which nodes hold which values.
 extension WatchedCluster {
@@ -25,11 +49,11 @@ extension WatchedCluster {
         // The last nodes to learn a value still forward it with their next batch. So a value has
         // caused all its messages only if it reached those nodes at least one batch interval ago.
         let batchInterval = current.broadcastProtocol.batching.interval ?? .zero
-        let deadline = now - batchInterval
+        let oneBatchAgo = now - batchInterval
 
         func status(of value: ValueID) -> CostStatus {
             guard ledger.wasAccepted(value, since: start) else { return .outOfScope }
-            if ledger.hasCompleted(value, by: deadline) { return .settled }
+            if ledger.hasCompleted(value, by: oneBatchAgo) { return .settled }
 
             // If the state is unknown, as with real nodes, a cut is taken to strand the value.
             let state = states.state(of: value)
@@ -41,8 +65,11 @@ extension WatchedCluster {
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
             role: { status(of: $0).role })
 
-        let doValuesComeSingly = !current.workload.sendsAtRandomTimes
-        if phase == .operating, doValuesComeSingly {
+        // Redundant copies are normally averaged over all values. Unless values come in a random
+        // stream, that mean dips as each one begins: after a first value with 40 copies, the second
+        // halves it to 20. So while clients operate, a steadier figure is set to replace that mean.
+        let isRandomStream = current.workload.sendsAtRandomTimes
+        if phase == .operating, !isRandomStream {
             cost?.redundantCopiesPerValue = redundantCopiesPerValue(of: traffic, status: status)
         }
         return cost
@@ -50,9 +77,6 @@ extension WatchedCluster {
 
     /// Returns the redundant copies per value of `traffic`, without the values whose copies may
     /// still be arriving; nil if no value remains.
-    ///
-    /// A mean over all values would dip whenever one begins: if the first value has caused 40
-    /// copies, it drops to 20 at the start of the second.
     private func redundantCopiesPerValue(
         of traffic: TrafficCounts, status: (ValueID) -> CostStatus
     ) -> Double? {
@@ -60,14 +84,15 @@ extension WatchedCluster {
 
         // Copies keep arriving after the last node has a value. So while the clients broadcast, the
         // newest value is left out until the next one begins.
-        let isNextValueDue = current.workload.rate > 0
+        let areClientsBroadcasting = current.workload.rate > 0
 
-        // Only the `newestValues` have counts of their own, which can be taken out of the total.
+        // The log counts copies separately only for its `newestValues`, so only these can be taken
+        // out of the total.
         let leftOut = log.newestValues.map(ValueID.init).filter { value in
             switch status(value) {
             case .outOfScope: false
             case .spreading: true
-            case .settled, .stranded: isNextValueDue && value.index == log.newestValues.last
+            case .settled, .stranded: areClientsBroadcasting && value.index == log.newestValues.last
             }
         }
 
@@ -79,8 +104,8 @@ extension WatchedCluster {
     // MARK: Holders
 
     /// Returns the accepted values in ascending ranges, where the same nodes hold all values of a
-    /// range. In a simulation, the oldest values that every live node holds form one range. Of the
-    /// other values, only the newest `limit` are included.
+    /// range. In a simulation, the first range has the oldest values that are *complete*, that is,
+    /// held by every live node. Of the other values, only the newest `limit` are included.
     func heldRanges(limit: Int) -> [HeldRange] {
         let ledger = measurements.ledger
 
@@ -89,9 +114,9 @@ extension WatchedCluster {
         let completeCount = isSimulated ? min(ledger.firstPossiblyIncomplete, ledger.valueCount) : 0
         var ranges: [HeldRange] = []
         if completeCount > 0 {
-            // Only live nodes count as holders, so all complete values have the same holders.
-            let liveNodes = ledger.holders(of: ValueID(0))
-            ranges = [HeldRange(values: 0...completeCount - 1, holders: liveNodes)]
+            // These values all have the same holders, so the first one can stand for the rest.
+            let holders = ledger.holders(of: ValueID(0))
+            ranges = [HeldRange(values: 0...completeCount - 1, holders: holders)]
         }
 
         for index in max(completeCount, ledger.valueCount - limit)..<ledger.valueCount
@@ -99,27 +124,5 @@ extension WatchedCluster {
             ranges.add(spread(of: ValueID(index)))
         }
         return ranges
-    }
-}
-
-/// The part that a value plays in the mean cost per value since some start time.
-private enum CostStatus {
-    /// The value was accepted before the start, or not at all. It is not part of the mean.
-    case outOfScope
-    /// It has caused only some of its messages. It is left out, or it would lower the mean.
-    case spreading
-    /// It has reached all live nodes, and they have had time to forward it. It counts.
-    case settled
-    /// It has stopped, is blocked, or waits for a repair. It counts, because it may keep costing
-    /// messages for a long time.
-    case stranded
-
-    /// The form in which `CostLog.meanCost` takes the status.
-    var role: CostLog.ValueRole {
-        switch self {
-        case .outOfScope: .excluded
-        case .spreading: .spreading
-        case .settled, .stranded: .finished
-        }
     }
 }

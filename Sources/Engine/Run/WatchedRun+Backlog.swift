@@ -1,5 +1,6 @@
-/// The *undisturbed* values of a period: those that have met neither a fault nor a change of
-/// settings so far. A *period* is a part of a run that ends when the settings or the load change.
+/// The *undisturbed* values of a period: those that no fault has delayed so far, and that have not
+/// been spreading during a change of settings. A *period* is a stretch of a run, such as the time
+/// between two changes of settings. A *delivery* is the arrival of one value at one node.
 package struct UndisturbedValues: Hashable, Sendable {
     /// The number of these values, complete or not.
     package fileprivate(set) var count: Int
@@ -9,27 +10,27 @@ package struct UndisturbedValues: Hashable, Sendable {
     package fileprivate(set) var backlog = Backlog()
 }
 
-/// The deliveries that have not happened, for the dashboard's comparisons. A *delivery* is the
-/// arrival of one value at one node, and a value is *complete* once every live node holds it.
+/// The *backlog*, the deliveries that have not happened, for the dashboard's comparisons. A value
+/// is *complete* once every live node holds it. Until then, each live node that lacks it adds one
+/// delivery to the backlog, in the first of these groups that fits:
 ///
-/// A `Backlog` groups the live nodes that lack a value as follows:
-///
-///     the value has stopped for good                         missing
-///     no fault has delayed it on its way to the node         pending
-///     a fault delays it, but leaves a way open (a detour)    pending
-///     a fault delays it otherwise, or did so and has ended   blocked
+///     missing   the value has stopped for good
+///     pending   no fault has delayed the delivery, or the value can take a *detour* around one
+///     blocked   a fault has delayed it; it stays in this group even after the fault has ended
 extension WatchedRun {
     /// Returns the backlog of the values with the numbers `values`. `snapshot` must be that of this
     /// moment. O(incomplete values).
     ///
-    /// Of the `earlier` values, only the delayed deliveries are added. For example, if a partition
-    /// keeps an older value from three nodes, those three count for the time since the partition.
+    /// The `earlier` values add only their delayed deliveries. For example, a value may have begun
+    /// before a partition that now keeps it from three nodes. Those three deliveries then belong to
+    /// the backlog of the period that began with the partition.
     package func backlog(
         of values: Range<Int>, andDelaysOf earlier: Range<Int> = 0..<0, in snapshot: ClusterSnapshot
     ) -> Backlog {
         let hasBlockingFault = snapshot.hasBlockingFault
         var backlog = Backlog()
 
+        /// Returns the number of delayed nodes that the value can reach around the present faults.
         func detourCount(of value: IncompleteValue) -> Int {
             guard hasBlockingFault else { return 0 }
             let reachable = snapshot.valueStates.reachableNodes(of: value.entry)
@@ -52,25 +53,24 @@ extension WatchedRun {
         return backlog
     }
 
-    /// Returns the undisturbed values of `period`. `snapshot` must be that of this
-    /// moment. O(deliveries of incomplete values).
+    /// Returns the undisturbed values of `period`. `snapshot` must be that of this moment.
+    /// O(deliveries of incomplete values).
     package func undisturbedValues(of period: RunPeriod, in snapshot: ClusterSnapshot)
         -> UndisturbedValues
     {
-        // The period has already summed up the undisturbed values that are complete.
-        var undisturbed = UndisturbedValues(
-            count: period.timely.propagation.count,
-            deliveries: period.timely.deliveriesOfUndisturbedValues)
+        // Begin with the complete values, which the period has already summed up.
+        var undisturbed = period.completeUndisturbedValues
 
-        // An incomplete value that began under earlier settings has met their change.
+        // Add the incomplete values. Those from before the latest change of settings were spreading
+        // during it, so they are left out. For a period of earlier settings, that is all of them.
         let valuesOfPresentSettings = cluster.measurements.periods.firstValueOfSettings..<Int.max
         let candidates = period.values.clamped(to: valuesOfPresentSettings)
-
-        // This buffer has only the values that have had no late delivery so far.
-        let timelyLatencies = cluster.measurements.timelyLatencyBuffer
+        let latenciesOfUndelayedValues = cluster.measurements.timelyLatencyBuffer
 
         for value in incompleteValues(among: candidates, in: snapshot) {
-            guard value.delayedNodes.isEmpty, let latencies = timelyLatencies[value.entry.value]
+            // A fault must have delayed neither an outstanding delivery nor a past one.
+            guard value.delayedNodes.isEmpty,
+                let latencies = latenciesOfUndelayedValues[value.entry.value]
             else { continue }
 
             undisturbed.count += 1
@@ -111,6 +111,16 @@ extension WatchedRun {
                 delayedNodes: delayedNodes?.subtracting(down) ?? NodeSet(),
                 hasStopped: entry.state.hasStopped || snapshot.phase == .finished)
         }
+    }
+}
+
+extension RunPeriod {
+    /// The undisturbed values that every live node holds.
+    fileprivate var completeUndisturbedValues: UndisturbedValues {
+        // This histogram has one sample for each such value: its time to reach all live nodes.
+        let timesToAllNodes = timely.propagation
+        return UndisturbedValues(
+            count: timesToAllNodes.count, deliveries: timely.deliveriesOfUndisturbedValues)
     }
 }
 

@@ -1,9 +1,11 @@
 /// The messages of a run up to the moment shown, for the dashboard's sequence diagram and the
 /// details of a message.
 ///
-/// They come from the `MessageLog`, which keeps only the newest messages. A position in that log is
-/// the number of the event that sent a message. The messages of real nodes also get their bodies
-/// from the recording.
+/// They come from the `MessageLog`, which keeps only the newest messages. The messages of real
+/// nodes also get their bodies from the recording. There are two numberings:
+///
+///     eventNumber   the event that sent a message, which gives its position in the log
+///     number        counts only the messages between nodes; nil for a client's request or reply
 extension WatchedRun {
     private var log: MessageLog { cluster.watchLog.messages }
 
@@ -13,8 +15,7 @@ extension WatchedRun {
     /// True if older messages can be reached only by rewinding.
     package var hasForgottenMessages: Bool { log.isTruncated }
 
-    /// Returns the message with this number; nil if it is not sent yet, or too old. Messages
-    /// between nodes have numbers of their own, apart from the numbers of events.
+    /// Returns the message between nodes with this `number`; nil if it is not sent yet, or too old.
     package func message(number: Int) -> MessageRecord? {
         log[number: number].flatMap { withBodies([$0]).first }
     }
@@ -24,9 +25,10 @@ extension WatchedRun {
     package func messages(_ count: Int, from start: Int, _ filter: MessageFilter) -> [MessageRecord]
     {
         let (since, isMatch) = criteria(for: filter)
-        let firstPossibleMatch = log.firstEvent(since: since)
-        let first = max(start, firstPossibleMatch, firstShownEvent(for: filter))
-        return withBodies(log.records(count, from: first, where: isMatch))
+
+        // Skip the events that are too early to pass the filter, or too old to be shown.
+        let firstCandidate = max(log.firstEvent(since: since), firstShownEvent(for: filter))
+        return withBodies(log.records(count, from: max(start, firstCandidate), where: isMatch))
     }
 
     /// Returns the last `count` messages that pass `filter` and were sent before the event `end`.
@@ -40,15 +42,16 @@ extension WatchedRun {
         return withBodies(found.filter { $0.eventNumber >= firstShown })
     }
 
-    /// Returns the time for which the oldest value of a batch had waited at its sender; nil for
-    /// other messages, and if it is unknown.
+    /// Returns the time for which the first value listed in a batch had waited at its sender; nil
+    /// for other messages, and if it is unknown.
     package func batchWait(of record: MessageRecord) -> TimeSpan? {
         let isBetweenNodes = record.number != nil
         guard isBetweenNodes, record.content.kind == .dissemination,
-            let oldestValue = record.content.values.first
+            let firstValue = record.content.values.first
         else { return nil }
 
-        let arrivalAtSender = arrivals(of: oldestValue)?.arrivals.last {
+        // The wait began when the value last arrived at the sender.
+        let arrivalAtSender = arrivals(of: firstValue)?.arrivals.last {
             $0.node == record.source && $0.at <= record.sentAt
         }
         guard let arrivalAtSender else { return nil }
@@ -109,12 +112,12 @@ extension WatchedRun {
         let nodeCount = currentScenario.nodeCount
 
         let isMatch = { (record: MessageRecord) -> Bool in
-            let hasSource = nodes.contains(record.source)
-            let hasDestination = nodes.contains(record.destination)
-            // Services have the numbers after those of the nodes.
+            let isSourceSelected = nodes.contains(record.source)
+            let isDestinationSelected = nodes.contains(record.destination)
+            // Services have the IDs after those of the nodes.
             let isWithService = max(record.source, record.destination).index >= nodeCount
-            if isSingleNode || isWithService { return hasSource || hasDestination }
-            return hasSource && hasDestination
+            if isSingleNode || isWithService { return isSourceSelected || isDestinationSelected }
+            return isSourceSelected && isDestinationSelected
         }
         return (.zero, isMatch)
     }

@@ -8,9 +8,10 @@
 /// Names, units and defaults follow the options of Maelstrom, the test bench for distributed
 /// systems that the simulator models, where it has such options.
 public struct Scenario: Hashable, Sendable {
-    /// The number of nodes in the cluster; 1 or more.
+    /// The number of nodes in the cluster; 1 or more. Together with the `seed`, it decides which
+    /// nodes a fault such as `kill 30%` hits.
     public var nodeCount = 25 {
-        didSet { drawShares() }
+        didSet { chooseNodesOfPercentageFaults() }
     }
     /// The topology at the start: the links along which nodes disseminate values.
     ///
@@ -47,7 +48,7 @@ public struct Scenario: Hashable, Sendable {
     public var seed: UInt64 = 42 {
         didSet {
             overlay = overlay.seeded(seed)
-            drawShares()
+            chooseNodesOfPercentageFaults()
         }
     }
 
@@ -55,8 +56,8 @@ public struct Scenario: Hashable, Sendable {
     /// values flooded at once.
     public init() {}
 
-    /// True if the run ends once the gossip has converged. Without a time limit,
-    /// `workload.isUntilConverged` does not end the run.
+    /// True if the run ends once the gossip has converged. A run without a time limit is
+    /// open-ended: it goes on until it is stopped, even with `workload.isUntilConverged`.
     package var endsAtConvergence: Bool { workload.isUntilConverged && workload.timeLimit != nil }
 
     /// The commands that the cluster gets during the run; nil if there are none.
@@ -73,8 +74,9 @@ public struct Scenario: Hashable, Sendable {
         return timeLimit + recovery
     }
 
-    /// True if only the nodes that are live (not crashed) at the end must have the value. In any
-    /// other run, all nodes restart before the final reads.
+    /// True if only the nodes that are live (not crashed) at the end must have the value, as is
+    /// normal in a run that `endsAtConvergence`. In any other run, all nodes restart before the
+    /// final reads.
     package var convergesOnLiveNodes: Bool { endsAtConvergence && !workload.hasLegacyConvergence }
 
     /// True if clients send requests. With `--rate 0` they do not, unless the run spreads a single
@@ -89,7 +91,7 @@ public struct Scenario: Hashable, Sendable {
 
     /// Chooses the nodes again for the faults that name a percentage, such as `kill 30%`. Those
     /// nodes depend on `nodeCount` and `seed`.
-    private mutating func drawShares() {
+    private mutating func chooseNodesOfPercentageFaults() {
         for index in faults.indices { faults[index].drawShare(of: nodeCount, seed: seed) }
     }
 

@@ -3,9 +3,10 @@
 /// scenario also follows its script.
 ///
 /// A script keeps the commands as they were typed, and is the same for every seed. Each run
-/// *resolves* them for itself, which turns `30%` into particular nodes:
+/// *resolves* them for itself, in `Scenario.scriptedCommands`:
 ///
-///     Script.steps (ScriptCommand) -> Scenario.scriptedCommands (LiveCommand) -> the cluster
+///     as typed   a `ScriptCommand`, such as "kill 30 % of the nodes"
+///     resolved   a `LiveCommand`, which the cluster can carry out, such as "kill n2, n5 and n7"
 package struct Script: Hashable, Sendable {
     /// A command with its time. It is given after all events of that instant.
     package struct Step: Sendable {
@@ -31,12 +32,12 @@ package struct Script: Hashable, Sendable {
     /// run them all. A stored session may have ended between two events of one instant.
     package var eventCountAtEnd: Int?
     /// The time after which the run treats the faults of commands as permanent; nil if it never
-    /// does. After `kill 30%@0s` as the last command, the run need not wait for a restart.
+    /// does. A run that waits for a value to spread then stops waiting for those faults to end.
     ///
-    /// It is initially the time of the last step, but nil for a script with an `end`, such as a
-    /// stored session of the dashboard. That session kept waiting, because its user could still
-    /// heal the fault, and its replay must wait just as long. Likewise, `RunFile` sets nil when it
-    /// loads a session that did not treat its faults as permanent.
+    /// It is initially the time of the last step, since no later command can heal a fault. It is
+    /// nil for a script with an `end`, such as a stored session of the dashboard: the user could
+    /// have healed a fault at any time, so the session kept waiting, and its replay must do the
+    /// same. `RunFile` also sets nil when it loads a session that kept waiting.
     package var faultsPermanentAfter: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {
@@ -92,15 +93,14 @@ extension Scenario {
     }
 
     /// Returns the script for a variant of this run with the same seed. Each resolved command is
-    /// replaced by the result of `transform`, or left out if that is nil. The script's `text` stays
-    /// that of the original.
+    /// replaced by the result of `transform`, or left out if that is nil. The `text` stays that of
+    /// the original, so the two scripts compare as equal although their steps may differ.
     func script(transformedBy transform: (LiveCommand) -> LiveCommand?) -> Script? {
         var variant = script
         variant?.steps = scriptedCommands.compactMap { instant, command in
             transform(command).map { Script.Step(.fixed($0), at: instant) }
         }
-        // The variant may have other events, so the original's count of events does not apply to
-        // it.
+        // The variant may have other events, so the original's count does not apply.
         variant?.eventCountAtEnd = nil
         return variant
     }

@@ -29,6 +29,7 @@ protocol RunStatistics {
 }
 
 extension RunReport: RunStatistics {
+    var nodeCount: Int { participantCount }
     var missingAtAnyNodeCount: Int { propagation.incomplete.count }
 
     func latency(at share: Double) -> Double? { propagation.latencies[share]?.inMilliseconds }
