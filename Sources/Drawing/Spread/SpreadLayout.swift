@@ -218,7 +218,8 @@ struct SpreadLayout: Sendable {
         //     n3     n4
         let spacedHops = tree.hops.prefix(input.firstCompactHop)
         let firstCompactRank = spacedHops.reduce(0) { count, hop in count + hop.nodes.count }
-        let tidy = TidyTree(parents: parents, cells: cells, firstCovering: firstCompactRank)
+        let tidy = TidyTree(
+            parents: parents, cells: cells, coversChildren: { $0 >= firstCompactRank })
         return tidy.positions.map { Int($0) }
     }
 }

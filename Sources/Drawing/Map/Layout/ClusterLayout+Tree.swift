@@ -7,12 +7,15 @@
 ///   →0    →0       A "label" below a leaf stands for a link that has no line (`LinkLabel`).
 /// ```
 ///
-/// Positions are the top left cells of nodes, within `0...lastColumn` and `0...lastRow`. In a
-/// picture that is too small, nodes overlap; the caller then tries a smaller node `nodeSize`.
+/// Positions are the top left cells of nodes. In a picture that is too small, nodes overlap; the
+/// caller then tries a smaller `nodeSize`.
 extension ClusterLayout.Region {
     /// The last column and row in which a node can start and still be inside the picture.
-    private var lastColumn: Int { startColumnCount - 1 }
-    private var lastRow: Int { startRowCount - 1 }
+    private var lastStartColumn: Int { startColumnCount - 1 }
+    private var lastStartRow: Int { startRowCount - 1 }
+
+    /// The most layers of a "shallow" tree. A tree with more layers is "deep".
+    private static let maxShallowLayers = 3
 
     /// Returns the top left cells of the nodes of a tree with `arity` children per node.
     func tree(arity: Int) -> [Point] {
@@ -38,11 +41,11 @@ extension ClusterLayout.Region {
 
     // MARK: Rows
 
-    /// Entry i is the row of layer i. Spare rows go to the lower layers, whose links are the most
-    /// crowded.
+    /// Entry i is the row of layer i. In a deep tree, the rows that remain after an even division
+    /// go to the lower layers, whose links are the most crowded.
     private func rowsWithoutLabels(_ layers: [Range<Int>]) -> [Int] {
         let count = layers.count
-        let (step, spare) = lastRow.quotientAndRemainder(dividingBy: max(1, count - 1))
+        let (step, spare) = lastStartRow.quotientAndRemainder(dividingBy: max(1, count - 1))
         let isShallow = count <= Self.maxShallowLayers
         let layersShareRows = step <= 0
         if isShallow || layersShareRows {
@@ -61,14 +64,14 @@ extension ClusterLayout.Region {
     /// below, so that a low picture gets what matters most.
     private func rowsAboveLabels(_ layers: [Range<Int>], arity: Int) -> [Int] {
         let gapCount = layers.count - 1
-        var gaps = LayerGaps(count: gapCount, spare: max(0, lastRow - gapCount * nodeSize.rows))
+        var gaps = LayerGaps(
+            count: gapCount, spare: max(0, lastStartRow - gapCount * nodeSize.rows))
 
         // 1. The forks, from the bottom up. In a deep tree, the root's fork waits for step 4,
         //    because the root's links can also leave at its sides.
-        let forkRows = nodeSize.rows > 1 ? 2 : 1
         let isDeep = layers.count > Self.maxShallowLayers
         for index in (0..<gapCount).dropFirst(isDeep ? 1 : 0).reversed() {
-            gaps.widen(index, toAtLeast: forkRows)
+            gaps.widen(index, toAtLeast: minForkRows)
         }
 
         // 2. The labels below the last layer.
@@ -76,13 +79,14 @@ extension ClusterLayout.Region {
 
         // 3. The last gap: one row of fork, and the labels of any leaves in the layer above it.
         //    That layer has leaves only if the last layer is not full.
-        let nodeCountIfFull = arity * layers[layers.count - 1].lowerBound + 1
+        let nodesAboveLastLayer = layers[layers.count - 1].lowerBound
+        let nodeCountIfFull = arity * nodesAboveLastLayer + 1  // Their children, and the root.
         let isLastLayerFull = nodeCount == nodeCountIfFull
         let labelRows = isLastLayerFull ? 0 : LinkLabel.rows
         gaps.widen(gapCount - 1, toAtLeast: labelRows + 1)
 
         // 4. Taller forks.
-        gaps.growForks(upTo: Self.tallestFork, labelRows: labelRows)
+        gaps.growForks(upTo: Self.maxForkRows, labelRows: labelRows)
 
         // The rows that are still left centre the tree.
         var layerRows = [gaps.spare / 2]
@@ -92,9 +96,10 @@ extension ClusterLayout.Region {
         return layerRows
     }
 
-    private static let maxShallowLayers = 3
+    /// The rows that a fork gets before the labels get any: two between tall nodes, otherwise one.
+    private var minForkRows: Int { nodeSize.rows > 1 ? 2 : 1 }
     /// The most rows that a fork gets in a tree with labels.
-    private static let tallestFork = 7
+    private static let maxForkRows = 7
 
     // MARK: Columns
 
@@ -108,10 +113,10 @@ extension ClusterLayout.Region {
     /// the widest layer fits side by side, it is squeezed instead.
     private func columnsOfTree(_ layers: [Range<Int>], arity: Int) -> [Int] {
         let tree = TidyTree(nodeCount: nodeCount, arity: arity)
-        let fitsTidily = Double(lastColumn) >= tree.width * Double(separation)
+        let fitsTidily = Double(lastStartColumn) >= tree.width * Double(separation)
 
         let widestCount = layers.map(\.count).max() ?? 1
-        let widestLayerFits = lastColumn >= (widestCount - 1) * separation
+        let widestLayerFits = lastStartColumn >= (widestCount - 1) * separation
         if !fitsTidily, widestCount > 1, widestLayerFits {
             return squeezed(tree, layers, arity: arity)
         }
@@ -126,7 +131,7 @@ extension ClusterLayout.Region {
         let widest = layers.max { $0.count < $1.count } ?? 0..<1
         let origin = tree.positions[widest.lowerBound]
         let span = tree.positions[widest.upperBound - 1] - origin
-        let scale = min(Double(separation), Double(lastColumn) / span)
+        let scale = min(Double(separation), Double(lastStartColumn) / span)
         var across = tree.positions.map { Int((($0 - origin) * scale).rounded()) }
 
         for layer in layers.reversed() {
@@ -139,15 +144,15 @@ extension ClusterLayout.Region {
             }
 
             // Push nodes to the right until they are apart, then back from the right edge.
-            var least = 0
+            var minColumn = 0
             for node in layer {
-                across[node] = max(across[node], least)
-                least = across[node] + separation
+                across[node] = max(across[node], minColumn)
+                minColumn = across[node] + separation
             }
-            var most = lastColumn
+            var maxColumn = lastStartColumn
             for node in layer.reversed() {
-                across[node] = min(across[node], most)
-                most = across[node] - separation
+                across[node] = min(across[node], maxColumn)
+                maxColumn = across[node] - separation
             }
         }
         return across

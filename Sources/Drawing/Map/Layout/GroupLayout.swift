@@ -115,13 +115,13 @@ struct GroupLayout: Hashable {
     /// `nameColumns` is the width of the longest node name.
     static func nodeSize(in groups: [Group], nameColumns: Int) -> NodeSize? {
         NodeSize.sizesForNameColumns(nameColumns).first { size in
-            groups.allSatisfy { rowCount(of: $0.nodes.count, size, in: $0.areaForNames) != nil }
+            groups.allSatisfy { bestRowCount(of: $0.nodes.count, size, in: $0.areaForNames) != nil }
         }
     }
 
     /// Returns the number of rows for `count` nodes that leaves the fewest places empty, and of
     /// those the smallest; nil if there is no room.
-    private static func rowCount(of count: Int, _ size: NodeSize, in area: Rect) -> Int? {
+    private static func bestRowCount(of count: Int, _ size: NodeSize, in area: Rect) -> Int? {
         // Nodes are a column apart. The last node of a row needs no gap after it, hence `+ 1`.
         let maxPerRow = (area.columns + 1) / (size.columns + 1)
         // Tall nodes would merge without a gap.
@@ -129,23 +129,23 @@ struct GroupLayout: Hashable {
         let maxRows = (area.rows + gap) / (size.rows + gap)
         guard maxPerRow > 0, maxRows > 0, maxPerRow * maxRows >= count else { return nil }
 
-        // Both divisions round up. Seven nodes in three rows take 3 × 3 = 9 places.
-        func placeCount(rows: Int) -> Int { (count + rows - 1) / rows * rows }
-        let minRows = (count + maxPerRow - 1) / maxPerRow
+        // Seven nodes in three rows take 3 × 3 = 9 places, of which two stay empty.
+        func placeCount(rows: Int) -> Int { rows * count.dividedRoundingUp(by: rows) }
+        let minRows = count.dividedRoundingUp(by: maxPerRow)
         return (minRows...max(minRows, maxRows)).min { placeCount(rows: $0) < placeCount(rows: $1) }
     }
 
     /// Returns the cells of `count` nodes with names, in rows.
     private static func namedAreas(of count: Int, _ size: NodeSize, in area: Rect) -> [Rect] {
-        let rowCount = rowCount(of: count, size, in: area) ?? 1
-        let length = (count + rowCount - 1) / rowCount
+        let nodeRowCount = bestRowCount(of: count, size, in: area) ?? 1
+        let nodesPerRow = count.dividedRoundingUp(by: nodeRowCount)
         // Spread the top left cells of the nodes over the offsets at which a node still fits.
-        let across = ClusterLayout.Region.evenly(length, over: area.columns - size.columns + 1)
-        let down = ClusterLayout.Region.evenly(rowCount, over: area.rows - size.rows + 1)
+        let lefts = ClusterLayout.Region.evenly(nodesPerRow, over: area.columns - size.columns + 1)
+        let tops = ClusterLayout.Region.evenly(nodeRowCount, over: area.rows - size.rows + 1)
         return (0..<count).map { index in
             Rect(
-                column: area.column + across[index % length],
-                row: area.row + down[index / length], columns: size.columns, rows: size.rows)
+                column: area.column + lefts[index % nodesPerRow],
+                row: area.row + tops[index / nodesPerRow], columns: size.columns, rows: size.rows)
         }
     }
 
@@ -153,24 +153,31 @@ struct GroupLayout: Hashable {
     private static func patches(of count: Int, in area: Rect) -> [Rect] {
         // A patch looks square if it has twice as many columns as rows. With r rows of patches:
         //
-        //     area.columns / (count / r) = 2 * area.rows / r
+        //     columns of a patch = area.columns / (count / r)
+        //     rows of a patch    = area.rows / r
         //
-        // Solve for r. For 18 nodes in 24 by 6 cells, r is 3, and a patch is 4 by 2 cells.
+        // Solve "columns = 2 × rows" for r. For 18 nodes in 24 by 6 cells, r is 3: 4 by 2 cells.
         let ideal = (2 * Double(area.rows * count) / Double(area.columns)).squareRoot()
-        let rowCount = min(max(1, Int(ideal.rounded())), area.rows, count)
+        let patchRowCount = min(max(1, Int(ideal.rounded())), area.rows, count)
 
         // The nodes and the cells are both divided among the rows as evenly as whole numbers allow.
-        return (0..<rowCount).flatMap { row in
-            let length = count * (row + 1) / rowCount - count * row / rowCount
-            let top = area.rows * row / rowCount
-            let bottom = area.rows * (row + 1) / rowCount
-            return (0..<length).map { position in
-                let left = area.columns * position / length
-                let right = max(left + 1, area.columns * (position + 1) / length)
+        return (0..<patchRowCount).flatMap { patchRow in
+            let firstNode = count * patchRow / patchRowCount
+            let endNode = count * (patchRow + 1) / patchRowCount
+            let nodesInRow = endNode - firstNode
+            let top = area.rows * patchRow / patchRowCount
+            let bottom = area.rows * (patchRow + 1) / patchRowCount
+            return (0..<nodesInRow).map { indexInRow in
+                let left = area.columns * indexInRow / nodesInRow
+                let right = max(left + 1, area.columns * (indexInRow + 1) / nodesInRow)
                 return Rect(
                     column: area.column + left, row: area.row + top, columns: right - left,
                     rows: bottom - top)
             }
         }
     }
+}
+
+extension Int {
+    fileprivate func dividedRoundingUp(by divisor: Int) -> Int { (self + divisor - 1) / divisor }
 }

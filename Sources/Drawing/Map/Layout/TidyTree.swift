@@ -39,8 +39,11 @@ struct TidyTree {
     /// c d e            c d e
     /// ```
     ///
-    /// The nodes from the index `firstCovering` on cover their children; by default, none does.
-    init(parents: [Int?], cells: [ClosedRange<Int>]? = nil, firstCovering: Int = .max) {
+    /// `coversChildren` returns true for the nodes that do so.
+    init(
+        parents: [Int?], cells: [ClosedRange<Int>]? = nil,
+        coversChildren: (_ node: Int) -> Bool = { _ in false }
+    ) {
         var children = [[Int]](repeating: [], count: parents.count)
         for case (let node, let parent?) in parents.enumerated() { children[parent].append(node) }
 
@@ -51,7 +54,7 @@ struct TidyTree {
             // Push the subtrees together. For now, offsets count from the first child.
             var merged = Contour()
             for child in children[node] { offsets[child] = merged.append(contours[child]) }
-            // The distance from the first child to the last.
+            // The distance from the first child to the last; 0 for a leaf.
             let span = children[node].last.map { offsets[$0] } ?? 0
 
             // Put the node above the middle of its children, and count from there.
@@ -63,21 +66,18 @@ struct TidyTree {
             }
             for child in children[node] { offsets[child] -= middle }
 
-            // The top layer of the node's contour has its own cells, and any that it covers.
+            // The top layer of the node's contour has its own cells, and any that it covers: those
+            // from its first child to its last.
             let own = cells?[node] ?? 0...0
-            var left = min(Double(own.lowerBound), 0)
-            var right = max(Double(own.upperBound), 0)
-            if node >= firstCovering {
-                let firstChildOffset = -middle
-                let lastChildOffset = span - middle
-                left = min(Double(own.lowerBound), firstChildOffset)
-                right = max(Double(own.upperBound), lastChildOffset)
-            }
+            let covered =
+                coversChildren(node) ? (left: -middle, right: span - middle) : (left: 0, right: 0)
+            let left = min(Double(own.lowerBound), covered.left)
+            let right = max(Double(own.upperBound), covered.right)
             contours[node].left = [left] + merged.left.map { $0 - middle }
             contours[node].right = [right] + merged.right.map { $0 - middle }
         }
 
-        // 2. From the root down, add the offsets up to positions.
+        // 2. From the root down, add each parent's position to the offsets of its children.
         var fromRoot = offsets
         for case (let node, let parent?) in parents.enumerated() {
             fromRoot[node] += fromRoot[parent]
@@ -87,9 +87,9 @@ struct TidyTree {
         width = positions.max() ?? 0
     }
 
-    /// Returns a whole position for a parent near the `middle` of its children. If one of the inner
-    /// children is less than two cells away, the parent goes right above that child, because a line
-    /// that just misses a child would look like a flaw.
+    /// Returns a whole position for a parent near the `middle` of its children. If an inner child,
+    /// neither the first nor the last, is less than two cells away, the parent goes right above it,
+    /// because a line that just misses a child would look like a flaw.
     private static func wholeCell(near middle: Double, preferring innerOffsets: [Double]) -> Double
     {
         innerOffsets.first { abs($0 - middle) < 2 } ?? middle.rounded(.down)

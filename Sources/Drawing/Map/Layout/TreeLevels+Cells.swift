@@ -10,86 +10,103 @@
 /// 1 3 5 7
 /// ```
 ///
-/// A node of a *forked* level, one of the top levels that have lines between them, is a single
-/// cell. In any other band, the lowest level fills the whole width of its slots. If higher levels
-/// share that band, each of their nodes takes only the middle column of its slot:
+/// A node takes either all columns of its slot, or only the middle one:
 ///
 /// ```
-/// . . A . . . B .    two levels that share one row of eight cells;
-/// c c d d e e f f    the third cell stands for both A and d
+/// . . A . . . B .    A and B take the middle columns of their slots
+/// c c d d e e f f    c, d, e and f fill their slots
 /// ```
+///
+/// The top levels are *forked*: they are drawn as a tree, with lines between them. Their nodes take
+/// the middle column. In the bands below, the deepest level of each band fills its slots, and any
+/// other level takes the middle columns, so that one cell can stand for both A and d.
 extension TreeLevels: Territory {
+    /// Returns the middle of the cells that show `node`.
     func middle(of node: Int) -> Point {
         let level = levels.firstIndex { node < $0.upperBound } ?? levels.count - 1
         let area = (bands.first { $0.levels.contains(level) } ?? bands[0]).area
         let slot = node - levels[level].lowerBound
         let slotsInLevel = slotCount(of: level)
-        guard slotsInLevel > area.columns else {
-            return Point(column: column(ofSlot: slot, in: level), row: area.middle.row)
+
+        let hasColumnForEachSlot = slotsInLevel <= area.columns
+        if hasColumnForEachSlot {
+            let left = slot * area.columns / slotsInLevel
+            let right = (slot + 1) * area.columns / slotsInLevel
+            return Point(column: area.column + (left + right) / 2, row: area.middle.row)
         }
 
-        // Several nodes share a column, and are spread over its rows.
-        let column = slot * area.columns / slotsInLevel
-        let slots = Self.part(column, of: area.columns, in: slotsInLevel)
-        let row = (slot - slots.lowerBound) * area.rows / slots.count
+        // Divide the slots among the columns, and then the slots of one column among the rows.
+        let byColumn = EvenDivision(slotCount: slotsInLevel, partCount: area.columns)
+        let column = byColumn.part(ofSlot: slot)
+        let slotsOfColumn = byColumn.slots(ofPart: column)
+        let byRow = EvenDivision(slotCount: slotsOfColumn.count, partCount: area.rows)
+        let row = byRow.part(ofSlot: slot - slotsOfColumn.lowerBound)
         return Point(column: area.column + column, row: area.row + row)
     }
 
+    /// Returns the nodes that a cell shows, as one range for each level that has any there.
     func nodes(in cell: Point) -> [Range<Int>] {
-        guard let band = bands.first(where: { cell.row < $0.area.endRow }), band.area.contains(cell)
-        else { return [] }
+        guard let band = band(atOrBelowRow: cell.row), band.area.contains(cell) else { return [] }
 
         return band.levels.compactMap { level in
-            let nodes = nodes(of: level, withSlotsAt: cell, in: band)
-            guard let first = nodes.first else { return nil }
+            let candidates = nodesWithSlots(at: cell, level: level, in: band)
+            guard let first = candidates.first else { return nil }
 
-            let fillsSlots = level >= forkedLevelCount && level == band.deepestLevel
-            if fillsSlots { return nodes }
+            let isForked = level < forkedLevelCount
+            let fillsSlots = !isForked && level == band.deepestLevel
+            if fillsSlots { return candidates }
 
             // Nodes that share a cell have the same middle column.
             let isMiddleColumn = middle(of: first).column == cell.column
-            return isMiddleColumn ? nodes : nil
+            return isMiddleColumn ? candidates : nil
         }
     }
 
-    /// Returns the node that decides on which side of a partition a cell lies. A row without nodes
-    /// belongs to the band below it, so that the wall between the sides has no gaps.
+    /// Returns the node that decides on which side of a network partition a cell lies. A row
+    /// between two bands belongs to the band below, so that the line between the sides has no gaps.
     func owner(of cell: Point) -> Int? {
-        guard let band = bands.first(where: { cell.row < $0.area.endRow }),
-            band.area.columnRange.contains(cell.column)
+        guard let band = band(atOrBelowRow: cell.row), band.area.columnRange.contains(cell.column)
         else { return nil }
-        return nodes(of: band.deepestLevel, withSlotsAt: cell, in: band).first
+        return nodesWithSlots(at: cell, level: band.deepestLevel, in: band).first
     }
 
-    /// Returns the nodes of `level` whose slots cover a cell of its band.
-    private func nodes(of level: Int, withSlotsAt cell: Point, in band: Band) -> Range<Int> {
+    /// Returns the band that contains `row`, or else the next band below it.
+    private func band(atOrBelowRow row: Int) -> Band? { bands.first { row < $0.area.endRow } }
+
+    /// Returns the nodes of `level` whose slots cover `cell`. A cell above the band counts as being
+    /// in its first row.
+    private func nodesWithSlots(at cell: Point, level: Int, in band: Band) -> Range<Int> {
         let area = band.area
-        let slotsOfColumn = Self.part(
-            cell.column - area.column, of: area.columns, in: slotCount(of: level))
-        // The empty row above the band counts as its first row.
-        let rowInBand = max(0, cell.row - area.row)
-        let withinColumn = Self.part(rowInBand, of: area.rows, in: slotsOfColumn.count)
-        let first = levels[level].lowerBound + slotsOfColumn.lowerBound + withinColumn.lowerBound
+        let byColumn = EvenDivision(slotCount: slotCount(of: level), partCount: area.columns)
+        let slotsOfColumn = byColumn.slots(ofPart: cell.column - area.column)
+        let byRow = EvenDivision(slotCount: slotsOfColumn.count, partCount: area.rows)
+        let withinColumn = byRow.slots(ofPart: max(0, cell.row - area.row))
+
+        let firstSlot = slotsOfColumn.lowerBound + withinColumn.lowerBound
+        let firstNode = levels[level].lowerBound + firstSlot
         // `levels[level]` has the nodes that exist, so clamping drops the empty slots.
-        return (first..<first + withinColumn.count).clamped(to: levels[level])
+        return (firstNode..<firstNode + withinColumn.count).clamped(to: levels[level])
+    }
+}
+
+/// The division of the slots `0..<slotCount` into nearly equal parts, such as the columns of a
+/// band. Five slots in two parts are `0..<3` and `3..<5`.
+private struct EvenDivision {
+    let slotCount: Int
+    let partCount: Int
+
+    func part(ofSlot slot: Int) -> Int { slot * partCount / slotCount }
+
+    /// Returns the slots of a part. A part without a slot of its own repeats the previous slot, so
+    /// two slots in four parts are 0, 0, 1 and 1.
+    func slots(ofPart part: Int) -> Range<Int> {
+        let start = boundary(beforePart: part)
+        let end = boundary(beforePart: part + 1)
+        return start < end ? start..<end : (end - 1)..<end
     }
 
-    /// Divides `0..<count` into `partCount` parts, and returns the part at `index`. Element e is in
-    /// part `e * partCount / count`, so five elements in two parts are `0..<3` and `3..<5`.
-    private static func part(_ index: Int, of partCount: Int, in count: Int) -> Range<Int> {
-        func firstElement(ofPart part: Int) -> Int { (part * count + partCount - 1) / partCount }
-        let start = firstElement(ofPart: index)
-        let end = firstElement(ofPart: index + 1)
-
-        // With fewer elements than parts, a part that would be empty repeats the previous element.
-        return min(start, end - 1)..<end
-    }
-
-    /// Returns the middle column of a node in a level that has a column for each.
-    private func column(ofSlot slot: Int, in level: Int) -> Int {
-        let area = bands[0].area  // All bands have the same columns.
-        let left = slot * area.columns / slotCount(of: level)
-        let right = (slot + 1) * area.columns / slotCount(of: level)
-        return area.column + (left + right) / 2
+    /// Returns `part * slotCount / partCount`, rounded up.
+    private func boundary(beforePart part: Int) -> Int {
+        (part * slotCount + partCount - 1) / partCount
     }
 }

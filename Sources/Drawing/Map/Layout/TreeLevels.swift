@@ -39,8 +39,13 @@ struct TreeLevels: Hashable, Sendable {
     /// The columns for the number of nodes in each level.
     private static let labelColumns = 6
     private static let smallestArea = (columns: 20, rows: 7)
+    /// The least height of a band below the forks: an empty row, and a row of nodes.
+    private static let minRowsPerBand = 2
+    /// The mean height that leaves such bands enough rows to make the larger levels taller.
+    private static let preferredRowsPerBand = 4
 
-    /// Lays out a tree with `arity` children per node; nil if `area` is too small.
+    /// Lays out a tree with `arity` children per node; nil if `area` is too small. `area` must
+    /// begin in column 0, where the numbers are drawn.
     init?(nodeCount: Int, arity: Int, in area: Rect) {
         self.arity = arity
         levels = ClusterLayout.Region.layers(nodeCount: nodeCount, arity: arity)
@@ -51,35 +56,32 @@ struct TreeLevels: Hashable, Sendable {
         // A forked level needs a free column between two nodes.
         let field = area.droppingColumns(Self.labelColumns)
         let narrowLevelCount = levels.dropLast().count { 2 * $0.count <= field.columns }
-        // A forked level takes two rows, for nodes and for forks. Such levels get at most half of
-        // the rows.
-        let maxForkedLevelCount = (area.rows + 1) / 4
+        // The forked levels get less than half of the rows. Each takes two, for its nodes and its
+        // forks, except the last, which has no forks: k levels take 2k - 1 rows.
+        let maxForkedRows = (area.rows - 1) / 2
+        let maxForkedLevelCount = (maxForkedRows + 1) / 2
         forkedLevelCount = min(narrowLevelCount, maxForkedLevelCount)
 
         bands = (0..<forkedLevelCount).map { level in
             Band(levels: level..<level + 1, area: field.line(2 * level))
         }
-        let forkedRows = 2 * forkedLevelCount - 1  // The last forked level has no forks below it.
+        let forkedRows = 2 * forkedLevelCount - 1
         addBands(in: field.droppingRows(forkedRows))
     }
 
     /// Adds the levels below the forks, each band below an empty row. `area` has at least 4 rows.
     private mutating func addBands(in area: Rect) {
-        // A band needs two rows: the empty row and a row of nodes. A tall area allows four rows per
-        // band, to make the larger levels taller. A low area gets up to three bands, as they fit.
-        let isTall = area.rows >= 12
-        let maxBandCount = isTall ? area.rows / 4 : min(3, area.rows / 2)
-        let bandCount = min(levels.count - forkedLevelCount, maxBandCount)
+        let bandCount = min(levels.count - forkedLevelCount, Self.maxBandCount(rows: area.rows))
 
-        // Three bands for the levels 4 to 9 hold 4...7, 8 and 9: the lowest levels get a band each,
-        // and the top band takes all that are left over.
+        // Three bands for the levels 4 to 9 hold 4...7, 8 and 9: the deepest levels get a band
+        // each, and the top band takes all that are left over.
         let unsharedLevels = levels.indices.suffix(bandCount - 1)
         let sharedLevels = forkedLevelCount..<levels.count - unsharedLevels.count
         let levelsOfBands = [sharedLevels] + unsharedLevels.map { $0..<$0 + 1 }
         let weights = levelsOfBands.map { heightWeight(of: $0.upperBound - 1) }
 
         // The rows beyond the two that each band needs are shared out by weight.
-        let spareRows = area.rows - 2 * bandCount
+        let spareRows = area.rows - Self.minRowsPerBand * bandCount
         var rest = area
         for (bandLevels, extraRows) in zip(levelsOfBands, weights.apportioning(spareRows)) {
             let bandArea = rest.droppingRows(1).topRows(1 + extraRows)
@@ -88,7 +90,13 @@ struct TreeLevels: Hashable, Sendable {
         }
     }
 
-    /// Returns the weight for the height of a band whose lowest level is `level`: its number of
+    /// Returns the number of bands of the preferred height that fit into `rows`. If those are fewer
+    /// than three, it allows up to three bands of the least height.
+    private static func maxBandCount(rows: Int) -> Int {
+        max(rows / preferredRowsPerBand, min(3, rows / minRowsPerBand))
+    }
+
+    /// Returns the weight for the height of a band whose deepest level is `level`: its number of
     /// slots, so that a node has about the same area in every band. A level that is less than half
     /// full weighs only twice its nodes, since most of its band stays blank.
     private func heightWeight(of level: Int) -> Int {
@@ -109,10 +117,11 @@ struct TreeLevels: Hashable, Sendable {
             let count = levels[band.deepestLevel].count
             let label = count.compactText.rightAligned(to: Self.labelColumns - 1)
             let row = band.area.row
-            let unit = row == 0 ? " node" : ""  // The root's label says what the numbers count.
+            let isRoot = band.deepestLevel == 0
+            let unit = isRoot ? " node" : ""  // The root's label says what the numbers count.
             canvas.write(label + unit, column: 0, row: row, style: .label)
             if band.levels.count > 1 {
-                // The label counts only the lowest level. A `⋮` above it stands for the others.
+                // The label counts only the deepest level. A `⋮` above it stands for the others.
                 canvas[Self.labelColumns - 2, row - 1] = Cell(glyph: "⋮", style: .label)
             }
         }

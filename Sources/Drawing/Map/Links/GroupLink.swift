@@ -29,8 +29,6 @@ struct GroupLink: Hashable {
 
     /// The largest number of groups for which there is room for a line between any two.
     private static let maxFullyLinkedGroups = 4
-    /// The cells of a line that must stay visible on each side of a label that is written on it.
-    private static let inlineLabelMargin = 2
 
     /// Returns a link for each pair of groups, still without a line.
     static func all(between groups: [GroupLayout.Group], in map: LatencyMap) -> [GroupLink] {
@@ -78,11 +76,8 @@ struct GroupLink: Hashable {
 
         // The labels come after all lines, which they must avoid.
         for index in links.indices {
-            let link = links[index]
-            let free = link.labelPositions.first { position in
-                link.hasRoomForLabel(at: position, among: links, groups, in: picture)
-            }
-            links[index].labelPosition = free ?? link.inlineLabelPosition
+            let position = links[index].bestLabelPosition(among: links, groups, in: picture)
+            links[index].labelPosition = position
         }
         return links
     }
@@ -96,37 +91,38 @@ struct GroupLink: Hashable {
     /// Returns the values by which links are sorted for routing, lowest first.
     ///
     /// 1. The load, negated so that the busiest link comes first. It is ignored if all links fit.
-    /// 2. The number of rows between the groups. A link that must pass above another group of its
-    ///    row counts as longer than any other.
+    /// 2. The distance between the groups, in rows of frames. A link that must pass above another
+    ///    group of its row counts as the longest.
     /// 3. The indices of the groups, which break ties.
     private func routingOrder(among groups: [GroupLayout.Group], of snapshot: ClusterSnapshot)
-        -> (negatedLoad: Int, length: Int, firstGroup: Int, secondGroup: Int)
+        -> (negatedLoad: Int, distance: Int, firstGroup: Int, secondGroup: Int)
     {
         let (one, other) = endGroups(among: groups)
         let doAllLinksFit = groups.count <= Self.maxFullyLinkedGroups
         let load = doAllLinksFit ? 0 : Self.load(between: one.nodes, other.nodes, of: snapshot)
 
-        let rowsApart = other.gridPosition.row - one.gridPosition.row
+        let frameRowsApart = other.gridPosition.row - one.gridPosition.row
         let passesAboveGroup =
-            rowsApart == 0 && other.gridPosition.column - one.gridPosition.column > 1
-        let length = passesAboveGroup ? groups.count : rowsApart
-        return (-load, length, firstGroup, secondGroup)
+            frameRowsApart == 0 && other.gridPosition.column - one.gridPosition.column > 1
+        let distance = passesAboveGroup ? Int.max : frameRowsApart
+        return (-load, distance, firstGroup, secondGroup)
     }
 
     /// Estimates the traffic between two groups from the number of links between their nodes.
     private static func load(
         between one: NodeSet, _ other: NodeSet, of snapshot: ClusterSnapshot
     ) -> Int {
-        // No links are shown if the protocol ignores the topology. `.total` links all pairs.
+        // Any two nodes may talk if the protocol ignores the topology, so that no links are shown,
+        // or if the topology is `.total`, which links all pairs.
         let mayAllPairsTalk = !snapshot.showsLinks || snapshot.drawnOverlay == .total
         if mayAllPairsTalk { return one.count * other.count }
 
-        func arcs(from sources: NodeSet, to destinations: NodeSet) -> Int {
+        func arcCount(from sources: NodeSet, to destinations: NodeSet) -> Int {
             sources.reduce(0) {
                 $0 + snapshot.mapLinks[$1.index].count(where: destinations.contains)
             }
         }
-        return arcs(from: one, to: other) + arcs(from: other, to: one)
+        return arcCount(from: one, to: other) + arcCount(from: other, to: one)
     }
 
     // MARK: Drawing
@@ -148,70 +144,9 @@ struct GroupLink: Hashable {
         case (false, false): "─"
         }
     }
-
-    // MARK: Label
-
-    private func labelArea(at position: Point) -> Rect {
-        Rect(column: position.column, row: position.row, columns: label.columns, rows: 1)
-    }
-
-    /// True if a label at `position` is in the picture, covers no line, and touches neither a
-    /// frame, nor another label, nor the picture's right edge.
-    private func hasRoomForLabel(
-        at position: Point, among links: [GroupLink], _ groups: [GroupLayout.Group],
-        in picture: Rect
-    ) -> Bool {
-        let area = labelArea(at: position)
-        guard picture.contains(position), area.endColumn < picture.endColumn else { return false }
-        if groups.contains(where: { $0.frame.touches(area) }) { return false }
-
-        for link in links {
-            if link.cells.contains(where: area.contains) { return false }
-            if let taken = link.labelPosition, link.labelArea(at: taken).touches(area) {
-                return false
-            }
-        }
-        return true
-    }
-
-    /// The position of a label that is written on the line itself, as in `──80 ms──`, in the middle
-    /// of the longest horizontal segment; nil if that segment is too short.
-    private var inlineLabelPosition: Point? {
-        // Of equally long segments, the one furthest down wins.
-        let segments = Dictionary(grouping: cells, by: \.row).values
-        let longest = segments.max { ($0.count, $0[0].row) < ($1.count, $1[0].row) }
-        guard let longest, longest.count >= label.columns + 2 * Self.inlineLabelMargin,
-            let left = longest.map(\.column).min()
-        else { return nil }
-        return Point(column: left + (longest.count - label.columns) / 2, row: longest[0].row)
-    }
-
-    /// The candidate positions of the label, best first: from the middle of the line outwards,
-    /// above or below a horizontal line, and beside any other.
-    private var labelPositions: [Point] {
-        let middleIndex = Double(cells.count - 1) / 2
-        let middleFirst = cells.indices.sorted { one, other in
-            abs(Double(one) - middleIndex) < abs(Double(other) - middleIndex)
-        }
-        let isHorizontal = cells.first?.row == cells.last?.row
-        return middleFirst.flatMap { index -> [Point] in
-            let cell = cells[index]
-            if isHorizontal {
-                let centred = cell.column - label.columns / 2
-                return [cell.row - 1, cell.row + 1].map { Point(column: centred, row: $0) }
-            }
-            // A blank cell stays between the line and the label.
-            let left = cell.column - label.columns - 1
-            let right = cell.column + 2
-            return [left, right].map { Point(column: $0, row: cell.row) }
-        }
-    }
 }
 
 extension ClusterLayout {
-    /// True if groups of nodes have frames, with a line for all links between two.
-    package var isGrouped: Bool { groups != nil }
-
     /// Returns the nodes of both groups for each `GroupLink` that the straight line from `start` to
     /// `end` crosses.
     package func groupsCrossed(from start: Point, to end: Point) -> [(NodeSet, NodeSet)] {
@@ -221,13 +156,5 @@ extension ClusterLayout {
         return layout.links.filter { !cells.isDisjoint(with: $0.cells) }.map { link in
             (layout.groups[link.firstGroup].nodes, layout.groups[link.secondGroup].nodes)
         }
-    }
-}
-
-extension Rect {
-    /// True if the areas share a cell, or are side by side in a row.
-    fileprivate func touches(_ other: Rect) -> Bool {
-        column <= other.endColumn && other.column <= endColumn && row < other.endRow
-            && other.row < endRow
     }
 }

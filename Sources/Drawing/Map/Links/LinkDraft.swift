@@ -17,60 +17,34 @@ package struct LinkDraft: Hashable, Sendable {
 
     /// Draws a dotted line that passes behind the nodes, and brackets around its two end nodes.
     func draw(on canvas: inout Canvas, layout: ClusterLayout, glyphs: ClusterGlyphs) {
+        // Without a destination, the source stands for both end nodes.
         let farEnd = destination ?? source
-        let ends = [source.index, farEnd.index]
-        guard ends.allSatisfy(layout.positions.indices.contains) else { return }
+        let endNodes = [source.index, farEnd.index]
+        guard endNodes.allSatisfy(layout.positions.indices.contains) else { return }
 
         // In a territory (the layout of a large cluster), the nodes' areas fill the picture, and
         // would hide the whole line. There, only the nodes at its two ends cover it.
         var isCovered = CellMap(false, columns: canvas.columns, rows: canvas.rows)
-        let coveringNodes = layout.isTerritory ? ends : Array(layout.positions.indices)
+        let coveringNodes = layout.isTerritory ? endNodes : Array(layout.positions.indices)
         for node in coveringNodes {
             isCovered.fill(layout.area(of: node), with: true)
         }
 
         // Until a destination is chosen, the line follows the pointer.
-        var end = layout.positions[farEnd.index]
-        if destination == nil, let pointer { end = pointer }
+        var endCell = layout.positions[farEnd.index]
+        if destination == nil, let pointer { endCell = pointer }
         let dot = Cell(glyph: glyphs.useful, style: .addedLink)  // `•`
-        let path = LinkPath(from: layout.positions[source.index], to: end, resolution: .cell)
+        let path = LinkPath(from: layout.positions[source.index], to: endCell, resolution: .cell)
         for cell in (0...path.lastStep).map(path.cell) where !isCovered[cell] {
             canvas[cell] = dot
         }
 
-        for box in ends.map(layout.area) {
+        for box in endNodes.map(layout.area) {
             // At the edge of the picture, the bracket is inside the node.
             let left = max(0, box.column - 1)
             let right = min(canvas.columns - 1, box.endColumn)
             canvas[left, box.middle.row] = Cell(glyph: "[", style: .addedLink)
             canvas[right, box.middle.row] = Cell(glyph: "]", style: .addedLink)
         }
-    }
-}
-
-extension Overlay {
-    /// The arcs (directions of links) that the user's edits have added, by the nodes' present
-    /// numbers. The set still includes an arc whose link a later edit has taken away.
-    var addedArcs: Set<LinkPlan.Arc> {
-        var arcs: Set<LinkPlan.Arc> = []
-        for case .link(let one, let other, let isOneWay) in edits {
-            // Edits name nodes by numbers that stay the same when other nodes are removed. If a
-            // number does not map back to itself, its own node has been removed.
-            let source = node(withEditNumber: one)
-            let destination = node(withEditNumber: other)
-            guard editNumber(of: source) == one, editNumber(of: destination) == other else {
-                continue
-            }
-            arcs.insert(LinkPlan.Arc(source.index, destination.index))
-            if !isOneWay { arcs.insert(LinkPlan.Arc(destination.index, source.index)) }
-        }
-        return arcs
-    }
-
-    /// Returns true if an edit has added a link between the nodes, in either direction.
-    package func hasAddedLink(between one: NodeID, and other: NodeID) -> Bool {
-        !addedArcs.isDisjoint(with: [
-            LinkPlan.Arc(one.index, other.index), LinkPlan.Arc(other.index, one.index),
-        ])
     }
 }

@@ -34,18 +34,20 @@ struct LinkPath {
         lastStep = max(abs(distance.x), abs(distance.y))
 
         // Adding half a dot to the start makes `dot(at:)` round to the nearest dot.
+        start = (first.x * Self.oneDot + Self.oneDot / 2, first.y * Self.oneDot + Self.oneDot / 2)
         let steps = max(1, lastStep)
-        start = (first.x * Self.one + Self.one / 2, first.y * Self.one + Self.one / 2)
-        stride = (distance.x * Self.one / steps, distance.y * Self.one / steps)
+        stride = (distance.x * Self.oneDot / steps, distance.y * Self.oneDot / steps)
     }
 
-    /// The one of the four directions that is nearest to the path.
+    /// The direction that is nearest to the path as it looks on the screen.
     var heading: Direction {
-        // In cells, a step is `stride.x / resolution.across` by `stride.y / resolution.down`. Both
-        // are scaled up to avoid the divisions. A cell is twice as high as wide, hence the 2.
         let sign = isReversed ? -1 : 1
-        let across = sign * stride.x * resolution.down
-        let down = sign * stride.y * resolution.across * 2
+        let columnsPerStep = Double(sign * stride.x) / Double(resolution.across)
+        let rowsPerStep = Double(sign * stride.y) / Double(resolution.down)
+
+        // Measure both in the width of a cell.
+        let across = columnsPerStep
+        let down = rowsPerStep * Self.cellAspectRatio
         if abs(across) >= abs(down) { return across >= 0 ? .right : .left }
         return down >= 0 ? .down : .up
     }
@@ -64,9 +66,12 @@ struct LinkPath {
         return Point(column: dot.x / resolution.across, row: dot.y / resolution.down)
     }
 
+    /// The height of a terminal's cell, divided by its width.
+    private static var cellAspectRatio: Double { 2 }
+
     private static var fractionBits: Int { 16 }
-    /// The number 1 in fixed point.
-    private static var one: Int { 1 << fractionBits }
+    /// The length of a dot, in fixed point.
+    private static var oneDot: Int { 1 << fractionBits }
 
     /// Returns the dot in the middle of a cell, or the nearest dot above and to the left of that.
     /// No resolution is more than two dots across, so the dot is in the cell's left column.

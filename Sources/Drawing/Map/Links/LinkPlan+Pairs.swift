@@ -6,6 +6,9 @@ import Engine
 /// A *tree* here is any graph whose nodes are laid out as a tree, even if its links form cycles. A
 /// *branch* is an arc from a parent to its child in that layout. An *added* arc comes from the
 /// user's edits of the topology.
+///
+/// The *heap topology* is one such tree. Node i sends to (2i+1) mod n and (2i+2) mod n, so parents
+/// send to their children, and leaves send back up the tree.
 extension LinkPlan {
     /// The indices of two nodes that a line or a label is to join.
     struct Pair {
@@ -32,10 +35,7 @@ extension LinkPlan {
         case mutualLine
     }
 
-    /// The total length of the lines, in dots per cell, above which they would merge into a blob.
-    private static let maxDensity = 3.2
-    /// The number of cells above which a picture has room for more examples of hidden links.
-    private static let largePictureCellCount = 1_500
+    // MARK: Lines and labels
 
     /// Returns the pairs of nodes that get a line, and those that get a label.
     func classifyArcs() -> ClassifiedArcs {
@@ -54,7 +54,8 @@ extension LinkPlan {
         }
         func hasReverse(_ arc: Arc) -> Bool { codes.contains(code(arc.destination, arc.source)) }
 
-        // The heap topology counts as directed even if it is so small that each arc has a reverse.
+        // The heap topology is directed by definition, even if it is so small that each arc happens
+        // to have a reverse.
         let isHeapWithArcs = input.isHeap && !arcs.isEmpty
         let isDirected = isHeapWithArcs || !arcs.allSatisfy(hasReverse)
 
@@ -94,15 +95,19 @@ extension LinkPlan {
         return isBranch(arc.source, arc.destination) ? .oneWayLine : .label
     }
 
+    // MARK: Properties of arcs and pairs
+
     /// True if the arc leads from a parent to its child in the tree.
     func isBranch(_ source: Int, _ destination: Int) -> Bool {
         guard let arity = input.arity else { return false }
-        let parent = placeInTree(of: source)
-        let child = placeInTree(of: destination)
-        return child > 0 && (child - 1) / arity == parent
+        let sourcePlace = placeInTree(of: source)
+        let destinationPlace = placeInTree(of: destination)
+        // The parent of place p is place (p - 1) / arity. The root has none.
+        return destinationPlace > 0 && (destinationPlace - 1) / arity == sourcePlace
     }
 
     /// Returns the place of a node in the tree, counted level by level from the root, which is 0.
+    /// That is the node's index, unless an earlier node has been removed.
     private func placeInTree(of node: Int) -> Int {
         input.placesInTree.isEmpty ? node : input.placesInTree[node]
     }
@@ -120,6 +125,13 @@ extension LinkPlan {
         return one.middle.column == other.middle.column
             && (one.endRow == other.row || other.endRow == one.row)
     }
+
+    // MARK: Dense graphs
+
+    /// The most braille dots of line per cell of the picture. More would merge into a blob.
+    private static let maxDotsPerCell = 3.2
+    /// The number of cells above which a picture has room for more examples of hidden links.
+    private static let largePictureCellCount = 1_500
 
     /// Returns the length of a straight line in braille dots, of which a cell has 2 by 4.
     func length(of pair: Pair) -> Int {
@@ -139,7 +151,7 @@ extension LinkPlan {
         let maxSparseCount = 2 * input.boxes.count + slack
         let hasManyLinks = pairs.count > maxSparseCount
         return hasManyLinks
-            && Double(visibleDots) > Self.maxDensity * Double(canvas.columns * canvas.rows)
+            && Double(visibleDots) > Self.maxDotsPerCell * Double(canvas.columns * canvas.rows)
     }
 
     /// True if a dense graph keeps this link as an example of the hidden links.

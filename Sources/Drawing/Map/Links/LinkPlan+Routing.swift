@@ -10,15 +10,17 @@ extension LinkPlan {
     /// The least `LinkRouter.searchBudget` for added links. They are routed last, when the other
     /// lines may have spent the budget.
     private static let searchBudgetForAddedLinks = 200_000
-    /// The distances of a curve's apex from the straight line, in columns, best first. Positive
-    /// bulges lead towards the middle of the picture.
+    /// The "bulges" to try, best first. A bulge is the distance of a curve's apex from the straight
+    /// line, in columns. Positive bulges lead towards the middle of the picture.
     static let bulges: [Double] = [0, 1, 2, 3, 4.5, 6, -1, -2, -3, 9, -4.5, -6, -9]
     /// The bulges for a slanted line without any curve.
     private static let noBulge: [Double] = [0]
 
     /// True if lines take the shortest way, whatever they pass: while the nodes glide to a new
-    /// layout, and between nodes of a single cell, which are too close for detours.
-    private var usesDirectRoutes: Bool { input.isMoving || !hasNames }
+    /// layout, and between dots, which are too close for detours.
+    private var usesDirectRoutes: Bool { input.isMoving || nodesAreDots }
+    /// True if each node is a single cell, without room for its name.
+    private var nodesAreDots: Bool { !hasNames }
 
     /// Adds the lines, and returns the pairs for which there is no room. The simplest shapes come
     /// first, because each line is an obstacle for later ones. `labelRows` has the top rows of the
@@ -75,7 +77,8 @@ extension LinkPlan {
         -> [Pair]
     {
         // In a crowded tree, forks run to the right, and the first to be routed gets the upper row.
-        // That must be `b`, on the right. Otherwise, the line from `a` would block its way down.
+        // Take the branches a → c and b → d. If `a` came first, its line would block the way down
+        // from `b` (at the ╳), so the branches are routed from right to left.
         //
         //     b first          a first
         //     a   b            a   b
