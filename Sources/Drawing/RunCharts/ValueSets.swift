@@ -42,10 +42,10 @@ package struct ValueSets {
     /// The number of the *highlighted* value: the followed one, drawn in colour. Nil for none.
     var highlightedValueNumber: Int? { (selected ?? automaticValue)?.index }
 
-    /// Returns the ranges before `scrollEnd`. The highlighted value and the newest value are split
-    /// off into ranges of their own. So are the next newest values, until there are `count` ranges
-    /// or `maxSplitOff` newest values stand alone.
-    private func shownRanges(filling count: Int) -> [HeldRange] {
+    /// Returns the ranges before `scrollEnd`, with the highlighted value and the newest value split
+    /// off into ranges of their own. While there are fewer than `maxEntries` ranges, the next
+    /// newest values are split off too.
+    private func shownRanges(filling maxEntries: Int) -> [HeldRange] {
         var newest = ranges.last?.values.upperBound ?? 0
         if let scrollEnd { newest = min(scrollEnd - 1, newest) }
 
@@ -55,66 +55,63 @@ package struct ValueSets {
         shown.removeAll { $0.values.lowerBound > newest }
 
         for age in 1..<Self.maxSplitOff {
-            guard shown.count < count else { break }
+            guard shown.count < maxEntries else { break }
             shown = shown.separating(newest - age)
         }
         return shown
     }
 
-    /// Returns at most `count` entries that cover all values before `scrollEnd`.
-    func entries(atMost count: Int) -> [Entry] {
+    /// Returns at most `maxEntries` entries that cover all values before `scrollEnd`.
+    func entries(atMost maxEntries: Int) -> [Entry] {
         // If there is room, each range gets an entry of its own.
-        let shown = shownRanges(filling: count)
-        if shown.count <= count { return shown.indices.map { Entry(shown[$0...$0]) } }
+        let shown = shownRanges(filling: maxEntries)
+        if shown.count <= maxEntries { return shown.indices.map { Entry(shown[$0...$0]) } }
 
         // Otherwise ranges must share entries: by the side of a partition, or else by age.
-        if let entries = entriesBySide(of: shown, atMost: count) { return entries }
-        if count < 1 { return [] }
-        if count == 1 { return [Entry(shown[...])] }
-        return merging(shown, into: count)
+        if let entries = entriesBySide(of: shown, atMost: maxEntries) { return entries }
+        if maxEntries < 1 { return [] }
+        if maxEntries == 1 { return [Entry(shown[...])] }
+        return entriesByAge(of: shown, atMost: maxEntries)
     }
 
-    /// Merges adjacent ranges, of which there are more than `count`, into at most `count` entries.
-    /// `count` is at least 2.
+    /// Merges adjacent ranges until they fit into `maxEntries`, which must be at least 2.
     ///
-    /// The newest ranges stay separate, and the older ones share an entry. A complete first range
-    /// also keeps its own entry. If this would hide the highlighted value, and `count` is at
-    /// least 3, the separate ranges start at that value instead.
+    /// A few ranges stay *separate*, each in an entry of its own. So does the first range if it is
+    /// complete: the *complete prefix*. With ten ranges a to j, of which a is complete:
     ///
-    /// For example, with ten ranges a to j, of which a is complete:
-    ///
-    ///     5 entries, nothing highlighted    a   b-g   h   i   j
-    ///     5 entries, d highlighted          a   b-c   d   e   f-j
-    ///     3 entries, d highlighted          a-c       d       e-j
-    private func merging(_ shown: [HeldRange], into count: Int) -> [Entry] {
-        let leadingCount = isComplete(shown[0]) ? 1 : 0
+    ///     case                   maxEntries  highlighted  entries
+    ///     newest separate        5           none         a   b-g   h   i   j
+    ///     from the highlighted   5           d            a   b-c   d   e   f-j
+    ///     highlighted alone      3           d            a-c       d       e-j
+    private func entriesByAge(of shown: [HeldRange], atMost maxEntries: Int) -> [Entry] {
+        let completePrefixCount = isComplete(shown[0]) ? 1 : 0
+        let entriesAfterPrefix = maxEntries - completePrefixCount
 
-        // The first row of the example: one entry is for the older ranges.
-        let newestCount = count - leadingCount - 1
+        // Newest separate: the older ranges share one entry. This case applies unless it hides the
+        // highlighted value among them and there are the three entries needed to show that value.
+        let newestCount = entriesAfterPrefix - 1
         let newest = (shown.count - newestCount)..<shown.count
-        let older = leadingCount..<newest.lowerBound
-        let highlightedIndex = shown.firstIndex { $0.values.lowerBound == highlightedValueNumber }
-        guard count >= 3, let start = highlightedIndex, older.contains(start) else {
-            return entries(of: shown, leadingCount: leadingCount, separate: newest)
+        let older = completePrefixCount..<newest.lowerBound
+        let highlighted = shown.firstIndex { $0.values.lowerBound == highlightedValueNumber }
+        guard let highlighted, older.contains(highlighted), maxEntries >= 3 else {
+            return entries(of: shown, prefixCount: completePrefixCount, separate: newest)
         }
 
-        // The second row: one entry is for the ranges before the separate ones, and one for those
-        // after them.
-        let separateCount = count - leadingCount - 2
+        // From the highlighted: two entries are shared, one on each side of the separate ranges.
+        let separateCount = entriesAfterPrefix - 2
         if separateCount > 0 {
-            let separate = start..<(start + separateCount)
-            return entries(of: shown, leadingCount: leadingCount, separate: separate)
+            let separate = highlighted..<(highlighted + separateCount)
+            return entries(of: shown, prefixCount: completePrefixCount, separate: separate)
         }
 
-        // The third row: the first range gives up its entry to the highlighted value.
-        return entries(of: shown, leadingCount: 0, separate: start..<(start + 1))
+        // Highlighted alone: the complete prefix gives up its entry to the highlighted value.
+        return entries(of: shown, prefixCount: 0, separate: highlighted..<(highlighted + 1))
     }
 
-    /// Returns an entry for the first `leadingCount` ranges, one for the rest before `separate`,
+    /// Returns an entry for the first `prefixCount` ranges, one for the rest before `separate`,
     /// one for each range in `separate`, and one for all after it. Empty entries are left out.
-    private func entries(of shown: [HeldRange], leadingCount: Int, separate: Range<Int>) -> [Entry]
-    {
-        var parts: [Range<Int>] = [0..<leadingCount, leadingCount..<separate.lowerBound]
+    private func entries(of shown: [HeldRange], prefixCount: Int, separate: Range<Int>) -> [Entry] {
+        var parts: [Range<Int>] = [0..<prefixCount, prefixCount..<separate.lowerBound]
         parts += separate.map { $0..<($0 + 1) }
         parts.append(separate.upperBound..<shown.count)
         return parts.filter { !$0.isEmpty }.map { Entry(shown[$0]) }

@@ -1,14 +1,15 @@
 import Engine
 import Text
 
-/// The vertical axis of a `SpreadPicture`: the line on which each hop of a tree is drawn, and the
-/// labels at the left edge. In a race, which runs several clusters side by side, all pictures share
-/// one scale, so that their hops line up.
+/// The vertical axis of a `SpreadPicture`, which draws the tree along which a value travelled. A
+/// *hop* is one level of that tree; hop 0 is its root, the *origin*. The scale gives each hop a
+/// line of the terminal, and writes the labels at the left edge. Pictures that stand side by side
+/// share one scale, so that their hops line up.
 ///
-/// A *line* is a line of the terminal. A *row* is a line with nodes: those of one hop or, if the
-/// tree is deeper than the picture is high, of several hops. The labels of a row give its hops, the
-/// time until its last node had the value, and the number of its nodes. *Branches* are the strokes
-/// that join nodes to their children. They use the free lines between the rows, if there are any.
+/// A *row* is a line with nodes: those of one hop or, if the tree is deeper than the picture is
+/// high, of several hops. Its labels give its hops, the time until its last node had the value, and
+/// the number of its nodes. A row with too many nodes to draw becomes a *bar* whose length shows
+/// their number, or a histogram of their arrival times.
 ///
 /// Below, a tree with room for two lines per hop is on the left, and a deep tree on the right:
 ///
@@ -27,21 +28,26 @@ package struct HopScale {
     /// The width of each `Label`, at the index of its raw value.
     private let labelWidths: [Int]
 
+    /// The depth for which there is room even if the trees are shallower, so that the trees of
+    /// successive values and topologies can be compared.
+    private static let usualDepth = 8
+
     /// Creates the scale on which all `trees` fit into `lines`. If it can, it leaves room down to
     /// the hop `otherDepth`, where the picture marks the depth of another topology.
     package init(_ trees: [SpreadTree], lines: Int, otherDepth: Int = 0) {
-        // The origin is hop 0, so a tree has one hop more than its depth.
+        // `hops` starts with hop 0, so it has one element more than the depth.
         let depth = (trees.map(\.hops.count).max() ?? 1) - 1
-        let nodeCount = trees.map(\.nodeCount).max() ?? 1
-        let deepestPossible = nodeCount - 1
-        let desiredDepth = max(1, depth, otherDepth, min(Self.usualDepth, deepestPossible))
 
-        // The rows of a large tree are bars, unless they are histograms of times. A bar needs at
-        // most one free line.
-        let hasBars = trees.contains { $0.isLarge && !$0.showsTimes }
-        let spacing = Self.bestSpacing(
+        // A small cluster cannot reach `usualDepth`: at its deepest, it has one node per hop.
+        let nodeCount = trees.map(\.nodeCount).max() ?? 1
+        let reservedDepth = min(Self.usualDepth, nodeCount - 1)
+        let desiredDepth = max(1, depth, otherDepth, reservedDepth)
+
+        // Bars need at most one free line between them.
+        let hasBars = trees.contains { $0.isLarge && !$0.hasUnequalHopTimes }
+        let spacing = Spacing.best(
             depth: depth, desiredDepth: desiredDepth, lines: lines,
-            pitchLimit: hasBars ? Self.spacedPitch : Self.maxPitch)
+            pitchLimit: hasBars ? Spacing.spacedPitch : Spacing.maxPitch)
         self.spacing = spacing
 
         let rows = trees.flatMap { Self.rows(of: $0, hopsPerRow: spacing.hopsPerRow) }
@@ -52,69 +58,12 @@ package struct HopScale {
         }
     }
 
-    // MARK: Spacing
-
-    /// The distribution of the hops over the lines.
-    private struct Spacing {
-        /// The number of lines from one row to the next, 1 to `maxPitch`.
-        var pitch = 1
-        /// The number of first hops that have a free line below them although the pitch is 1. With
-        /// 2 extra lines, the hops 0 to 4 are on the lines 0, 2, 4, 5 and 6.
-        var extraLines = 0
-        /// The number of hops that share a row. The origin has a row of its own.
-        var hopsPerRow = 1
-        /// True if the heading has a line of its own; false if it overwrites the origin's labels.
-        var hasHeadingLine: Bool
-    }
-
-    /// The depth for which there is room even if the trees are shallower, so that the trees of
-    /// successive values and topologies can be compared.
-    private static let usualDepth = 8
-    /// The pitch that leaves one free line between two rows.
-    private static let spacedPitch = 2
-    private static let maxPitch = 4
-
-    /// Returns the most generous spacing at which the hops down to `depth` fit into `lines`.
-    private static func bestSpacing(depth: Int, desiredDepth: Int, lines: Int, pitchLimit: Int)
-        -> Spacing
-    {
-        let linesBelowOrigin = lines - 1
-
-        // 1. Free lines between all rows, with room down to `desiredDepth`.
-        let pitch = min(pitchLimit, linesBelowOrigin / desiredDepth)
-        if pitch >= spacedPitch {
-            return Spacing(pitch: pitch, hasHeadingLine: pitch * desiredDepth < linesBelowOrigin)
-        }
-
-        // 2. One free line between all rows, with room only down to `depth`.
-        let spacedLines = spacedPitch * depth
-        if spacedLines <= linesBelowOrigin {
-            return Spacing(pitch: spacedPitch, hasHeadingLine: spacedLines < linesBelowOrigin)
-        }
-
-        // 3. A row for each hop. All spare lines go to the branches, and none to the heading.
-        if depth <= linesBelowOrigin {
-            return Spacing(extraLines: linesBelowOrigin - depth, hasHeadingLine: false)
-        }
-
-        // 4. Two or more hops in each row, below a line for the heading and one for the origin.
-        let rowCount = max(1, lines - 2)
-        let hopsPerRow = max(2, roundHopsPerRow(toFit: depth, into: rowCount))
-        return Spacing(hopsPerRow: hopsPerRow, hasHeadingLine: true)
-    }
-
-    /// Returns the least round number of hops per row with which `depth` hops fit into `rowCount`.
-    /// A round number is a digit followed by any number of zeros, so 23 becomes 30.
-    private static func roundHopsPerRow(toFit depth: Int, into rowCount: Int) -> Int {
-        let least = (depth + rowCount - 1) / rowCount
-        var unit = 1
-        while least > 10 * unit { unit *= 10 }
-        return (least + unit - 1) / unit * unit
-    }
+    // MARK: Lines
 
     /// Returns the line of the row that has `hop`.
     func line(ofHop hop: Int) -> Int {
         let headingLines = spacing.hasHeadingLine ? 1 : 0
+        // The division rounds up, since hop 0 has row 0 to itself.
         let row = (hop + spacing.hopsPerRow - 1) / spacing.hopsPerRow
         let extraLinesAbove = min(hop, spacing.extraLines)
         return headingLines + row * spacing.pitch + extraLinesAbove
@@ -155,7 +104,7 @@ package struct HopScale {
         /// arrival was earlier by more than a tenth of that time, and by more than 1 ms.
         private var timeText: String {
             let latest = hops.map(\.latency).max() ?? .zero
-            let earliest = hops.map(\.earliest).min() ?? .zero
+            let earliest = hops.map(\.latencyOfFirstNode).min() ?? .zero
             let difference = latest - earliest
             let areArrivalsApart = difference * 10 > latest && difference > .milliseconds(1)
             return (areArrivalsApart ? "≤" : "") + latest.wholeMilliseconds
@@ -202,11 +151,11 @@ package struct HopScale {
         }
     }
 
-    /// The width of the narrowest picture that omits only the times, and not all labels.
+    /// The width below which a picture has no labels.
     private static let minColumnsForLabels = 14
 
     /// Returns the labels that a picture of this width has room for. It shows all of them if they
-    /// take at most half of its width, each with a blank.
+    /// take at most half of its width, each with a blank. Otherwise it omits the times.
     private func shownLabels(in columns: Int) -> [Label] {
         let widthOfAll = labelWidths.reduce(0) { $0 + $1 + 1 }
         if 2 * widthOfAll <= columns { return Label.allCases }

@@ -1,10 +1,11 @@
 import Engine
 import Text
 
-/// The rows of a spread that is too wide or too deep to be drawn as a tree. A row stands for one or
-/// more hops. Its labels give the hops, the time in milliseconds and the number of new nodes.
+/// Two compact ways to draw the tree along which a value spread, for a tree that is too wide or too
+/// deep. A *hop* is one level of the tree, and a *row* shows one or more hops. The labels of a row
+/// give its hops, the time in milliseconds, and the number of nodes that newly got the value.
 ///
-/// If the names of the nodes fit, they stand in *chains*: a line joins a node to its first child,
+/// If the names of the nodes fit, they stand in *chains*: a stroke joins a node to its first child,
 /// if both are in the same row.
 ///
 /// ```
@@ -13,15 +14,18 @@ import Text
 /// 3-4 ≤400   2  n3──n4
 /// ```
 ///
-/// Otherwise each row is a bar:
+/// Otherwise each row is a *bar*, whose length shows the number of its nodes:
 ///
 /// ```
 /// hop  ms new
-///   3 300 120  ████████
-///   4 400 240  ████████████████
+///   3 300 120  ▁▁▁▁▁▁▁▁
+///   4 400 240  ▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁
 /// ```
+///
+/// `treeSoFar` has the nodes that the value has reached. `finalTree` adds those that it is
+/// predicted to reach.
 extension SpreadPicture {
-    /// The cells after a name: one for a mark, and one for a line.
+    /// The cells after a name: one for a mark, such as `◦` for a redundant copy, and one for `─`.
     private static let columnsAfterName = 2
 
     /// Returns the places of the nodes, with the longest version of their names that fits into
@@ -65,10 +69,8 @@ extension SpreadPicture {
     /// Joins each node to the node on its left, if that is its parent.
     func drawChains(_ places: [Place], on canvas: inout Canvas) {
         for (left, right) in zip(places, places.dropFirst()) {
-            guard left.area.row == right.area.row, treeSoFar.parent(of: right.node) == left.node
-            else {
-                continue
-            }
+            let isInSameRow = left.area.row == right.area.row
+            guard isInSameRow, treeSoFar.parent(of: right.node) == left.node else { continue }
             let between = Rect(
                 column: left.area.endColumn, row: left.area.row,
                 columns: right.area.column - left.area.endColumn, rows: 1)
@@ -95,19 +97,10 @@ extension SpreadPicture {
 
             // The row's nodes are spread evenly over the bar. Each cell takes the colour of the
             // node at its middle, which is (cell + ½) / length of the way along.
-            var remainingHops = row.hops
-            var nodesInPassedHops = 0
+            var cursor = NodeCursor(remainingHops: row.hops)
             for cell in 0..<length {
                 let rankInRow = (2 * cell + 1) * count / (2 * length)
-
-                // Pass the hops that end before that node.
-                while let hop = remainingHops.first,
-                    rankInRow >= nodesInPassedHops + hop.nodes.count
-                {
-                    nodesInPassedHops += remainingHops.removeFirst().nodes.count
-                }
-                guard let hop = remainingHops.first else { break }
-                let node = hop.nodes[rankInRow - nodesInPassedHops]
+                guard let node = cursor.advance(toRank: rankInRow) else { break }
                 canvas[body.column + cell, line] = Cell(glyph: glyph, style: arrivalStyle(of: node))
             }
         }
@@ -115,5 +108,24 @@ extension SpreadPicture {
         guard let node = map.selectedNode, let hop = treeSoFar.hop(of: node) else { return }
         let name = StyledText(map.snapshot.names[node], .selected)
         canvas.writeLine(name, in: body.line(scale.line(ofHop: hop)))
+    }
+}
+
+/// A forward walk through the nodes of a row, hop by hop.
+private struct NodeCursor {
+    var remainingHops: ArraySlice<SpreadTree.Hop>
+    /// The number of nodes in the hops that have been passed.
+    var passedCount = 0
+
+    /// Returns the row's node at position `rank`, counted from 0; nil past the end. `rank` must not
+    /// decrease from one call to the next.
+    mutating func advance(toRank rank: Int) -> NodeID? {
+        while let hop = remainingHops.first {
+            let rankInHop = rank - passedCount
+            if rankInHop < hop.nodes.count { return hop.nodes[rankInHop] }
+            passedCount += hop.nodes.count
+            remainingHops.removeFirst()
+        }
+        return nil
     }
 }

@@ -1,13 +1,17 @@
 import Engine
 
-/// The lines of the tree. A *branch* joins a node to its parent, and stands for the message that
-/// brought it the value. While that message is in flight, the branch grows behind an arrowhead:
+/// The lines of the tree along which a value spreads. A *branch* joins a node to its parent, and
+/// stands for the message that brings it the value. While that message is in flight, the branch
+/// grows behind an arrowhead:
 ///
 /// ```
 ///     n1          n2
 ///   ╭─┴─╮       ▼─┴─▼
 ///   n3  n4
 /// ```
+///
+/// `treeSoFar` has the nodes at which the value has arrived. `finalTree` adds the arrivals that a
+/// simulation predicts, so it also has the messages in flight. A *hop* is one level of a tree.
 extension SpreadPicture {
     /// The kinds of branches. Where branches overlap, the kind that is listed later is shown.
     private enum BranchKind: Comparable {
@@ -17,7 +21,7 @@ extension SpreadPicture {
         /// A repair, such as anti-entropy, brought the value.
         case repair
         case ordinary
-        /// The branch is on the path from the origin to the highlighted node.
+        /// The branch is on the path from the root to the highlighted node.
         case highlighted
 
         var style: Style {
@@ -53,7 +57,8 @@ extension SpreadPicture {
         var arrowheads: [(cell: Point, heading: Direction)] = []
         let highlightedPath = highlightedNode.map(treeSoFar.path) ?? []
         let now = map.snapshot.now
-        for node in finalTree.hops.dropFirst().flatMap(\.nodes) {
+        let nodesBelowRoot = finalTree.hops.dropFirst().flatMap(\.nodes)
+        for node in nodesBelowRoot {
             guard let arrival = finalTree.arrival(at: node), let sentAt = arrival.sentAt else {
                 continue
             }
@@ -62,16 +67,9 @@ extension SpreadPicture {
             guard departure <= now else { continue }
 
             var steps = steps(to: node, in: layout, geometry)[...]
-            // A node joins `tree` when its message arrives.
             let isInFlight = !treeSoFar.contains(node)
             if isInFlight {
-                // Keep the first step, and the share of the others that the message has travelled.
-                // `elapsed` stays below `flight`, so that the arrowhead stops short of the node
-                // unless the branch has only one step.
-                let flight = max(1, (arrival.at - departure).microseconds)
-                let elapsed = min((now - departure).microseconds, flight - 1)
-                let furtherSteps = Int(Int64(steps.count - 1) * elapsed / flight)
-                steps = steps.prefix(1 + furtherSteps)
+                steps = travelledPart(of: steps, from: departure, to: arrival.at, now: now)
                 if let last = steps.last { arrowheads.append((last.end, last.heading)) }
             }
 
@@ -90,10 +88,23 @@ extension SpreadPicture {
         }
     }
 
+    /// Returns the steps that a message in flight has covered: the first, and a share of the others
+    /// that grows with time.
+    private func travelledPart(
+        of steps: ArraySlice<Step>, from departure: Instant, to arrival: Instant, now: Instant
+    ) -> ArraySlice<Step> {
+        let flight = max(1, (arrival - departure).microseconds)
+        // The share stays below 1, so that the last of the other steps waits for the arrival.
+        let elapsed = min((now - departure).microseconds, flight - 1)
+        let furtherSteps = Int(Int64(steps.count - 1) * elapsed / flight)
+        return steps.prefix(1 + furtherSteps)
+    }
+
     /// Returns the kind of a branch whose message has arrived.
     private func kind(of arrival: ValueArrivals.Arrival, highlightedPath: [NodeID]) -> BranchKind {
         if highlightedPath.contains(arrival.node) { return .highlighted }
-        if isPresumed(arrival.node) { return .unconfirmed }
+        let awaitsClientRead = isPresumed(arrival.node)
+        if awaitsClientRead { return .unconfirmed }
         return marksRepairs && arrival.isByRepair ? .repair : .ordinary
     }
 

@@ -1,28 +1,46 @@
 import Engine
 import Text
 
-/// The line below the picture, which explains its marks, such as `◦ redundant copy`, and the
-/// colours of its nodes.
+/// The line below the picture of a value's spread. It has *notes* that explain the picture's marks,
+/// such as `◦ redundant copy`, and a *key* to the colours of its nodes.
 extension SpreadPicture {
+    /// The way in which the picture shows the nodes that the value has reached.
+    private enum Form {
+        /// These nodes are drawn one by one.
+        case nodes([NodeID])
+        /// The nodes do not fit, so histograms show their arrival times.
+        case histograms
+        /// The nodes do not fit, so coloured bars show their numbers.
+        case bars
+    }
+
     /// Returns the meaning of the marks and colours of the picture in `area`, in at most `columns`.
     package func legend(ofPictureIn area: Rect, scale: HopScale, within columns: Int) -> StyledText
     {
-        // If the nodes do not fit one by one, the picture has histograms or bars instead.
-        let nodes = places(in: geometry(in: area, scale: scale)).map(\.node)
-        let showsSingleNodes = !nodes.isEmpty
-        let showsHistograms = !showsSingleNodes && treeSoFar.showsTimes
-        if showsHistograms {
+        switch form(in: area, scale: scale) {
+        case .nodes(let nodes):
+            return legend(notes: untracedNotes + notes(onMarksOf: nodes), within: columns)
+        case .bars: return legend(notes: untracedNotes, within: columns)
+        case .histograms:
             let texts = [
                 "the nodes of each hop by their arrival times, in ms", "arrival times, in ms",
             ]
             return .faint(texts.first { $0.columns <= columns } ?? "")
         }
+    }
 
-        let marks = StyledText.joining(notes(on: nodes), within: columns)
+    private func form(in area: Rect, scale: HopScale) -> Form {
+        let nodes = places(in: geometry(in: area, scale: scale)).map(\.node)
+        if !nodes.isEmpty { return .nodes(nodes) }
+        return treeSoFar.hasUnequalHopTimes ? .histograms : .bars
+    }
 
+    /// Returns the notes that fit into `columns`, followed by the key in the room that is left.
+    private func legend(notes: [StyledText], within columns: Int) -> StyledText {
+        let text = StyledText.joining(notes, within: columns)
         let gapColumns = 2
-        guard let key = colorKey(within: columns - marks.columns - gapColumns) else { return marks }
-        return .joining([marks, key])
+        guard let key = colorKey(within: columns - text.columns - gapColumns) else { return text }
+        return .joining([text, key])
     }
 
     /// Returns the key to the colours of the nodes, which stand for their arrival times as on the
@@ -30,28 +48,27 @@ extension SpreadPicture {
     /// row gives its time already.
     private func colorKey(within columns: Int) -> StyledText? {
         guard map.arrivalDisplay == .colors, let arrivalMap = map.arrivalMap else { return nil }
-        let key = arrivalMap.legend(within: columns, .colors)
 
-        // The longest version of the map's key may explain the mark of a repair too. That mark is
-        // left to `notes`, so take the next shorter version.
-        let explainsRepair = key.spans.contains { $0.style == .repair }
-        return explainsRepair ? arrivalMap.legend(within: key.columns - 1, .colors) : key
+        // The map offers its key in several wordings, longest first. One of them may explain the
+        // mark of a repair, such as anti-entropy, but here the notes do that.
+        let wordings = arrivalMap.wordings(.colors).all.filter { wording in
+            !wording.spans.contains { $0.style == .repair }
+        }
+        return wordings.first { $0.columns <= columns } ?? .empty
     }
 
-    /// Returns the notes on the marks. `nodes` are the nodes that the picture shows one by one;
-    /// empty if it shows bars.
-    private func notes(on nodes: [NodeID]) -> [StyledText] {
+    /// The note on the nodes that got the value by an unknown path; empty if there are none.
+    private var untracedNotes: [StyledText] {
+        let count = treeSoFar.untracedCount
+        return count > 0 ? [.faint("\(count.grouped) with unknown sender")] : []
+    }
+
+    /// Returns the notes on the marks of a picture that draws `nodes` one by one.
+    private func notes(onMarksOf nodes: [NodeID]) -> [StyledText] {
         var notes: [StyledText] = []
         func explain(_ glyph: Unicode.Scalar, _ style: Style, _ words: String) {
             notes.append(.sign(glyph, style) + .faint(" \(words)"))
         }
-
-        if treeSoFar.untracedCount > 0 {
-            notes.append(.faint("\(treeSoFar.untracedCount.grouped) with unknown sender"))
-        }
-
-        // Bars have no marks.
-        guard !nodes.isEmpty else { return notes }
 
         let states = map.snapshot.nodeStates
         // A presumed holder is a real node that should have the value, though no read has shown it.

@@ -2,9 +2,13 @@ import Charts
 import Engine
 import Text
 
-/// The rows of a spread that has no room for single nodes, and whose hops take unequal times. A
-/// node two hops from the origin may then get the value after a node five hops away. So each row is
-/// drawn as a histogram of its nodes' arrival times.
+/// Histograms that show when a value reached the nodes, for a picture without room for single
+/// nodes. They are used if messages take unequal times, so that a node two hops from the value's
+/// origin may get it after a node five hops away.
+///
+/// There is a histogram for each `HopRow`: the nodes at one distance from the origin, or at a few.
+/// Its labels give that distance (`hop`), the time of the last arrival (`ms`), and the number of
+/// nodes (`new`):
 ///
 /// ```
 ///  hop   ms new 0       200     400
@@ -12,8 +16,10 @@ import Text
 ///    2 ≤529  66       ▁▁▂▂▃▂▂▁▁▁    ▁
 ///    3 ≤559 236            ▁▂▃▅▇█▆▃▂▁
 /// ```
+///
+/// `treeSoFar` has the arrivals until now, and `finalTree` adds the predicted ones.
 extension SpreadPicture {
-    /// The most lines that a histogram takes before it gives one up as a gap to the row above.
+    /// The greatest height, in lines, at which a histogram may touch the one above it.
     private static let maxLinesWithoutGap = 3
     /// The columns that the axis allows for each of its labels.
     private static let columnsPerTick = 8
@@ -41,10 +47,10 @@ extension SpreadPicture {
     private func drawHistograms(
         along axis: TimeAxis, in geometry: Geometry, on canvas: inout Canvas
     ) {
-        /// Returns the number of the row's nodes that arrive in each column.
-        func heights(of row: HopScale.HopRow, in tree: SpreadTree) -> [Int] {
+        /// Returns the number of the nodes of `hopRow` that arrive in each column.
+        func heights(of hopRow: HopScale.HopRow, in tree: SpreadTree) -> [Int] {
             var heights = [Int](repeating: 0, count: axis.columns)
-            for node in row.hops.lazy.flatMap(\.nodes) {
+            for node in hopRow.hops.lazy.flatMap(\.nodes) {
                 guard let arrival = tree.arrival(at: node) else { continue }
                 heights[axis.column(of: arrival.at - arrivals.acceptedAt)] += 1
             }
@@ -55,16 +61,17 @@ extension SpreadPicture {
         let scale = geometry.scale
         let peak = scale.rows(of: finalTree).flatMap { heights(of: $0, in: finalTree) }.max() ?? 1
 
-        // Each histogram stands on the line of its row, and reaches up to the row before it. It
-        // takes the lines `top..<bottom`. Line 0 is left for the times.
-        var top = 1
-        for row in scale.rows(of: treeSoFar) {
-            let bottom = scale.line(ofHop: row.firstHop) + 1
-            if bottom - top > Self.maxLinesWithoutGap { top += 1 }
-            let area = geometry.body.droppingRows(top).topRows(bottom - top)
-            ColumnChart(heights: heights(of: row, in: treeSoFar), peak: peak)
+        // Each histogram rises from the line of its labels into the free lines above. Line 0 is
+        // kept for the times.
+        var firstFreeLine = 1
+        for hopRow in scale.rows(of: treeSoFar) {
+            let labelLine = scale.line(ofHop: hopRow.firstHop)
+            let availableLines = labelLine + 1 - firstFreeLine
+            let gap = availableLines > Self.maxLinesWithoutGap ? 1 : 0
+            let area = geometry.body.droppingRows(firstFreeLine + gap).topRows(availableLines - gap)
+            ColumnChart(heights: heights(of: hopRow, in: treeSoFar), peak: peak)
                 .draw(on: &canvas, in: area, style: .bar)
-            top = bottom
+            firstFreeLine = labelLine + 1
         }
     }
 
@@ -81,8 +88,8 @@ extension SpreadPicture {
         }
     }
 
-    /// Writes the name of the selected node in its row, at the time of its arrival. The origin,
-    /// hop 0, is not named.
+    /// Writes the name of the selected node on its histogram, at the time of its arrival. The
+    /// origin, hop 0, is not named.
     private func drawSelectedName(
         along axis: TimeAxis, in geometry: Geometry, on canvas: inout Canvas
     ) {

@@ -4,29 +4,32 @@ import Text
 /// The strip at the right edge of the picture, for the nodes that wait for the value. The rest of
 /// the picture is the `treeSoFar`, which has each node below the node that sent it the value.
 ///
-/// If there is room, the strip lists every node that is not in the tree (left). Otherwise it counts
-/// the live nodes that the value has not reached, above a gauge (right).
+/// If there is room, the strip *lists* the nodes that are not in the tree (left). Otherwise it
+/// *counts* the live nodes that the value has not reached, above a gauge (right).
 ///
 /// ```
 /// ┊not yet      not yet
 /// ┊n5           412
 /// ┊n6           ░░░░░░
 /// ```
+///
+/// The list can have more nodes than the count. It includes waiting nodes that are down, and nodes
+/// that got the value by an unknown path and so have no place in the tree.
 extension SpreadPicture {
     /// Returns the places of the nodes that are not in the tree; empty if they are only counted.
     func waitingPlaces(in geometry: Geometry) -> [Place] {
         guard geometry.waiting.hasPlaces else { return [] }
-        let waitingNodes = (0..<treeSoFar.nodeCount).map(NodeID.init).filter {
+        let listedNodes = (0..<treeSoFar.nodeCount).map(NodeID.init).filter {
             !treeSoFar.contains($0)
         }
-        return waitingNodes.enumerated().map { rank, node in
+        return listedNodes.enumerated().map { rank, node in
             geometry.waiting.place(of: node, rank: rank)
         }
     }
 
     /// Draws the strip: the list or the count, and a heading until all live nodes are reached.
     func drawWaiting(in geometry: Geometry, on canvas: inout Canvas) {
-        // The first column of the waiting area is for a divider, and for the signs of nodes.
+        // The first column is for the divider `┊`, and for signs such as that of a crashed node.
         let strip = geometry.waiting.area.droppingColumns(1)
         guard strip.columns > 0 else { return }
 
@@ -75,7 +78,7 @@ extension SpreadPicture {
 
     /// Writes `all 25` into `area` if all 25 nodes of the cluster have the value.
     private func drawCompletion(on canvas: inout Canvas, in area: Rect) {
-        // The holders of an old value are not tracked. Assume that all live nodes have it.
+        // `valueSpread` is nil for a value too old to be tracked. Assume that live nodes have it.
         let holderCount = valueSpread?.holderCount ?? map.snapshot.liveCount
         guard holderCount == treeSoFar.nodeCount else { return }
         let words = "all \(treeSoFar.nodeCount.grouped)"

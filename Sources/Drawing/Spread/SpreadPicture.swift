@@ -30,8 +30,8 @@ package struct SpreadPicture {
     let arrivals: ValueArrivals
     /// The tree so far.
     package let treeSoFar: SpreadTree
-    /// The final tree, which also has the arrivals that a simulation predicts; the same as `tree`
-    /// without a prediction. It decides the layout, so that nodes stay put while `tree` grows.
+    /// The tree so far, with any further arrivals that a simulation predicts. It decides
+    /// the layout, so that nodes stay put while the tree grows.
     package let finalTree: SpreadTree
     /// The nodes that hold the value now, which may be fewer than the tree has, since a crash can
     /// lose a value. Nil if the value is so old that the snapshot no longer tracks it.
@@ -113,7 +113,7 @@ package struct SpreadPicture {
         } else if !places.isEmpty {
             // The tree does not fit, but the names do.
             drawChains(places, on: &picture)
-        } else if treeSoFar.showsTimes {
+        } else if treeSoFar.hasUnequalHopTimes {
             drawTimes(in: geometry, on: &picture)
         } else {
             drawBars(in: geometry, on: &picture)

@@ -14,8 +14,8 @@ package struct SpreadTree: Equatable, Sendable {
         /// The nodes, in the order of arrival.
         package var nodes: [NodeID] = []
         /// The time until the first of them had the value, without the jitter of delivery.
-        var earliest: TimeSpan
-        /// The time until the last of them had the value, without the jitter of delivery.
+        var latencyOfFirstNode: TimeSpan
+        /// The time until all of them had the value, without the jitter of delivery.
         package var latency = TimeSpan.zero
     }
 
@@ -35,7 +35,7 @@ package struct SpreadTree: Equatable, Sendable {
     private(set) var untracedCount = 0
     /// True if hops take unequal times, which a picture can show as histograms: nodes have a
     /// bandwidth limit, or take time to check a value before they forward it.
-    let showsTimes: Bool
+    let hasUnequalHopTimes: Bool
     private let arrivals: [ValueArrivals.Arrival]
     /// Entry i is for node i.
     private var entries: [Entry]
@@ -44,7 +44,7 @@ package struct SpreadTree: Equatable, Sendable {
     package init(_ record: ValueArrivals, in snapshot: ClusterSnapshot) {
         let acceptedAt = record.acceptedAt
         arrivals = record.arrivals
-        showsTimes = snapshot.scenario.hasSlowSenders
+        hasUnequalHopTimes = snapshot.scenario.hasSlowSenders
         entries = Array(repeating: Entry(), count: snapshot.nodeStates.count)
 
         for (index, arrival) in arrivals.enumerated() {
@@ -59,16 +59,18 @@ package struct SpreadTree: Equatable, Sendable {
                 continue
             }
 
-            // Arrivals are in order of time, so the latest so far gives the hop's latency.
+            // Arrivals are in order of time, so each one becomes the hop's `latency` in turn.
             let time = arrival.at - acceptedAt
-            if hop == hops.count { hops.append(Hop(earliest: time)) }
+            if hop == hops.count { hops.append(Hop(latencyOfFirstNode: time)) }
             hops[hop].nodes.append(arrival.node)
             hops[hop].latency = time
         }
 
         for hop in hops.indices {
-            hops[hop].earliest = snapshot.withoutJitter(hops[hop].earliest, atHop: hop)
-            hops[hop].latency = snapshot.withoutJitter(hops[hop].latency, atHop: hop)
+            let first = hops[hop].latencyOfFirstNode
+            let last = hops[hop].latency
+            hops[hop].latencyOfFirstNode = snapshot.withoutJitter(first, atHop: hop)
+            hops[hop].latency = snapshot.withoutJitter(last, atHop: hop)
         }
     }
 
@@ -117,14 +119,16 @@ extension ClusterSnapshot {
     /// Returns the time of an arrival after `hop` hops, without the jitter of delivery. Six hops of
     /// 100 ms may take 603 ms, which the screen shows as 600.
     fileprivate func withoutJitter(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
-        // Round only a time that the rest of the screen rounds too.
-        let nearestWholeHops = roundedToWholeHops(measured)
-        guard nearestWholeHops != measured else { return measured }
+        func nilIfUnchanged(_ time: TimeSpan) -> TimeSpan? { time == measured ? nil : time }
 
-        // On a long path, the jitter can add up to a whole hop. So prefer the true number of hops,
-        // if jitter can explain the difference.
-        let roundedToHop = scenario.timeWithoutJitter(measured, hops: hop)
-        let wasRounded = roundedToHop != measured
-        return wasRounded ? roundedToHop : nearestWholeHops
+        // The other panes guess the number of hops from the time. If they leave this time as it was
+        // measured, so does the tree.
+        guard let byGuessedHops = nilIfUnchanged(roundedToWholeHops(measured)) else {
+            return measured
+        }
+
+        // On a long path, the jitter can add up to a whole hop, so the known number is better.
+        let byKnownHops = nilIfUnchanged(scenario.timeWithoutJitter(measured, hops: hop))
+        return byKnownHops ?? byGuessedHops
     }
 }
