@@ -20,8 +20,8 @@ package struct NamedGroups: Hashable, Sendable {
         sizes = groupOfNode.reduce(into: Array(repeating: 0, count: names.count)) { $0[$1] += 1 }
     }
 
-    /// Returns the group of each node when `nodeCount` nodes are split evenly, in order, into
-    /// `count` groups.
+    /// Returns the group index of each node when `nodeCount` nodes are split evenly, in order, into
+    /// `count` groups. Five nodes in two groups give `[0, 0, 0, 1, 1]`.
     static func evenSplit(_ count: Int, among nodeCount: Int) -> [Int] {
         (0..<nodeCount).map { $0 * count / nodeCount }
     }
@@ -55,23 +55,27 @@ extension NamedGroups {
     /// Returns `text` with each node list, such as `n0-n8`, replaced by the name of the group that
     /// has exactly those nodes. Single nodes keep their names.
     ///
-    /// Two lists joined by `|` (both ways) or `>` (one way) stand for the links between them. `*`
-    /// means all nodes, but beside the name of a group only the *other* nodes. If `eu` is `n0-n8`
-    /// of 25 nodes:
+    /// Two lists joined by `|` (both ways) or `>` (one way) stand for the links between them. If
+    /// `eu` is `n0-n8` of 25 nodes, and `n9-n24` is not a group:
     ///
-    ///     text            result
+    ///     text            result     remark
     ///     n0-n8           eu
-    ///     n0-n8|n9-n24    eu|*      (unless n9-n24 is a group too)
-    ///     n0-n8|*         n0-n8|*   (`eu|*` would lack the links within `eu`)
-    func naming(_ text: String) -> String {
+    ///     n0-n8|n9-n24    eu|*       beside a group's name, `*` means all other nodes
+    ///     n0-n8|*         n0-n8|*    beside a list, `*` means all nodes, so `eu|*` would differ
+    func replacingNodeListsWithNames(in text: String) -> String {
         // Links are recognized by their node lists, so they must be named before the lists are.
         namingLists(in: namingLinksToRest(in: text))
     }
 
     /// Replaces links between a group and all other nodes by the group's name and a star.
     private func namingLinksToRest(in text: String) -> String {
-        // The pattern is a node list, a sign for the direction, and another node list.
-        text.replacing(#/\b(n[-,n\d]*\d)([|>])(n[-,n\d]*\d)\b/#) { match in
+        let linksBetweenLists =
+            #/
+            \b (n[-,n\d]*\d)     # a node list, such as n0-n3,n8
+            ([|>])               # the direction
+            (n[-,n\d]*\d) \b     # another node list
+            /#
+        return text.replacing(linksBetweenLists) { match in
             let (whole, left, sign, right) = match.output
             // If both sides are groups, `namingLists` will name both, and no star is needed.
             switch (wholeGroup(listedIn: left), wholeGroup(listedIn: right)) {
@@ -86,9 +90,13 @@ extension NamedGroups {
 
     /// Replaces each node list that is a group by the group's name, unless it is linked to a star.
     private func namingLists(in text: String) -> String {
-        // The pattern is a node list, with an optional `*|` or `*>` before it, and an optional `|*`
-        // or `>*` after it.
-        text.replacing(#/(\*[|>])?\b(n[-,n\d]*\d)\b([|>]\*)?/#) { match in
+        let listWithStars =
+            #/
+            (\*[|>])?            # perhaps a link from a star
+            \b (n[-,n\d]*\d) \b  # a node list
+            ([|>]\*)?            # perhaps a link to a star
+            /#
+        return text.replacing(listWithStars) { match in
             let (whole, starBefore, list, starAfter) = match.output
             let isLinkedToStar = starBefore != nil || starAfter != nil
             guard !isLinkedToStar, let group = wholeGroup(listedIn: list) else {

@@ -34,7 +34,7 @@ public struct NodeNames: Hashable, Sendable {
     /// groups.
     public func naming(_ text: String) -> String {
         // Groups come first, because they are recognized by the default names of their nodes.
-        let text = groups?.naming(text) ?? text
+        let text = groups?.replacingNodeListsWithNames(in: text) ?? text
         guard !given.isEmpty else { return text }
 
         return text.replacing(#/\bn(\d+)\b/#) { match in

@@ -20,11 +20,12 @@
 ///
 ///     reads at one node:   absent  absent  ABSENT  (learns the value)  present  PRESENT
 ///
-/// Only the last of each kind can affect the three facts:
+/// Only the last of each kind can affect the three facts, so only these two are recorded:
 ///
-/// * The last absent read is recorded when the node learns the value.
-/// * The node's latest read is evaluated only at a crash or for the results. It showed the values
-///   that the node holds, except those that it has learned since (`unread`).
+/// * ABSENT is recorded when the node learns the value.
+/// * PRESENT is recorded when the node crashes, or when results are requested. The checker then
+///   infers what the node's latest read showed: the values that the node holds, without those that
+///   it has learned since. For any other value, that read is recorded as absent.
 ///
 /// Recording is thus linear in the number of operations and learned values, except that a crash
 /// visits every value.
@@ -52,18 +53,20 @@ struct SetFullChecker: Sendable {
 
     /// The number of invocations and completions so far.
     private var historyCount: Int32 = 0
-    /// The three facts of each value. They are up to date only after `recordLatestReads` has added
-    /// the latest read of each node. Recording a read twice is harmless.
+    /// The three facts of each value. They may lack the latest read of each node, which `crash`
+    /// and `reads(holders:)` add. Recording a read twice is harmless.
     private var values = ValueTable<ValueReads>()
     /// Entry i holds the reads at node i.
     private var nodeReads: [NodeReads]
     /// True if a client has ever got the reply to a read.
     private var hasReads = false
-    /// The values that each node has learned since its latest read.
+    /// The values that each node has learned since its latest read. The log also has a compact copy
+    /// of that read's history index.
     private var unread: UnreadLog
 
-    /// The holders of the values that are not known yet. A read at a holder makes its value known.
-    private var unknownHoldings: [Holding] = []
+    /// The values that clients do not know yet, each paired with every node that holds it. A read
+    /// at such a node makes the value known.
+    private var holdingsOfUnknownValues: [Holding] = []
     /// The number of broadcast values that are not known yet, with or without a holder.
     private var unknownValueCount = 0
 
@@ -94,7 +97,7 @@ struct SetFullChecker: Sendable {
         switch operation.action {
         case .broadcast(let value):
             markKnown(value, at: instant, historyIndex, reader: nil)
-            unknownHoldings.removeAll { $0.value == value }
+            holdingsOfUnknownValues.removeAll { $0.value == value }
         case .read:
             guard let invocation = nodeReads[node.index].invocation else { return }
             hasReads = true
@@ -104,10 +107,10 @@ struct SetFullChecker: Sendable {
                 invocation: invocation.historyIndex, completion: historyIndex)
 
             // The reply has shown the node's values, so clients know of them now.
-            for holding in unknownHoldings where holding.node == node {
+            for holding in holdingsOfUnknownValues where holding.node == node {
                 markKnown(holding.value, at: instant, historyIndex, reader: node)
             }
-            unknownHoldings.removeAll { values[$0.value.index].isKnown }
+            holdingsOfUnknownValues.removeAll { values[$0.value.index].isKnown }
         case .call: break
         }
     }
@@ -139,41 +142,48 @@ struct SetFullChecker: Sendable {
     }
 
     private mutating func recordLearning(of value: ValueID, at node: NodeID) {
-        // If the node has answered a read, its latest read lacked the value.
         if let readCompletion = unread.latestReadIndex(at: node) {
             unread.recordLearning(of: value, at: node, historyCount: historyCount)
 
-            // The absence counts only if the broadcast began before the read completed.
-            if values[value.index].wasBroadcast(before: readCompletion),
-                let latest = nodeReads[node.index].latest
-            {
-                values.update(value.index) { $0.recordAbsence(latest) }
+            // The node's latest read lacked the value. That counts only if the broadcast began
+            // before the read completed.
+            if values[value.index].wasBroadcast(before: readCompletion) {
+                recordAbsence(of: value, fromLatestReadAt: node)
             }
         }
 
         // If no client knows of the value yet, the node's next read makes it known.
         if unknownValueCount > 0, !values[value.index].isKnown {
-            unknownHoldings.append(Holding(node: node, value: value))
+            holdingsOfUnknownValues.append(Holding(node: node, value: value))
         }
+    }
+
+    @inline(__always)
+    private mutating func recordAbsence(of value: ValueID, fromLatestReadAt node: NodeID) {
+        guard let read = nodeReads[node.index].latest else { return }
+        values.update(value.index) { $0.recordAbsence(read) }
     }
 
     /// Records that `nodes` crashed and lost all values. `holders` must give the holders as they
     /// were before the crash.
     mutating func crash(_ nodes: NodeSet, holders: Holders) {
-        // Evaluate the latest reads of these nodes now, while `holders` still tells what they held.
+        // Record the latest reads of these nodes now, while `holders` still tells what they held.
         let latestReads = ValueReads.LatestReads(
-            of: nodes.compactMap { nodeReads[$0.index].latest }, unread.valuesByNode)
+            of: nodes.compactMap { nodeReads[$0.index].latest },
+            learnedSinceRead: unread.valuesByNode)
         for index in values.indices {
             let value = ValueID(index)
             let holdersOfValue = holders(value)
-            values.update(index) { $0.recordLatestReads(latestReads, of: value, holdersOfValue) }
+            values.update(index) {
+                $0.recordLatestReads(latestReads, of: value, holders: holdersOfValue)
+            }
         }
 
         for node in nodes {
             nodeReads[node.index].latest = nil
             unread.recordCrash(of: node)
         }
-        unknownHoldings.removeAll { nodes.contains($0.node) }
+        holdingsOfUnknownValues.removeAll { nodes.contains($0.node) }
     }
 
     // MARK: Results
@@ -181,10 +191,11 @@ struct SetFullChecker: Sendable {
     /// Returns the `ValueReads` of each value as of now. O(nodes × values).
     func reads(holders: Holders) -> [ValueReads] {
         let latestReads = ValueReads.LatestReads(
-            of: nodeReads.compactMap(\.latest), unread.valuesByNode)
+            of: nodeReads.compactMap(\.latest), learnedSinceRead: unread.valuesByNode)
         return values.indices.map { index in
             var reads = values[index]
-            reads.recordLatestReads(latestReads, of: ValueID(index), holders(ValueID(index)))
+            let value = ValueID(index)
+            reads.recordLatestReads(latestReads, of: value, holders: holders(value))
             return reads
         }
     }
@@ -192,9 +203,8 @@ struct SetFullChecker: Sendable {
     /// Returns the stable latency of a value that every live node holds. As in Maelstrom's report,
     /// it is rounded down to whole milliseconds.
     ///
-    /// The latest reads need not be evaluated for this, because only absent reads affect the
-    /// latency, and those are all recorded: by `learn` for the live nodes, which have all learned
-    /// the value, and by `crash` for the others.
+    /// Only absent reads affect the latency, and those are already recorded: by `learn` for the
+    /// live nodes, and by `crash` for the others.
     func stableLatency(ofComplete value: ValueID) -> TimeSpan {
         .milliseconds(values[value.index].stableLatency.microseconds / 1_000)
     }

@@ -49,7 +49,7 @@ public struct ValueReads: Sendable {
 
     init(invocation: Int32) { broadcastIndex = invocation }
 
-    /// The reads of a value that was not broadcast. Its broadcast is later than any event.
+    /// The reads of a value that was not broadcast, as if its broadcast came after all events.
     static let none = ValueReads(invocation: .max)
 
     var isKnown: Bool { known != nil }
@@ -62,7 +62,7 @@ public struct ValueReads: Sendable {
 
     /// Maelstrom's verdict at this moment.
     public var verdict: Verdict {
-        let isInLastRead = lastAbsentIndex < lastPresentIndex
+        let isInLastRead = lastPresentIndex > lastAbsentIndex
         if isInLastRead { return .stable(stableLatency) }
 
         // A read without the value proves a loss only if it began after the value was known.
@@ -95,14 +95,16 @@ public struct ValueReads: Sendable {
     /// True if the broadcast of the value began before the event at `historyIndex`.
     func wasBroadcast(before historyIndex: Int32) -> Bool { broadcastIndex < historyIndex }
 
-    /// Records the latest reads of some nodes. A node's read showed `value` if the node is one of
-    /// the `holders`, and did not learn the value only after that read.
-    mutating func recordLatestReads(_ latest: LatestReads, of value: ValueID, _ holders: NodeSet) {
-        // This is a shortcut for the usual case: every node of the cluster holds the value, and has
-        // held it since its latest read. All reads then showed it, and only the newest matters.
-        let isInAllReads =
-            holders.count == latest.nodeCount && !latest.allUnreadValues.contains(value)
-        if isInAllReads {
+    /// Records each of the `latest` reads as present or absent. A node's read showed `value` if the
+    /// node is one of the `holders`, and has not learned the value since that read.
+    ///
+    /// To save time, the checker does not visit every value at every read. It calls this method for
+    /// the nodes that crash, and for all nodes when it needs verdicts.
+    mutating func recordLatestReads(_ latest: LatestReads, of value: ValueID, holders: NodeSet) {
+        // A shortcut for the usual case, in which all reads showed the value: only the newest one
+        // matters.
+        let isHeldByAllNodes = holders.count == latest.nodeCount
+        if isHeldByAllNodes, !latest.learnedSinceReadAtAnyNode.contains(value) {
             if let newest = latest.newest { recordPresence(newest) }
             return
         }
@@ -122,33 +124,34 @@ public struct ValueReads: Sendable {
 }
 
 extension ValueReads {
-    /// The latest read of each of some nodes, with the facts that tell which values it showed.
+    /// The latest read of each node that crashes, or of every node, with the facts that tell which
+    /// values those reads showed.
     struct LatestReads {
         let reads: [ValueReads.Read]
         /// Entry i holds the values that node i has learned since its latest read. There is an
         /// entry for every node of the cluster.
-        let unreadValues: [ValueSet]
-        /// The values in any of `unreadValues`.
-        let allUnreadValues: ValueSet
+        let learnedSinceRead: [ValueSet]
+        /// The union of `learnedSinceRead`.
+        let learnedSinceReadAtAnyNode: ValueSet
         /// The read that was invoked last; nil if there is none.
         let newest: ValueReads.Read?
 
         /// The number of nodes in the cluster.
-        var nodeCount: Int { unreadValues.count }
+        var nodeCount: Int { learnedSinceRead.count }
 
-        init(of reads: [ValueReads.Read], _ unreadValues: [ValueSet]) {
+        init(of reads: [ValueReads.Read], learnedSinceRead: [ValueSet]) {
             self.reads = reads
-            self.unreadValues = unreadValues
+            self.learnedSinceRead = learnedSinceRead
             var union = ValueSet()
-            for value in unreadValues.joined() { _ = union.insert(value) }
-            allUnreadValues = union
+            for value in learnedSinceRead.joined() { _ = union.insert(value) }
+            learnedSinceReadAtAnyNode = union
             newest = reads.max { $0.invocation < $1.invocation }
         }
 
         /// True if the node of `read`, one of the `reads`, has learned `value` since that read.
         @inline(__always)
         func wasLearned(_ value: ValueID, after read: ValueReads.Read) -> Bool {
-            unreadValues[read.node.index].contains(value)
+            learnedSinceRead[read.node.index].contains(value)
         }
     }
 }

@@ -1,14 +1,10 @@
 /// The cuts, crashes, pauses and dropped messages of a run, which say why a value was late or lost.
 ///
 /// `Measurements` and `ValueJourney` each keep a log, and pass it events through `record`. It has
-/// two main queries: `stoppedState` says why a value no longer spreads, and `blockage` finds the
-/// fault to blame for a slow hop.
+/// two main queries: `stoppedState` says why a value no longer spreads, and `blockage`, in
+/// `FaultLog+Blockage.swift`, finds the fault to blame for a slow hop.
 ///
 /// A *cut* is a set of blocked links, and an *outage* is a crash or a pause of one node.
-///
-/// "n3 was cut off" is easier to read than "the link from n1 to n3 was cut". So the queries name
-/// the *isolated node* of a blocked link, if it has one: the end that the cut separates from half
-/// of the cluster or from all other nodes, as the caller's `Isolation` requires.
 package struct FaultLog: Sendable {
     /// The duration of one cut, pause or crash.
     package struct Period: Hashable, Sendable {
@@ -20,11 +16,6 @@ package struct FaultLog: Sendable {
 
         /// True while the fault lasts.
         var isOngoing: Bool { end == .distantFuture }
-
-        /// Returns the length of the overlap with `times`; negative if there is a gap between them.
-        fileprivate func overlap(with times: ClosedRange<Instant>) -> TimeSpan {
-            min(end, times.upperBound) - max(start, times.lowerBound)
-        }
     }
 
     /// The nodes that may have missed one value because messages were dropped for one reason.
@@ -135,40 +126,17 @@ package struct FaultLog: Sendable {
         return outage.obstacle == .crash && instant < outage.end
     }
 
-    /// Returns the periods in which the link from `source` to `destination` was blocked, oldest
-    /// first. Cuts that follow each other without a gap form one period.
-    ///
-    /// `node` is the link's isolated node. It is nil unless the same node was isolated throughout
-    /// the period.
-    package func blockedPeriods(from source: NodeID, to destination: NodeID, isolation: Isolation)
-        -> [(node: NodeID?, period: Period)]
-    {
-        var found: [(node: NodeID?, period: Period)] = []
-        for cut in cuts where cut.links.contains(from: source, to: destination) {
-            let isolatedNode = cut.isolatedEnd(from: source, to: destination, isolation)
-            if let last = found.last, last.period.end == cut.period.start {
-                // One cut has replaced another without a break, so join their periods.
-                if last.node != isolatedNode { found[found.count - 1].node = nil }
-                found[found.count - 1].period.end = cut.period.end
-            } else {
-                found.append((isolatedNode, cut.period))
-            }
-        }
-        return found
-    }
-
     /// The crashes of all nodes.
     var crashes: [Period] { outages.joined().filter { $0.obstacle == .crash } }
 
     // MARK: Explanations
 
     /// Returns the state of a value that no node will send again, and that the `lacking` nodes do
-    /// not hold. The first rule that applies decides:
+    /// not hold. A node accepted it from a client at `start`. The first rule that applies decides:
     ///
-    /// 1. A drop of the value concerned a lacking node: lost, for the reason of that drop.
-    /// 2. A lacking node has lost or missed the value in a crash: lost in a crash.
-    /// 3. Otherwise it died out. `isCutOff` tells whether there was a cut at `start`, when the
-    ///    first node accepted the value from a client.
+    /// 1. A lacking node may have missed it through a drop: lost, for the reason of that drop.
+    /// 2. A lacking node has crashed or restarted since `start`: lost in a crash.
+    /// 3. Otherwise it died out, with a note on whether there was a cut at `start`.
     func stoppedState(of value: ValueID, acceptedAt start: Instant, missingAt lacking: NodeSet)
         -> ValueState
     {
@@ -187,35 +155,14 @@ package struct FaultLog: Sendable {
     }
 
     /// Returns true if `node` has crashed or restarted since a value was accepted at `start`. A
-    /// node that has been down all that time does not count.
+    /// node that has been down all that time does not count: it had no value to lose, and only
+    /// live nodes are expected to get one.
     private func mayHaveLostValue(_ node: NodeID, acceptedAt start: Instant) -> Bool {
         guard let crash = outages(of: node).last(where: { $0.obstacle == .crash }) else {
             return false
         }
         // The crash ends with the restart.
         return crash.isOngoing ? crash.start >= start : crash.end > start
-    }
-
-    /// Returns the fault to blame for a slow hop, with the node that it struck. `times` is the
-    /// duration of the hop, in which `source` had a value that `destination` lacked.
-    ///
-    /// The candidates are the cuts of the link and the outages of the two nodes. The one that
-    /// overlaps `times` the most is blamed, provided that it covers more than a quarter of `times`;
-    /// otherwise the result is nil. For a cut, `node` is the link's isolated node, if it has one.
-    package func blockage(
-        from source: NodeID, to destination: NodeID, during times: ClosedRange<Instant>,
-        isolation: Isolation = .fromHalf
-    ) -> (node: NodeID?, period: Period)? {
-        var candidates = blockedPeriods(from: source, to: destination, isolation: isolation)
-        for node in [destination, source] { candidates += outages(of: node).map { (node, $0) } }
-
-        let longest = candidates.max {
-            $0.period.overlap(with: times) < $1.period.overlap(with: times)
-        }
-        guard let longest else { return nil }
-        let duration = times.upperBound - times.lowerBound
-        let coversQuarter = longest.period.overlap(with: times) * 4 > duration
-        return coversQuarter ? longest : nil
     }
 }
 
