@@ -43,7 +43,7 @@ extension NodeContext {
         return frame
     }
 
-    /// Appends the index and the bits of each of the `heldValueBits` that the runner does not know yet.
+    /// Appends the index and the bits of each word of `heldValueBits` that is new to the runner.
     private func appendChangedWords(to frame: inout Frame) {
         let known = state.previousHeldValueBits
         var changed: [Int] = []

@@ -20,8 +20,8 @@ package struct Cell: Hashable, Sendable {
 /// A grid of cells that views draw on: the whole screen, or a picture to be drawn into it. Drawing
 /// outside the grid is clipped.
 ///
-/// A double-width glyph, such as `字`, takes two cells: the glyph itself, and `Cell.rightHalf` to its
-/// right. Overwriting either half replaces the other half with a blank.
+/// A double-width glyph, such as `字`, takes two cells: the glyph itself, and `Cell.rightHalf` next
+/// to it. Overwriting either half replaces the other half with a blank.
 package struct Canvas: Hashable, Sendable {
     package let columns: Int
     package let rows: Int

@@ -1,8 +1,8 @@
 /// The rules under which a node only passes new values on. They have no messages or state of their
 /// own, and so need no `DisseminationStrategy`.
 ///
-/// In their traits, `routing` says which links values take: those of the `scenarioTopology` topology, or links
-/// to `random` nodes. `tuning` lists the values that a search for good settings tries.
+/// In their traits, `routing` says which links values take: those of the scenario's topology, or
+/// links to random nodes. `tuning` lists the values that a search for good settings tries.
 extension DisseminationRule {
     /// Flooding: a node sends a new value to its neighbours, as `Flood` describes.
     package static let flood = DisseminationRule(

@@ -5,8 +5,8 @@ import Formats
 /// `isolate 3 4`.
 ///
 /// The guesses need not be valid: `CommandCorrection` tries them in order, and suggests the first
-/// that works. Each guess combines one of the `likelyCommandNames` that the first word may stand for with one
-/// of the `spellings` of the arguments.
+/// that works. Each guess combines one of the `likelyCommandNames` for the first word with one of
+/// the `spellings` of the arguments.
 struct CommandGuesser {
     /// The first word in lower case, without the punctuation of other command lines: `latency` for
     /// `--latency=200`.

@@ -1,5 +1,5 @@
 /// The routes of values: the links that they take while nothing goes wrong. On the dashboard, the
-/// `DeliveryLog` uses them to tell which nodes get a value late because of a fault.
+/// `LateDeliveryLog` uses them to tell which nodes get a value late because of a fault.
 extension Simulation {
     /// Gives the present routes to the record of deliveries, if the run has one.
     mutating func updateRoutes(of nodes: some ClusterNodes) {
