@@ -1,9 +1,10 @@
-/// The contents of queued messages that are more than a single new value. A `QueuedMessage` refers
-/// to its content here by a slot, which is freed when the last message that uses it is removed.
+/// The contents of queued messages. The common content, a single new value, fits into the
+/// `QueuedMessage` itself. Any other content is stored here in a slot, to which the message refers.
 ///
-/// If a node sends the same control message to several peers in a row, the copies share one slot.
-/// Most of GossipSub's messages are such copies. With 10,000 nodes, most of their time goes into
-/// cache misses, which a smaller store reduces.
+/// If a node sends the same control message (the protocol-specific part of a content) to several
+/// peers in a row, the copies share one slot, which is freed with the last of them. Most of
+/// GossipSub's messages are such copies, and a smaller store saves cache misses, which dominate
+/// their cost with 10,000 nodes.
 struct MessageStore: Sendable {
     private var contents = Slots<Message.Content>()
     /// Entry i is the number of messages with the content in slot i.
@@ -14,8 +15,8 @@ struct MessageStore: Sendable {
     /// The approximate size in memory. O(messages).
     var estimatedBytes: Int { contents.bytes(addingForEach: \.estimatedBytes) }
 
-    /// Returns the compact form of `content`. A single new value fits into that form, and any other
-    /// content is stored here.
+    /// Returns the compact form of `content` for a `QueuedMessage`: either its single new value, or
+    /// the slot in which it is now stored.
     @inline(__always)
     mutating func insert(_ content: Message.Content) -> QueuedMessage.Content {
         if content.kind == .dissemination, case .one(let value) = content.payload {
@@ -27,10 +28,7 @@ struct MessageStore: Sendable {
     /// Stores `content`, and returns its slot. Content with a control message shares `latestSlot`
     /// if it equals the content there.
     private mutating func store(_ content: Message.Content) -> Int {
-        if let latest = latestSlot, !content.controlMessages.isEmpty,
-            contents[latest].controlMessages == content.controlMessages,
-            contents[latest].kind == content.kind, contents[latest].payload == content.payload
-        {
+        if let latest = latestSlot, content.hasControlMessage, contents[latest] == content {
             referenceCounts[latest] += 1
             return latest
         }
@@ -48,7 +46,8 @@ struct MessageStore: Sendable {
 
     /// Returns the full content of a message, which stays in the store.
     func content(_ compact: QueuedMessage.Content) -> Message.Content {
-        compact.value.map(Message.Content.disseminating) ?? contents[compact.slot]
+        if let value = compact.value { return .disseminating(value) }
+        return contents[compact.slot]
     }
 
     /// Returns the full content of a message, and frees its slot if no other message uses it.
@@ -64,18 +63,28 @@ struct MessageStore: Sendable {
 }
 
 extension Message.Content {
+    /// True if there is a control message. `controlMessages` is the storage of the optional
+    /// `controlMessage`: an array of at most one element.
+    @inline(__always)
+    fileprivate var hasControlMessage: Bool { !controlMessages.isEmpty }
+
     /// The approximate size of its lists and sets in memory.
-    var estimatedBytes: Int {
-        let controlBytes = controlMessage.map {
-            $0.namedValues.bufferBytes + $0.numbers.bufferBytes + $0.data.count
+    var estimatedBytes: Int { payloadBytes + controlMessageBytes }
+
+    private var payloadBytes: Int {
+        switch payload {
+        case .one: 0
+        case .batch(let values): values.bufferBytes
+        case .all(let values), .digest(let values): values.bufferBytes
+        case .difference(let values, let wanted): values.bufferBytes + wanted.bufferBytes
         }
-        let valueBytes =
-            switch payload {
-            case .one: 0
-            case .batch(let values): values.bufferBytes
-            case .all(let values), .digest(let values): values.bufferBytes
-            case .difference(let values, let wanted): values.bufferBytes + wanted.bufferBytes
-            }
-        return valueBytes + controlMessages.bufferBytes + (controlBytes ?? 0)
+    }
+
+    /// The size of the array that stores the control message, plus the lists that it points to.
+    private var controlMessageBytes: Int {
+        let arrayBytes = controlMessages.bufferBytes
+        guard let control = controlMessage else { return arrayBytes }
+        let listBytes = control.namedValues.bufferBytes + control.numbers.bufferBytes
+        return arrayBytes + listBytes + control.data.count
     }
 }

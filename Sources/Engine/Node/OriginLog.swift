@@ -33,25 +33,7 @@ struct OriginLog: Sendable {
         }
     }
 
-    /// Adds a value that this node, `id`, got from a client, and returns its entry.
-    ///
-    /// A new value gets the node's next sequence number. A value that the node reads from its disk
-    /// after a restart gets `storedNumber`, which the host supplies. That number is the same after
-    /// later restarts, so that they do not add further entries for the value.
-    mutating func addOwnValue(
-        _ value: ValueID, at id: NodeID, now: Instant, storedNumber: Int? = nil
-    ) -> SequencedValue {
-        // A stored value uses up a number too. The simulator numbers it at the first restart after
-        // it was stored, and counts from the clock, as `takeNextNumber` does. So after a restart at
-        // 5000 µs, two stored values may have 5000 and 5001, and a new value must get 5002.
-        let newNumber = takeNextNumber(now: now)
-
-        let entry = SequencedValue(origin: id, number: storedNumber ?? newNumber, value: value)
-        _ = insert(entry)
-        return entry
-    }
-
-    /// Returns this node's next sequence number, and advances the counter.
+    /// Returns the sequence number for this node's next broadcast, and advances the counter.
     ///
     /// A crash erases the counter, so it starts at the clock in microseconds. A restarted node then
     /// reuses no number, unless it accepted over a million values per second.
@@ -59,6 +41,26 @@ struct OriginLog: Sendable {
         let number = nextNumber ?? Int(now.microseconds)
         nextNumber = number + 1
         return number
+    }
+
+    /// Adds a value that this node, `id`, got from a client, and returns its entry.
+    ///
+    /// - Parameter storedNumber: The fixed number of a value that the node reads from its disk
+    ///   after a restart; nil for a new value. Without it, each restart would add another entry.
+    mutating func addOwnValue(
+        _ value: ValueID, at id: NodeID, now: Instant, storedNumber: Int? = nil
+    ) -> SequencedValue {
+        // Advance the counter even for a stored value, or a new value could get the same number.
+        // The simulator, too, counts from the clock when it first numbers stored values:
+        //
+        //     restart at 5000 µs   stored value   stored value   new value
+        //     storedNumber         5000           5001           nil
+        //     counterNumber        5000           5001           5002
+        let counterNumber = takeNextNumber(now: now)
+
+        let entry = SequencedValue(origin: id, number: storedNumber ?? counterNumber, value: value)
+        _ = insert(entry)
+        return entry
     }
 
     /// Adds an entry. Returns false if it was already known.
@@ -85,8 +87,10 @@ struct OriginLog: Sendable {
         segments[origin.index].lastIndex { $0.start <= number }
     }
 
-    /// Returns the entries that are missing from `other`, by origin and in ascending order. Given
-    /// an `earlierVector` of this log, it leaves out the entries that were added since then.
+    /// Returns the entries that are missing from `other`, by origin and in ascending order.
+    ///
+    /// - Parameter earlierVector: A past `vector` of this log, to leave out the entries that were
+    ///   added since then; nil to consider all entries.
     func entries(
         of earlierVector: VersionVector? = nil, missingFrom other: VersionVector
     ) -> [SequencedValue] {
@@ -105,8 +109,8 @@ struct OriginLog: Sendable {
             origin: origin, number: number, value: segment.values[number - segment.start])
     }
 
-    /// Returns the log's own vector if a peer with the vector `other` has entries that this log
-    /// lacks, and nil otherwise. Sent to that peer, the vector is a request for those entries.
+    /// Returns the request to send to a peer whose vector is `other`: this log's `vector` if the
+    /// peer has entries that this log lacks, and nil if there is nothing to request.
     func vectorIfLackingEntries(for other: VersionVector) -> VersionVector? {
         other.subtracting(vector).isEmpty ? nil : vector
     }

@@ -3,6 +3,9 @@
 ///
 /// A *carrier* is a message with the value. A `Learning` is the event in which a node gets the
 /// value. Its *parent* is the learning by which the carrier's sender had got it.
+///
+/// Learnings and crashes also go to `checker`, which judges whether the clients' reads have shown
+/// the value when they should.
 extension ValueJourney {
     /// The state of one node.
     struct NodeRecord: Sendable {
@@ -30,11 +33,10 @@ extension ValueJourney {
         let isFromClient = source == nil
         let carrier = isFromClient ? nil : latestCarrier
         let parent = carrier.flatMap { learningIndex(of: $0.source, asOf: $0.sentAt) }
-        let mayHaveWaitedBehind = forerunner(of: carrier, at: node)
         let learning = Learning(
             node: node, at: now, carrier: carrier, parent: parent,
             hop: parent.map { learnings[$0].hop + 1 } ?? 0,
-            behind: mayHaveWaitedBehind)
+            behind: forerunner(of: carrier, at: node))
         nodes[node.index].latestLearningIndex = learnings.count
         learnings.append(learning)
 
@@ -42,7 +44,7 @@ extension ValueJourney {
         checker.learn(at: node)
         heldCount += 1
 
-        // The curve begins with the first learning.
+        // The curve of the number of holders over time begins with the first learning.
         if curve == nil {
             let clock = scenario.flatMap { RoundClock($0.broadcastProtocol) }
             curve = SpreadCurve(start: now, clock: clock)
@@ -51,23 +53,25 @@ extension ValueJourney {
         if heldCount == liveCount { recordCompletion(byLearning: learnings.count - 1) }
     }
 
-    /// Returns the index in `learnings` of the one by which `node` knew the value at `instant`.
-    /// A node that has crashed since then may have a later learning too.
+    /// Returns the index of the last learning of `node` at or before `instant`. A node has several
+    /// learnings if it loses the value in a crash and learns it again.
     private func learningIndex(of node: NodeID, asOf instant: Instant) -> Int? {
         guard let latest = nodes[node.index].latestLearningIndex else { return nil }
         if learnings[latest].at <= instant { return latest }
         return learnings[..<latest].lastIndex { $0.node == node && $0.at <= instant }
     }
 
-    /// Returns the message that may have held up `carrier`; nil if there is none.
+    /// Returns the message behind which the value may have waited at `node`; nil if there is none.
+    /// The value came in `carrier` or, if that is nil, in a client's request.
     ///
-    /// In Maelstrom's network, each receiver has one queue. A slow message at its head holds up
-    /// those behind it, and they all arrive at one instant. So the suspect is the first message
-    /// that reached `node` at this instant, unless that is `carrier` itself.
+    /// In Maelstrom's network, each receiver has one queue. A slow message at its head holds up the
+    /// messages and requests behind it, and they all arrive at one instant. So the suspect is the
+    /// first message that reached `node` at this instant, unless that is the carrier itself.
     private func forerunner(of carrier: Carrier?, at node: NodeID) -> Forerunner? {
-        guard let receipt = nodes[node.index].latestReceipt, receipt.at == now,
-            receipt.firstNumber != carrier?.number
-        else { return nil }
+        guard let receipt = nodes[node.index].latestReceipt, receipt.at == now else { return nil }
+        if let carrier, carrier.number == receipt.firstNumber { return nil }
+
+        // A clog is a fault that adds a delay to a link.
         let delay = clogs.delay(ofMessage: receipt.firstNumber, from: receipt.firstSource, to: node)
         return Forerunner(source: receipt.firstSource, delay: delay)
     }
@@ -81,20 +85,22 @@ extension ValueJourney {
     mutating func recordChange(_ change: NodeChange, of changed: NodeSet) {
         switch change {
         case .killed: crash(changed)
-        case .paused: outages.begin(changed, .paused, at: now, keepsPast: isBroadcast)
-        case .resumed: outages.end(changed, at: now, keepsPast: isBroadcast)
+        case .paused: outages.begin(changed, .paused, at: now, keepsPast: hasBeenBroadcast)
+        case .resumed: outages.end(changed, at: now, keepsPast: hasBeenBroadcast)
         case .restarted:
             liveCount += changed.count
             extendCurve()
-            outages.end(changed, at: now, keepsPast: isBroadcast)
+            outages.end(changed, at: now, keepsPast: hasBeenBroadcast)
         }
     }
 
     /// Records that nodes crashed and lost the value.
     private mutating func crash(_ crashed: NodeSet) {
-        outages.begin(crashed, .down, at: now, keepsPast: isBroadcast)
-        // The checker gets the function `findHolders`, for the holders from before the crash.
+        outages.begin(crashed, .down, at: now, keepsPast: hasBeenBroadcast)
+
+        // Tell the checker before the nodes forget the value, because it may ask who holds it.
         checker.crash(crashed, holders: findHolders)
+
         liveCount -= crashed.count
         for node in crashed where isHeld(by: node) {
             if let index = nodes[node.index].latestLearningIndex {

@@ -112,7 +112,7 @@ public struct ValueJourney: Sendable {
     }
 
     /// True once a client has asked for the broadcast of the value.
-    var isBroadcast: Bool { broadcast != nil }
+    var hasBeenBroadcast: Bool { broadcast != nil }
 
     /// Records the next event of the run.
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
@@ -142,7 +142,7 @@ public struct ValueJourney: Sendable {
     private mutating func recordInFaultLog(_ event: RunEvent) {
         // `faults` records drops only for the values that it tracks. Track this value from its
         // broadcast on.
-        if case .dropped = event, isBroadcast {
+        if case .dropped = event, hasBeenBroadcast {
             faults.trackDrops(ofValuesBelow: value.index + 1)
         }
         faults.record(event, at: now)

@@ -1,10 +1,17 @@
 /// The number of gossip rounds that one peer has to reply to a comparison: a message with which a
 /// `VectorExchange` sends its version vector. A peer that is late gets values pushed unasked.
 ///
-/// The time-out is one round at first. A late reply doubles it, so the pushes to a slow peer soon
-/// end. A reply is *prompt* if it takes less than a quarter of the time-out, and a *series* is an
-/// unbroken sequence of prompt replies. A long series shows that the slow spell is over, and
-/// shortens the time-out, so that a peer which then falls silent gets its pushes in time.
+/// The time-out is one round at first, and adapts in both directions:
+/// - A late reply doubles it, so the pushes to a slow peer soon end.
+/// - A long *series* of *prompt* replies, which take less than a quarter of the time-out, cuts it
+///   to just above their longest wait. A peer that then falls silent gets its pushes in time.
+///
+/// A reply does not say which comparison it answers, so a slow peer can look prompt. It is exposed
+/// when two replies arrive with no comparison between them, which ends the series:
+///
+///     compare A ──────── compare B ─ reply to A ──────── reply to B
+///                                    looks like a        exposes the
+///                                    prompt reply to B   slow peer
 struct ReplyTimeout: Sendable {
     /// The state of the reply to the latest comparison.
     private enum ReplyState: Equatable {
@@ -21,15 +28,12 @@ struct ReplyTimeout: Sendable {
         var longestWait = 0
     }
 
-    /// The divisor of the time-out below which a wait is prompt. A series thus cuts the time-out to
-    /// about a quarter or less, or not at all.
-    private static let promptDivisor = 4
-    /// The fewest replies that shorten the time-out. They are the hurdle in a large cluster, where
-    /// one peer seldom gets a comparison.
-    private static let minPromptReplies = 3
-    /// The fewest rounds of a series that shortens the time-out. They are the hurdle in a small
-    /// cluster, where comparisons are so frequent that many slow replies can look prompt.
-    private static let minPromptRounds = 60
+    /// The fewest replies of a series that shortens the time-out. This matters in a large cluster,
+    /// where one peer seldom gets a comparison.
+    private static let minSeriesReplies = 3
+    /// The fewest rounds of such a series. This matters in a small cluster, where comparisons are
+    /// so frequent that a slow reply often arrives just after one, and looks prompt.
+    private static let minSeriesRounds = 60
 
     /// The number of rounds after which a comparison without a reply counts as missed.
     private(set) var rounds = 1
@@ -54,19 +58,16 @@ struct ReplyTimeout: Sendable {
 
         switch replyState {
         case .overdue:
-            // The peer is slow, not silent. A few doublings exceed any round trip. We do not adopt
-            // the measured delay, because one long pause of the peer would then delay later pushes.
+            // The peer is slow, not silent. Double the time-out rather than adopt the measured
+            // wait, or one long pause of the peer would delay all later pushes.
             rounds *= 2
             series = nil
         case .awaited(let start):
             let wait = round - start
-            let isPrompt = Self.promptDivisor * wait < rounds
+            let isPrompt = 4 * wait < rounds  // Less than a quarter of the time-out.
             if isPrompt { recordPromptReply(after: wait, in: round) } else { series = nil }
         case .received:
-            // Two replies in a row expose a slow peer that has looked prompt. A reply does not say
-            // which comparison it answers, so reply A was taken for a prompt reply to B:
-            //
-            //     compare A ──────── compare B ─ reply A ──────── reply B (now)
+            // No comparison was sent since the previous reply, so a slow peer is exposed.
             series = nil
         }
     }
@@ -80,15 +81,21 @@ struct ReplyTimeout: Sendable {
         extended.replyCount += 1
         extended.longestWait = max(extended.longestWait, wait)
         series = extended
-
-        // The series must last long enough for a slow peer to be exposed by two replies in a row.
-        let hasLasted = round - extended.firstRound >= max(Self.minPromptRounds, 2 * rounds)
-        guard hasLasted, extended.replyCount >= Self.minPromptReplies else { return }
+        guard isLongEnough(extended, in: round) else { return }
 
         // If a comparison of round 10 gets its reply during round 12, the wait is 2. A time-out of
         // 2 rounds would expire at the start of round 12, before that reply, so it must be 3.
         rounds = extended.longestWait + 1
         wasShortened = true
         series = nil
+    }
+
+    /// Returns true if `series` is long enough to shorten the time-out.
+    private func isLongEnough(_ series: PromptSeries, in round: Int) -> Bool {
+        // A slow peer's reply may take a whole time-out. Allow twice that for it to be exposed.
+        let roundsToExposeSlowPeer = 2 * rounds
+        let duration = round - series.firstRound
+        return duration >= max(Self.minSeriesRounds, roundsToExposeSlowPeer)
+            && series.replyCount >= Self.minSeriesReplies
     }
 }

@@ -11,13 +11,16 @@
 /// None of them names a hub, so values get around a cut or a dead hub without an election.
 ///
 /// A peer that does not reply in time has *missed* the comparison. It may still be listening,
-/// behind a one-way cut, so it gets a *push*: a `tell` with values, and without a request. But it
-/// may also be dead, so a `RepairBudget` for each peer limits the bytes of pushes and of answers.
+/// behind a one-way cut, so it gets a *push*: a `tell` with entries that it has not requested. But
+/// it may also be dead, so each peer has a `RepairBudget`, with three parts:
+/// - `timeout` is the number of rounds that the peer has for a reply.
+/// - `answers` limits the entries sent on request. Once it is *exhausted*, the peer gets no more
+///   until it shows that it can receive, for example by a reply.
+/// - `pushes` keeps pushes small. It guesses that the peer has the entries that were *offered* to
+///   it, in a push or an exchange. A wrong guess only changes how soon an entry is pushed.
 ///
-/// A push has to guess which entries the peer lacks. The oldest entries, up to a mark that is kept
-/// for each peer, count as *offered*. A push repeats a few of those, but mainly carries the entries
-/// after the mark. Pushes and exchanges move the mark, and a wrong mark only changes how soon
-/// pushes carry an entry.
+///       arrivals:  [ offered: a push repeats a few | not offered: a push takes these next ]
+///                                                  ▲ pushes.setOffered(upTo:)
 struct VectorExchange: Sendable {
     /// A vector that was sent to a peer, and awaits its reply.
     private struct Comparison {
@@ -66,8 +69,8 @@ struct VectorExchange: Sendable {
         for peer in timeOutComparisons() {
             push(to: peer, on: &host)
 
-            // A value that exceeds the size of a push is held back until the peer has missed
-            // several comparisons. Compare again now, rather than when chance next picks the peer.
+            // A single lost message should not cost a huge push, so an oversized value is pushed
+            // only after several misses in a row. Compare again now, to get those misses sooner.
             let needsMoreMisses = self[budgetOf: peer].pushes.isHoldingBackOversizedValue(
                 of: arrivals, on: &host)
             if needsMoreMisses, !partners.contains(peer) { partners.append(peer) }
@@ -88,8 +91,10 @@ struct VectorExchange: Sendable {
 
         for peer in silentPeers {
             self[budgetOf: peer].pushes.recordMiss()
-            let hasLaterComparison = outstanding.contains { $0.peer == peer }
-            if !hasLaterComparison { self[budgetOf: peer].timeout.markReplyOverdue() }
+
+            // `timeout` follows only the latest comparison with the peer.
+            let wasLatestComparison = !outstanding.contains { $0.peer == peer }
+            if wasLatestComparison { self[budgetOf: peer].timeout.markReplyOverdue() }
         }
         return silentPeers
     }
@@ -101,18 +106,8 @@ struct VectorExchange: Sendable {
         switch message {
         case .compare(let vector):
             answerComparison(vector, from: peer, log: log, on: &host)
-
         case .tell(let received, let request):
-            endComparisons(with: peer)
-
-            // A reply shows that the peer can receive, which may renew its budget. A push does not,
-            // and a reply with values and no request looks just like a push.
-            let mayBePush = request == nil && !received.isEmpty
-            if !mayBePush { self[budgetOf: peer].recordReply(in: round) }
-
-            guard let request else { return }
-            let missing = serveRequest(request, of: peer, log: log, on: &host)
-            if !missing.isEmpty { host.send(repair: .tell(missing), to: peer) }
+            answerTell(of: received, request: request, from: peer, log: log, on: &host)
         }
     }
 
@@ -120,8 +115,9 @@ struct VectorExchange: Sendable {
     private mutating func answerComparison(
         _ vector: VersionVector, from peer: NodeID, log: OriginLog, on host: inout some NodeHost
     ) {
-        // The `tell` below offers all that the peer lacks. If the budget withholds it, our messages
-        // seem not to reach the peer, and pushing those entries would be of no use either.
+        // Count all entries as offered, because the `tell` below carries those that the peer lacks.
+        // With an exhausted budget it carries none. But then earlier answers seem not to have
+        // reached the peer, and pushes would fare no better.
         self[budgetOf: peer].pushes.setOffered(upTo: arrivals.count)
 
         let missing = serveRequest(vector, of: peer, log: log, on: &host)
@@ -129,11 +125,30 @@ struct VectorExchange: Sendable {
             repair: .tell(missing, request: log.vectorIfLackingEntries(for: vector)), to: peer)
     }
 
-    /// Ends all outstanding comparisons with `peer`, which has sent a `tell`. It could request
-    /// the entries in the compared vector, so the mark moves to their end, forwards or backwards.
+    /// Handles a `tell` with the entries `received`, and sends any entries that it requests.
+    private mutating func answerTell(
+        of received: [SequencedValue], request: VersionVector?, from peer: NodeID, log: OriginLog,
+        on host: inout some NodeHost
+    ) {
+        endComparisons(with: peer)
+
+        // Entries without a request may be the peer's own push, which does not show that the peer
+        // can receive. Any other `tell` is a reply, and does show it.
+        let mayBePush = request == nil && !received.isEmpty
+        if !mayBePush { self[budgetOf: peer].recordReply(in: round) }
+
+        guard let request else { return }
+        let missing = serveRequest(request, of: peer, log: log, on: &host)
+        if !missing.isEmpty { host.send(repair: .tell(missing), to: peer) }
+    }
+
+    /// Ends all outstanding comparisons with `peer`, which has sent a `tell`.
     private mutating func endComparisons(with peer: NodeID) {
-        // A `tell` does not say which comparison it answers. Assume the oldest, which offers least.
+        // A `tell` does not say which comparison it answers, so cautiously assume the oldest.
         guard let oldest = outstanding.first(where: { $0.peer == peer }) else { return }
+
+        // The peer has had the chance to request the entries in that vector, so exactly those
+        // count as offered.
         self[budgetOf: peer].pushes.setOffered(upTo: oldest.entryCount)
         outstanding.removeAll { $0.peer == peer }
     }
