@@ -4,26 +4,25 @@
 /// stored states from which the run can be replayed. A step back therefore replays the past to find
 /// the *moment* of the event (its time and its count of events), and then goes to that moment.
 extension RunHistory {
-    /// Goes back to the latest milestone before the moment shown. Returns false and changes nothing
-    /// if there is none at `limit` or later. For the milestone `.event`, the start of the run
-    /// counts as the milestone before the first event.
+    /// Goes back to the latest event of the kind `milestone`: the arrival of a message, the sending
+    /// of a batch, or any event at all.
     ///
-    /// The search runs forward from checkpoints, so it may also find a milestone shortly before
-    /// `limit`.
+    /// The search goes back as far as the last checkpoint before `limit`. If it finds no such
+    /// event, the method returns false and changes nothing.
     public mutating func stepBack(
         to milestone: WatchedRun.Milestone, since limit: Instant
     ) -> Bool {
         stepBack(toLatest: .milestone(milestone), since: limit)
     }
 
-    /// Goes back to the latest moment at which a node has learned a value. Returns false and
-    /// changes nothing if there is none at `limit` or later.
+    /// Goes back to the latest event at which a node has learned a value. `limit` and the result
+    /// are as in `stepBack(to:since:)`.
     package mutating func stepBackToLearnedValue(since limit: Instant) -> Bool {
         stepBack(toLatest: .learnedValue, since: limit)
     }
 
-    /// A kind of event at which a step back ends.
-    private enum Stop {
+    /// The kind of event that a search looks for, on behalf of either method above.
+    private enum EventKind {
         case milestone(WatchedRun.Milestone)
         case learnedValue
 
@@ -40,11 +39,11 @@ extension RunHistory {
         }
     }
 
-    /// Goes back to the latest `stop`. Returns false and changes nothing if it finds none.
-    private mutating func stepBack(toLatest stop: Stop, since limit: Instant) -> Bool {
+    /// Goes back to the latest event of `kind`. Returns false and changes nothing if it finds none.
+    private mutating func stepBack(toLatest kind: EventKind, since limit: Instant) -> Bool {
+        // The search itself moves `run`, the state that is shown, so a failure must be undone.
         let original = self
-
-        guard let moment = findLatest(stop, since: limit) else {
+        guard let moment = findLatest(kind, since: limit) else {
             self = original
             return false
         }
@@ -52,45 +51,50 @@ extension RunHistory {
         return true
     }
 
-    /// Returns the moment to which `stepBack` leads, and leaves `run` wherever the search ended.
-    ///
-    /// The search replays the segments between checkpoints, newest first, until one has a stop:
+    /// Returns the moment of the latest event of `kind` before the moment shown; nil if it finds
+    /// none. It replays the segments between checkpoints, newest first, until one has a match:
     ///
     ///     ●──── third ────▶●──── second ────▶●── first ──▶ moment shown
-    private mutating func findLatest(_ stop: Stop, since limit: Instant) -> WatchedRun.Moment? {
+    private mutating func findLatest(
+        _ kind: EventKind, since limit: Instant
+    ) -> WatchedRun.Moment? {
         let shown = run.moment
         var segmentEnd = shown
+
+        // `beginning` is the moment of the oldest checkpoint.
         while segmentEnd > beginning {
             guard segmentEnd.instant >= limit else { return nil }
             restoreLastCheckpoint { $0.run.moment < segmentEnd }
             let segmentStart = run.moment
-            if let found = replay(to: segmentEnd, findingLast: stop, before: shown) { return found }
+            if let found = replay(to: segmentEnd, findingLast: kind, before: shown) { return found }
             segmentEnd = segmentStart
         }
 
-        // From the first event, a step back leads to the start.
-        return stop.isAnyEvent ? .start : nil
+        // The history has no earlier event of this kind. A user who steps back event by event
+        // should still arrive at the start of the run.
+        return kind.isAnyEvent ? .start : nil
     }
 
-    /// Replays up to `segmentEnd`, and returns the last `stop` on the way. A stop at `shown` itself
-    /// does not count, because going there would be no step back.
+    /// Replays up to `segmentEnd`, and returns the moment of the last event of `kind` on the way.
+    /// An event at `shown` itself does not count, because going there would be no step back.
     private mutating func replay(
-        to segmentEnd: WatchedRun.Moment, findingLast stop: Stop, before shown: WatchedRun.Moment
+        to segmentEnd: WatchedRun.Moment, findingLast kind: EventKind,
+        before shown: WatchedRun.Moment
     ) -> WatchedRun.Moment? {
-        let stopsAtAnyEvent = stop.isAnyEvent
-        var lastStop: WatchedRun.Moment?
-        var count = stop.count(in: run)
+        let matchesAnyEvent = kind.isAnyEvent
+        var lastMatch: WatchedRun.Moment?
+        var count = kind.count(in: run)
         while run.moment < segmentEnd {
             let before = run.moment
             guard stepOnce(until: segmentEnd.instant), run.moment < shown else { break }
-            // `stepOnce` may have repeated a command of the user without advancing the moment. That
-            // gives no new moment to go back to.
+            // A replay also repeats the user's commands. Such a step may leave the moment as it
+            // was, and then gives no new moment to go back to.
             guard run.moment > before else { continue }
-            if stopsAtAnyEvent || stop.count(in: run) != count {
-                count = stop.count(in: run)
-                lastStop = run.moment
+            if matchesAnyEvent || kind.count(in: run) != count {
+                count = kind.count(in: run)
+                lastMatch = run.moment
             }
         }
-        return lastStop
+        return lastMatch
     }
 }

@@ -1,13 +1,16 @@
 /// Adds further measurements to a `RunOutcome`, the small summary that is kept of a run once its
-/// full `RunReport` is discarded. An outcome stores a fixed list of metrics. A sweep over many runs
-/// may need others, for the user's goals, such as `detect <= 5s`, and for the axes of its chart.
+/// full `RunReport` is discarded.
 ///
-/// A `Quantity` is a metric at some time, and a *reading* is its value in one run. Some readings
-/// are in the run's report. The others, such as `reached at 1.5`, take a second simulation of the
-/// same run.
+/// Every outcome stores the same standard metrics. The user may ask for other *quantities*, that
+/// is, metrics at some time, such as `reached at 1.5`. Their values go into the outcome's
+/// `readings`, a `[String: Double?]`, in which a quantity has one of three states:
 ///
-/// A computed quantity, such as `max / median`, gets a reading for each of its *operands*, here
-/// `max` and `median`. Any other quantity is its own single operand.
+///     no entry    not measured yet
+///     nil         measured, but the run has no such value
+///     a number    measured
+///
+/// A computed quantity, such as `max / median`, is measured through its *operands*, here `max` and
+/// `median`. Any other quantity is its own single operand.
 extension RunOutcome {
     /// Summarizes `report`, and adds readings for `quantities`. If the report lacks some of them,
     /// the run is simulated again. That simulation is cancelled as soon as `isWanted` returns
@@ -16,10 +19,9 @@ extension RunOutcome {
     {
         self.init(report)
 
-        // Take what the report has, and leave the rest to `measure`. Unlike a subscript,
-        // `updateValue` also stores nil, which means "nothing to measure".
+        // Take what the report has, and leave the rest to `measure`.
         for quantity in unmeasured(among: quantities) where quantity.isInReport {
-            readings.updateValue(quantity.metric.value(in: report), forKey: quantity.readingKey)
+            setReading(quantity.metric.value(in: report), of: quantity)
         }
         guard measure(quantities, in: report.scenario, while: isWanted) else { return nil }
     }
@@ -37,22 +39,28 @@ extension RunOutcome {
         }
 
         for quantity in lacking {
-            readings.updateValue(values[quantity], forKey: quantity.readingKey)
+            setReading(values[quantity], of: quantity)
         }
         return true
     }
 
-    /// Returns true if `operand` has a value, or a reading of nil, "nothing to measure". A metric
-    /// of the fixed list that is nil counts as unmeasured until it has such a reading.
+    /// Returns true if `operand` has an entry in `readings`, or is a standard metric with a value.
     package func hasMeasured(_ operand: Quantity) -> Bool {
         readings.keys.contains(operand.readingKey) || value(of: operand) != nil
+    }
+
+    /// Enters `value` in `readings`, even if it is nil.
+    private mutating func setReading(_ value: Double?, of operand: Quantity) {
+        readings.updateValue(value, forKey: operand.readingKey)
     }
 
     /// Returns the operands that have yet to be measured for `quantities`.
     private func unmeasured(among quantities: [Quantity]) -> [Quantity] {
         let operands = quantities.flatMap(\.operands)
-        // `quantityForGoal` usually returns the operand itself. For a latency of an invalid run, it
-        // returns a variant in which a missed node is infinitely late, and both must be measured.
+
+        // The caller may show an operand, or test a goal on it, such as `latency <= 500`. These can
+        // need different readings: if a value has missed a node, `latency` leaves that value out,
+        // but the goal reads a variant that counts it as infinitely late.
         let needed = operands.flatMap { operand in [operand, quantityForGoal(operand)] }
         return needed.filter { !hasMeasured($0) }
     }
@@ -68,7 +76,7 @@ extension Quantity {
     fileprivate var isInReport: Bool {
         // A sample is read from the running cluster, which the report does not keep.
         if case .sample = metric.formula { return false }
-        // A sweep's report does not count the messages for each value separately.
+        // The runs that are summarized here do not count each value's messages separately.
         if metric.subject == .valueCosts { return false }
 
         let isAtEnd = instant == nil

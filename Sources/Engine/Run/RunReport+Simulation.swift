@@ -5,8 +5,11 @@
 /// Normally only its *live* nodes, those that are not down, must get the value
 /// (`convergesOnLiveNodes`). A *partial* run was stopped by its caller or its script.
 extension RunReport {
-    /// Returns the report with the results that only the simulation of `cluster` knows. Pass
-    /// `measurements` if they were collected outside the cluster.
+    /// Returns the report with the results that only the simulation of `cluster` knows.
+    ///
+    /// - Parameters:
+    ///   - states: The state of each value, such as in flight or blocked by a fault.
+    ///   - measurements: The measurements of the run, if they were collected outside the cluster.
     func addingSimulationResults(
         of cluster: SimulatedCluster, _ states: ValueStates, _ measurements: Measurements? = nil
     ) -> RunReport {
@@ -14,19 +17,11 @@ extension RunReport {
         report.scriptResult = cluster.scriptResult
         report.eventCount = cluster.eventCount
 
-        // The last two steps read the results of the first two.
         report.addMissingValues(states, in: cluster)
         report.addProtocolReport(of: cluster)
-        report.correctRounds()
-        report.addEnding(of: cluster)
-
-        // When the clients stop, a run may end the remaining faults. Record it if values that were
-        // overdue then got through afterwards.
-        if let instant = cluster.simulation.convergence.forcedHealingTime {
-            let ledger = (measurements ?? cluster.simulation.measurements).ledger
-            let spreadingCount = ledger.spreadingCountIfAnyOverdue(at: instant)
-            if spreadingCount > 0 { report.forcedHealing = (instant, spreadingCount) }
-        }
+        report.correctRounds()  // Reads `protocolReport`.
+        report.addEnding(of: cluster)  // Reads `missingValues`.
+        report.addForcedHealing(of: cluster, measurements)
         return report
     }
 
@@ -34,9 +29,10 @@ extension RunReport {
     private mutating func addMissingValues(_ states: ValueStates, in cluster: SimulatedCluster) {
         missingValues = states.incompleteCountsByState
 
-        // The best example is a value that Maelstrom's checker calls lost, except in a partial run,
-        // where it may merely be in flight. The next best is stranded: it has stopped spreading, is
-        // blocked by a fault, or waits for a repair.
+        // Choose the example that most clearly shows a failure:
+        // 1. A value that the checker calls lost. In a partial run, it may merely be in flight.
+        // 2. A stranded value: it has stopped spreading, is blocked, or waits for a repair.
+        // 3. Any missing value.
         let lost = isPartial ? nil : workload.lost.first
         let stranded = states.incomplete.first(where: \.state.isStranded)?.value
         let anyMissing = states.incomplete.first?.value
@@ -58,8 +54,8 @@ extension RunReport {
         protocolReport.name = monitored.broadcastProtocol.rule.name
     }
 
-    /// Corrects `epidemic.rounds`, which so far is the number of rounds until all live nodes had a
-    /// value.
+    /// Corrects `epidemic.rounds` in the two cases where its initial value, the number of gossip
+    /// rounds until all live nodes had a value, is not the number of rounds until convergence.
     private mutating func correctRounds() {
         let hasFailedToConverge =
             scenario.convergesOnLiveNodes && !isPartial && !propagation.incomplete.isEmpty
@@ -93,6 +89,20 @@ extension RunReport {
         let hasDiedOut =
             !broadcastProtocol.hasFullLossRepair && missingValues.allSatisfy(\.state.hasStopped)
         return hasDiedOut ? .diedOut : .limit
+    }
+
+    /// Adds the warning that values may have got through only thanks to *forced healing*: when its
+    /// clients stop, a run normally ends the faults that are still active.
+    private mutating func addForcedHealing(
+        of cluster: SimulatedCluster, _ measurements: Measurements?
+    ) {
+        guard let healingTime = cluster.simulation.convergence.forcedHealingTime else { return }
+        let ledger = (measurements ?? cluster.simulation.measurements).ledger
+
+        // Count all values that were spreading at `healingTime` and reached all live nodes later.
+        // The count is 0 if none was overdue (unusually old), since nothing then points to a fault.
+        let valueCount = ledger.spreadingCountIfAnyOverdue(at: healingTime)
+        if valueCount > 0 { forcedHealing = (instant: healingTime, valueCount: valueCount) }
     }
 }
 

@@ -4,9 +4,11 @@
 /// the run's events, which real nodes have too. For a simulated run, `addingSimulationResults` then
 /// adds what only the simulation knows, such as why a value is missing.
 ///
-/// A node is *live* unless it has crashed and not restarted. The *judged nodes* are those that must
-/// hold every value at the end. Usually these are all nodes. A *run until convergence*, which
-/// spreads one value and ends when the gossip does, normally judges only the live nodes.
+/// Two sets of nodes recur below:
+/// - The *live* nodes are those that are up: they have not crashed, or have restarted since.
+/// - The *judged* nodes are those that must hold every value at the end. These are all nodes, or
+///   only the live ones if the scenario `convergesOnLiveNodes`. That is the normal case in a *run
+///   until convergence*, which spreads one value and ends when the gossip does.
 public struct RunReport: Sendable {
     // MARK: The run
 
@@ -18,8 +20,8 @@ public struct RunReport: Sendable {
     public let duration: TimeSpan
     /// The number of events that were simulated; 0 for real nodes.
     package internal(set) var eventCount = 0
-    /// The divisor of the metrics per node: all nodes but those that have been down since before
-    /// the first value.
+    /// The number of nodes by which the metrics per node are divided. A node that has been down
+    /// since before the first value took no part in the run, and is not counted.
     let participantCount: Int
     /// The kinds of changes and faults that have occurred.
     let disturbances: Disturbances
@@ -58,20 +60,24 @@ public struct RunReport: Sendable {
     package let slowestValue: ValueID?
     /// The latencies of the *deliveries*, the arrivals of one value at one node.
     package let deliveryLatencies: LatencyHistogram
-    /// The number of deliveries that never happened, among the judged nodes.
+    /// The number of deliveries to judged nodes that never happened.
     let missedDeliveryCount: Int
-    /// The share of the deliveries that took place, among the nodes that were up when a value was
-    /// accepted; nil if none was due.
+    /// The share of the expected deliveries that took place; nil if none was expected. Here a value
+    /// is expected at each other node that was up when the value entered the cluster.
     package let deliveredShare: Double?
     /// The figures by which epidemic protocols are usually judged, such as the number of rounds and
     /// the share of the nodes reached. Runs of other protocols get those that apply to them.
     package internal(set) var epidemic = EpidemicResults()
-    /// The results for `coverage(_:)`: until 90 % and 95 % of the live nodes had a value.
+    /// The time, the rounds and the messages until 90 % and 95 % of the live nodes had a value.
     private let coverages: (ninety: Coverage, ninetyFive: Coverage)
 
-    /// Evidence that values got through only because the run ends all faults when the clients stop:
-    /// that time, and the number of values that were still spreading then and completed later. It
-    /// is nil unless one of those values was already overdue, as if a fault were in its way.
+    /// A warning that values may have got through only because the run ended the remaining faults,
+    /// as it normally does when its clients stop.
+    ///
+    /// - `instant` is the time at which it ended them.
+    /// - `valueCount` values were spreading at that time, and reached all live nodes later.
+    ///
+    /// It is nil unless one of those values had been spreading for unusually long at `instant`.
     package internal(set) var forcedHealing: (instant: Instant, valueCount: Int)?
 
     // MARK: Missing values
@@ -167,18 +173,18 @@ public struct RunReport: Sendable {
     }
 
     /// Adds the number of nodes that are down, and the share of the nodes that values have reached.
-    ///
-    /// If 10 of 100 nodes are down and the rest are reached, the share is 100 % for an *epidemic*,
-    /// a run that gossips in rounds or until convergence. For any other run it is 90 %, because
-    /// saved results of such runs have that figure, and a repeated run must match them.
     private mutating func addReach(from measurements: Measurements) {
         let ledger = measurements.ledger
 
-        let restartsAllNodesForVerdict = scenario.workload.hasLegacyConvergence
-        if !restartsAllNodesForVerdict {
+        // The legacy rules for a run until convergence restart all crashed nodes for the verdict,
+        // so under them no node counts as down.
+        if !scenario.workload.hasLegacyConvergence {
             epidemic.downCount = ledger.nodeCount - ledger.liveCount
         }
 
+        // Only an epidemic run leaves the nodes that are down out of the share. If 10 of 100 nodes
+        // are down and the rest are reached, it reports 100 %. Any other run reports 90 %, because
+        // saved results have that figure, and a repeated run must match them.
         let gossipsInRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
         let isEpidemic = scenario.endsAtConvergence || gossipsInRounds
         if isEpidemic { epidemic.excludedCount = epidemic.downCount }
@@ -192,5 +198,4 @@ public struct RunReport: Sendable {
         case .ninetyFive: coverages.ninetyFive
         }
     }
-
 }

@@ -68,36 +68,44 @@ extension SimulatedCluster: WatchedCluster {
         let monitored = monitoredCluster(for: snapshot)
         snapshot.protocolState = monitor.state(of: monitored)
 
-        // The map draws `snapshot.neighbors`, which so far are the links of the scenario's
-        // topology. Some protocols replace them with links that their nodes have chosen.
-        let broadcastProtocol = current.broadcastProtocol
-        let isPythonFile = broadcastProtocol.traits.file != nil
+        let isPythonFile = current.broadcastProtocol.traits.file != nil
         if isPythonFile {
             addTopologyOfPythonFile(to: &snapshot, linksOfAllNodes: monitor.links(in: monitored))
-        } else if let chosenLinks = snapshot.protocolState.links,
-            broadcastProtocol.routing == .fixedTopology(current.overlay)
-        {
-            // The protocol runs on the topology for which it is made, such as `hub` on a star.
-            snapshot.neighbors = chosenLinks
+        } else {
+            updateFixedTopology(in: &snapshot)
         }
+    }
+
+    /// Brings `snapshot.neighbors`, the links of the scenario's topology, up to date if that is
+    /// also the protocol's own topology.
+    ///
+    /// For example, `hub` always sends over a star, whose centre moves when another node becomes
+    /// the hub. If the scenario has a star too, `neighbors` follows that move. If it has a grid,
+    /// `neighbors` remains the grid, and the star is only in `protocolState.links`.
+    private func updateFixedTopology(in snapshot: inout ClusterSnapshot) {
+        guard let protocolLinks = snapshot.protocolState.links,
+            current.broadcastProtocol.routing == .fixedTopology(current.overlay)
+        else { return }
+        snapshot.neighbors = protocolLinks
     }
 
     /// Adds the topology of a protocol that the user has written in Python. Its nodes may choose
     /// links, or just send to any node.
     ///
-    /// `linksOfAllNodes` are the chosen links; nil if there are none. They include those of nodes
-    /// that are down, so that a crash does not change which topology is recognized.
+    /// - Parameter linksOfAllNodes: The links that each node has chosen, even if it is down now;
+    ///   nil if no node has chosen any.
     private func addTopologyOfPythonFile(
         to snapshot: inout ClusterSnapshot, linksOfAllNodes: [[NodeID]]?
     ) {
-        // Try to recognize a topology, such as a ring, so that the dashboard can name it. Without
-        // chosen links, the links that messages have used are examined.
+        // Try to recognize a topology, such as a ring, in the chosen links, or else in those that
+        // messages have used. Nodes that are down count too, so a crash does not break the ring.
         let recognized = overlayOfChosenOrUsedLinks(chosen: linksOfAllNodes)
         snapshot.observedOverlay = recognized
         snapshot.ignoresTopology = current.broadcastProtocol.fileIgnoresTopology
 
-        if let linksToDraw = snapshot.protocolState.links {
-            snapshot.neighbors = linksToDraw
+        // The links to draw, in contrast, leave out those chosen by nodes that are down.
+        if let linksOfLiveNodes = snapshot.protocolState.links {
+            snapshot.neighbors = linksOfLiveNodes
         } else if let recognized {
             snapshot.neighbors = recognized.neighbors(nodeCount: current.nodeCount)
         }
@@ -125,7 +133,7 @@ extension SimulatedCluster: WatchedCluster {
         return cluster
     }
 
-    /// Returns the fields and chosen links of `node`; nil if it is down or does not exist.
+    /// Returns what `node` reports of its own state and links; nil if it is down or does not exist.
     func report(of node: NodeID) -> NodeReport? {
         let states = simulation.outages.states
         guard node.index < states.count, states[node.index] != .down else { return nil }

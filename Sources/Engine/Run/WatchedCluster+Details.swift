@@ -5,8 +5,7 @@ private enum CostStatus {
     case outOfScope
     /// It has caused only some of its messages. It is left out, or it would lower the mean.
     case spreading
-    /// It has reached all live nodes, and they have had time to forward it. It counts as
-    /// finished.
+    /// It has reached all live nodes, and they have had time to send it on. It counts as finished.
     case settled
     /// It has stopped, is blocked, or waits for a repair. It counts as finished too, because it may
     /// stay so and keep costing messages for a long time.
@@ -65,39 +64,44 @@ extension WatchedCluster {
             of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
             role: { status(of: $0).role })
 
-        // Redundant copies are normally averaged over all values. Unless values come in a random
-        // stream, that mean dips as each one begins: after a first value with 40 copies, the second
-        // halves it to 20. So while clients operate, a steadier figure is set to replace that mean.
-        let isRandomStream = current.workload.sendsAtRandomTimes
-        if phase == .operating, !isRandomStream {
+        // Where values begin one by one, the mean of the redundant copies over all values dips at
+        // each beginning: after a first value with 40 copies, the second halves it to 20. So supply
+        // a mean without the new value. Where this stays nil, the mean over all values is shown.
+        let beginsValuesOneByOne = !current.workload.sendsAtRandomTimes
+        if phase == .operating, beginsValuesOneByOne {
             cost?.redundantCopiesPerValue = redundantCopiesPerValue(of: traffic, status: status)
         }
         return cost
     }
 
-    /// Returns the redundant copies per value of `traffic`, without the values whose copies may
-    /// still be arriving; nil if no value remains.
+    /// Returns the mean number of *redundant copies*, those that reach a node which has the value
+    /// already. Values whose copies may still be arriving are subtracted from `traffic` first; the
+    /// result is nil if no value remains.
     private func redundantCopiesPerValue(
         of traffic: TrafficCounts, status: (ValueID) -> CostStatus
     ) -> Double? {
         let log = watchLog.redundancy
-
-        // Copies keep arriving after the last node has a value. So while the clients broadcast, the
-        // newest value is left out until the next one begins.
         let areClientsBroadcasting = current.workload.rate > 0
 
-        // The log counts copies separately only for its `newestValues`, so only these can be taken
-        // out of the total.
-        let leftOut = log.newestValues.map(ValueID.init).filter { value in
+        func mustSubtract(_ value: ValueID) -> Bool {
             switch status(value) {
-            case .outOfScope: false
-            case .spreading: true
-            case .settled, .stranded: areClientsBroadcasting && value.index == log.newestValues.last
+            case .outOfScope:
+                // It is not among the values of `traffic`, so there is nothing to subtract.
+                return false
+            case .spreading:
+                return true
+            case .settled, .stranded:
+                // Its last copies may have been sent but not have arrived. So while the clients
+                // broadcast, the newest value is subtracted until the next one begins.
+                let isNewest = value.index == log.newestValues.last
+                return isNewest && areClientsBroadcasting
             }
         }
 
-        let valueCount = traffic.broadcastCount - leftOut.count
-        let copyCount = traffic.redundantCopies - leftOut.map(log.total).reduce(0, +)
+        // The log has separate counts only for its `newestValues`, so only these can be subtracted.
+        let valuesToSubtract = log.newestValues.map(ValueID.init).filter(mustSubtract)
+        let valueCount = traffic.broadcastCount - valuesToSubtract.count
+        let copyCount = traffic.redundantCopies - valuesToSubtract.map(log.total).reduce(0, +)
         return valueCount > 0 ? Double(max(0, copyCount)) / Double(valueCount) : nil
     }
 

@@ -1,30 +1,36 @@
-// These rules keep a protocol from meeting a goal merely because its values get to few nodes.
+// Two rules keep a protocol from meeting a goal merely because its values get to few nodes. A
+// *goal* is a condition, such as `latency <= 500`, for which the user seeks the best settings.
 //
-// A *goal* is a condition, such as `latency <= 500`, for which the user seeks the best settings.
-// Most latencies cover only the deliveries that have happened, so a protocol that serves just the
-// nearest nodes would look fast. Such a latency therefore has a *variant with misses*, which counts
-// a missing delivery as infinitely late.
+// 1. Most latencies cover only the deliveries that have happened, so a protocol that serves just
+//    the nearest nodes would look fast. A goal therefore judges a failed run by the latency's
+//    *variant with misses*, which counts a missing delivery as infinitely late.
+// 2. Other goals, such as a limit on messages, ignore the *reach*, the share of the nodes that the
+//    values get to. If the user has only such goals, the search for the best settings considers
+//    only those with the highest reach.
+
+// MARK: - Rule 1: variants with misses
 
 extension RunOutcome {
     /// Returns the quantity by which a goal on `quantity` judges this run. If the run has failed
-    /// its checks, for example because a value has missed a node, that is the variant with misses.
-    ///
-    /// A quantity that names an instant, as `latency at 1.5` does, is never replaced.
+    /// its final checks, for example because a value has missed a node, a latency at the end of the
+    /// run is replaced by its variant with misses. Any other quantity is returned as it is.
     package func quantityForGoal(_ quantity: Quantity) -> Quantity {
-        if isValid || quantity.instant != nil { return quantity }
+        let isAtEndOfRun = quantity.instant == nil
+        guard !isValid, isAtEndOfRun else { return quantity }
         guard let variant = Metric.variantsWithMisses[quantity.metric] else { return quantity }
         return Quantity(variant)
     }
 }
 
 extension Metric {
-    /// The variant with misses for each of these metrics, which leave out missing deliveries:
+    /// The variant with misses for each of these metrics. The last three exist for each quantile
+    /// `q`, which is 0.5 for the median and 1 for the maximum.
     ///
-    ///     latency               the time until all live nodes have a value, if they ever do
-    ///     stableLatency         the time until clients' reads keep showing a value
-    ///     deliveryLatency       the time until one node has a value
-    ///     meanDeliveryLatency   the mean of those times
+    ///     meanDeliveryLatency   the mean time until one node has a value
     ///     rounds                the gossip rounds until convergence
+    ///     latency(q)            the time until all live nodes have a value, if they ever do
+    ///     stableLatency(q)      the time until clients' reads keep showing a value
+    ///     deliveryLatency(q)    the time until one node has a value
     fileprivate static let variantsWithMisses: [Metric: Metric] = {
         var variants: [Metric: Metric] = [:]
         func addVariant(of metric: Metric, _ value: @escaping @Sendable (RunReport) -> Double?) {
@@ -41,7 +47,7 @@ extension Metric {
             return isAnyValueIncomplete ? .infinity : rounds.value(in: report)
         }
 
-        // A quantile is a fraction: 0.5 for the median, and 1 for the maximum.
+        // A minimum needs no variant, because adding infinite times does not change it.
         for quantile in quantilesAboveMinimum {
             // `timeToAllNodes` is `latency` with the misses counted.
             variants[latency(quantile)] = timeToAllNodes(quantile)
@@ -53,34 +59,6 @@ extension Metric {
         }
         return variants
     }()
-
-    // MARK: Reach
-
-    /// True if a goal on this metric takes account of the *reach*, the share of the nodes that the
-    /// values get to. If none of the user's goals does, the search for the best settings considers
-    /// only those with the highest reach.
-    ///
-    /// The metric alone decides this: it makes no difference if the goal names an instant.
-    package var demandsReachAsGoal: Bool {
-        // For example, `unreached` and `reached-share`.
-        let measuresReach = Self.reachMetrics.contains(self)
-        // For example, `time-to-90`: the time until 90 % of the live nodes have a value.
-        let needsMostNodes = Self.allCoverageMetrics.contains(self)
-        let hasVariantWithMisses = Self.variantsWithMisses[self] != nil
-        return measuresReach || needsMostNodes || hasVariantWithMisses || isTimeWithMisses
-    }
-
-    /// True if this is a time that needs no variant, because it counts a miss as infinitely late.
-    private var isTimeWithMisses: Bool {
-        Self.quantilesAboveMinimum.contains { quantile in
-            self == Self.timeToAllNodes(quantile) || self == Self.timeToNearlyAllNodes(quantile)
-        }
-    }
-
-    /// Returns true if two reaches differ by at most 1 % of the larger.
-    package static func isSameReach(_ one: Double, _ other: Double) -> Bool {
-        min(one, other) >= 0.99 * max(one, other)
-    }
 }
 
 extension RunReport {
@@ -100,5 +78,32 @@ extension RunReport {
         let rank = quantile * (madeCount + Double(missedDeliveryCount))
         guard madeCount > 0, rank <= madeCount else { return .infinity }
         return deliveryLatencies.quantile(rank / madeCount)?.inMilliseconds
+    }
+}
+
+// MARK: - Rule 2: reach
+
+extension Metric {
+    /// True if a goal on this metric takes account of the reach, so that the search for the best
+    /// settings need not keep to those with the highest reach.
+    package var demandsReachAsGoal: Bool {
+        // For example, `unreached` and `reached-share`.
+        let measuresReach = Self.reachMetrics.contains(self)
+        // For example, `time-to-90`: the time until 90 % of the live nodes have a value.
+        let needsMostNodes = Self.allCoverageMetrics.contains(self)
+        let hasVariantWithMisses = Self.variantsWithMisses[self] != nil
+        return measuresReach || needsMostNodes || hasVariantWithMisses || isTimeWithMisses
+    }
+
+    /// True if this is a time that needs no variant, because it counts a miss as infinitely late.
+    private var isTimeWithMisses: Bool {
+        Self.quantilesAboveMinimum.contains { quantile in
+            self == Self.timeToAllNodes(quantile) || self == Self.timeToNearlyAllNodes(quantile)
+        }
+    }
+
+    /// Returns true if two reaches differ by at most 1 % of the larger.
+    package static func isSameReach(_ one: Double, _ other: Double) -> Bool {
+        min(one, other) >= 0.99 * max(one, other)
     }
 }
