@@ -15,16 +15,37 @@ extension GossipTUI {
 
         guard session.digest != nil else { return try playFromStart(session, configuration) }
 
-        // Simulate the recording up to its end. A session without a recording ends at time 0.
-        let run = session.isRecorded ? ClusterRun(session) : ClusterRun(session.scenario)
-        let replayedDigest = run.session.digest
-
-        // A wrong digest throws an error, unless another version of the program may be the cause.
-        // Then we get a copy of the session without a digest, which plays from the start.
-        if let copy = try sessionOptions.substitute(for: session, endingWith: replayedDigest) {
-            return try openSession(copy, configuration)
+        let run = simulateToEnd(session)
+        switch try checkDigest(of: session, against: run) {
+        case .accepted:
+            try openAtEnd(session, in: run, configuration)
+        case .otherVersion(let copyWithoutDigest):
+            try openSession(copyWithoutDigest, configuration)
         }
-        try openAtEnd(session, in: run, configuration)
+    }
+
+    // MARK: Opening at the end
+
+    /// Returns the run at the end of `session`. A session that was exported before anything had
+    /// happened has no recording, and ends at time 0.
+    private func simulateToEnd(_ session: Session) -> ClusterRun {
+        session.isRecorded ? ClusterRun(session) : ClusterRun(session.scenario)
+    }
+
+    private enum DigestCheck {
+        /// The digests match, or the session's version has digests that cannot be compared.
+        case accepted
+        /// The digests differ, and another version of the program may be the cause.
+        case otherVersion(copyWithoutDigest: Session)
+    }
+
+    /// Compares the digest stored in `session` with that of `run`, its replay. Throws if they
+    /// differ and the version cannot be the cause.
+    private func checkDigest(of session: Session, against run: ClusterRun) throws -> DigestCheck {
+        let replayedDigest = run.session.digest
+        guard let copy = try sessionOptions.substitute(for: session, endingWith: replayedDigest)
+        else { return .accepted }
+        return .otherVersion(copyWithoutDigest: copy)
     }
 
     /// Shows `run`, which has been simulated to the end of `session`.
@@ -44,16 +65,16 @@ extension GossipTUI {
         }
     }
 
+    // MARK: Playing from the start
+
+    /// Plays `session` from time 0, and repeats its commands at their times.
     private func playFromStart(_ session: Session, _ configuration: Configuration) throws {
         // Playback repeats the commands in the run's history. To put them there, simulate up to the
         // last command; the run is rewound below.
         let withoutEnd = Session(scenario: session.scenario, entries: session.entries)
         var run = session.isRecorded ? ClusterRun(withoutEnd) : ClusterRun(session.scenario)
 
-        // Recorded commands, from `--do` or a file, play in slow motion unless `--preset` is given.
-        let playsSlowly = session.isRecorded && !options.presetWasGiven
-        let speed: Speed = playsSlowly ? .opening : .realTime
-
+        let speed = playbackSpeed(for: session)
         let end = session.end?.instant
         let time = end ?? defaultPrintTime(of: session)
         if try printIfRequested(session, in: run, at: time, speed: speed, configuration) {
@@ -67,6 +88,15 @@ extension GossipTUI {
             finishOpening(session, in: &model)
         }
     }
+
+    /// Returns slow motion for a recording, so that the eye can follow its messages. A preset (a
+    /// named scenario) is watched in real time, with or without a recording.
+    private func playbackSpeed(for session: Session) -> Speed {
+        let slowMotion = Speed.opening
+        return session.isRecorded && !options.presetWasGiven ? slowMotion : .realTime
+    }
+
+    // MARK: Steps of both ways to open
 
     /// Returns the time that `--print` shows by default. It is nil for a recorded session, which is
     /// shown as far as it has been simulated.
@@ -90,7 +120,8 @@ extension GossipTUI {
     /// Remembers the opening settings for `:reset`, and shows the session's warnings.
     private func finishOpening(_ session: Session, in model: inout DashboardModel) {
         // The dashboard may change the *pace*, how often clients broadcast, unless the user has
-        // chosen it. In a session, only an interval between values counts as such a choice.
+        // chosen it. Two settings give the pace. In a session, `value-interval` counts as the
+        // user's choice, and `rest` does not.
         let hasValueInterval = session.scenario.workload.valueInterval != nil
         model.state.run.exploration.hasChosenPace = hasValueInterval
 

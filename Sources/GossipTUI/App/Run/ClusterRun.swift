@@ -2,24 +2,24 @@ import Engine
 import Formats
 import Lessons
 
-/// A simulated or real cluster, with its history.
+/// One run of a simulated or real cluster, which the user can watch, rewind and give commands.
 ///
-/// The `history` is the run itself: everything recorded so far, and the *moment shown*, which is
-/// earlier than the end after a rewind. `history.run` is the cluster at the moment shown, and
-/// `history.live` is the cluster at the end.
+/// The screen shows one moment of the run, the *moment shown*. That is the latest moment, unless
+/// the user has rewound.
 ///
 /// A *protocol file* is a protocol written in Python, whose mistakes can stop the run. When the
 /// user saves a new version of that file, the run is replayed with it.
 struct ClusterRun: Sendable {
+    /// Everything recorded so far. `history.run` is the cluster's state at the moment shown.
     var history: RunHistory
-    /// The real nodes, which are programs under test; nil for a simulated cluster. They are *paced*
-    /// if they pause and step with the screen, and otherwise run in real time.
+    /// The real nodes, which are programs under test; nil for a simulated cluster.
     @Indirect var realCluster: RealCluster?
     /// The commands of a lesson, or of a *race*, where clusters spread values side by side.
-    private var script = ScriptedCommands()
+    var script = ScriptedCommands()
     /// Moves `history` by steps, forward and back.
-    private var stepper = Stepper()
-    /// The run before the user rewound and changed it, and the commands of a run that has failed.
+    var stepper = Stepper()
+    /// The parts of the run that are no longer in `history`: the run before the user rewound and
+    /// changed it, and the commands of a run that has failed.
     private(set) var branches = Branches()
     /// Measures the effect of the latest change of settings.
     var comparisonRunner = ComparisonRunner()
@@ -29,11 +29,14 @@ struct ClusterRun: Sendable {
     /// True if a lesson gives the run commands at set times.
     private var isScene: Bool { !script.cues.isEmpty }
 
-    /// The settings with which the run began. Commands may have changed them since.
+    /// The settings with which the run began.
     var initialScenario: Scenario { history.run.scenario }
 
+    /// The settings at the moment shown: `initialScenario`, as commands have changed it.
+    var scenario: Scenario { history.run.currentScenario }
+
     /// True if the scenario calls for a broadcast at its start.
-    private var opensWithBroadcast: Bool { initialScenario.firstBroadcast != nil }
+    private var opensWithBroadcast: Bool { initialScenario.firstBroadcastOnDashboard != nil }
 
     // MARK: Starting
 
@@ -49,7 +52,7 @@ struct ClusterRun: Sendable {
         if let broadcast = scenario.firstBroadcastOnDashboard { history.apply(broadcast) }
     }
 
-    /// Restores a saved session at its end.
+    /// Simulates a saved session up to its end.
     init(_ session: Session) {
         history = session.history
         comparisonRunner.facts = session.comparisonFacts
@@ -71,7 +74,7 @@ struct ClusterRun: Sendable {
     func restarted(as newScenario: Scenario) -> ClusterRun {
         if let realCluster { return ClusterRun(realCluster.nodes.restarted(as: newScenario)) }
 
-        // Give the old scenario the new seed, so that the two comparisons below ignore the seed.
+        // A new seed does not count as a change of settings, so give both scenarios the same one.
         let oldScenario = scenario.seeded(newScenario.seed)
 
         // A scene keeps its cues if its settings stay the same.
@@ -79,15 +82,18 @@ struct ClusterRun: Sendable {
             return ClusterRun(Chapter.Scene(name: "", scenario: newScenario, cues: script.cues))
         }
 
-        // The screen compares the new run with the old one if the topology, the batches or the use
-        // of TCP (which adds latency) differ.
         var newRun = ClusterRun(newScenario)
-        let difference = ScenarioDifference(from: oldScenario, to: newScenario)
-        let changesTCP = difference.scenarios.differs { $0.network.opensConnections }
-        if difference.changesTopology || difference.changesBatches || changesTCP {
+        if Self.isWorthComparing(ScenarioDifference(from: oldScenario, to: newScenario)) {
             newRun.comparisonRunner.facts.predecessor = oldScenario
         }
         return newRun
+    }
+
+    /// Returns true if the screen should compare a new run with the old one: if the topology, the
+    /// batches or the use of TCP (which adds latency) differ.
+    private static func isWorthComparing(_ difference: ScenarioDifference) -> Bool {
+        let changesTCP = difference.scenarios.differs { $0.network.opensConnections }
+        return difference.changesTopology || difference.changesBatches || changesTCP
     }
 
     /// Moves the first value of a run that has just started to `origin`. Returns false if the run
@@ -101,9 +107,6 @@ struct ClusterRun: Sendable {
     }
 
     // MARK: The moment shown
-
-    /// The settings at the moment shown: `initialScenario`, as commands have changed it.
-    var scenario: Scenario { history.run.currentScenario }
 
     var now: Instant { history.run.now }
 
@@ -128,38 +131,6 @@ struct ClusterRun: Sendable {
     /// Runs to `instant`, or to the end if that comes first.
     mutating func advance(to instant: Instant) { script.advance(&history, to: instant) }
 
-    // A *step* is the way to a `Waypoint`: a time limit, and perhaps an event to stop at before it,
-    // the *milestone*. A step may take several frames.
-
-    /// Continues a step while `shouldContinue` returns true, by simulating, or by playing what real
-    /// nodes have recorded.
-    mutating func advance(to waypoint: Waypoint, while shouldContinue: (_ now: Instant) -> Bool)
-        -> StepStatus
-    {
-        let progress = stepper.advance(
-            &history, to: waypoint, following: script, while: shouldContinue)
-
-        // `reachedLimit` is also the result at the end of a recording. If that comes before the
-        // time limit, the step goes on: paced nodes run the remainder in `runRealNodes`.
-        let hasRecordingEndedEarly = progress == .reachedLimit && now < waypoint.limit
-        if hasRecordingEndedEarly, hasPacedNodes { return .underWay }
-        return progress.status(for: waypoint)
-    }
-
-    /// Continues a step beyond the end of the recording, by making paced real nodes run.
-    mutating func runRealNodes(to waypoint: Waypoint) -> StepStatus {
-        // A *wave* is the messages of one hop, which arrive at nearly the same time. After the
-        // first of them, the nodes run on so that the others arrive too.
-        let restOfWave = history.waveDuration
-        guard let progress = realCluster?.run(to: waypoint, timeAfterMilestone: restOfWave) else {
-            preconditionFailure("A simulated cluster has no real nodes to run.")
-        }
-
-        // Record the step, so that a step back can return to its start.
-        if progress == .foundMilestone { stepper.recordWaveStep(at: waypoint, now: now) }
-        return progress.status(for: waypoint)
-    }
-
     /// Adds the new events of real nodes to the history, and returns descriptions of their new
     /// mistakes. If `isFollowing` is true, a screen at the latest moment moves on with the events.
     mutating func fetchRealNodeEvents(isFollowing: Bool) -> [String] {
@@ -169,9 +140,6 @@ struct ClusterRun: Sendable {
         defer { realCluster = real }
         return real.fetchEvents(&history, isFollowing: isFollowing)
     }
-
-    /// Goes back by a step. Returns false if there was no event to step back to.
-    mutating func stepBack(_ unit: StepUnit) -> Bool { stepper.stepBack(&history, by: unit) }
 
     /// Shows another moment of the part seen so far.
     mutating func seek(to instant: Instant) { history.seek(to: instant) }

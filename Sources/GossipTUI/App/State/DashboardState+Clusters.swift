@@ -11,6 +11,7 @@ import Formats
 /// * The *comparison* measures the effect of the latest change, such as a new topology. It may need
 ///   a *control run*, a hidden run without that change.
 /// * The *demonstration* is the broadcast value that shows the effect of the user's latest command.
+/// * The *focus* is the value that the dashboard has chosen for the map.
 extension DashboardState {
     /// Takes the latest snapshot and details from the clusters. A control run advances while
     /// `shouldContinue` returns true.
@@ -25,7 +26,10 @@ extension DashboardState {
         updateMode(from: clusters)
         updateComparison(from: &clusters, runningControlWhile: shouldContinue)
         updateFileFailure(from: clusters)
-        updateValueOnMap(previousTime: previousTime, previousDemonstration: previousDemonstration)
+        if !keepsPausedPicture(since: previousTime) {
+            adaptPictureToPlayback(after: previousDemonstration)
+        }
+        updateValueOnMap()
         updateDetails(from: clusters)
         run.cluster.timeline = clusters.timeline
 
@@ -55,8 +59,9 @@ extension DashboardState {
         guard let demonstration = run.cluster.demonstration, let value = demonstration.value
         else { return 0 }
 
-        let isNeeded = value == run.selection.focus || demonstration.isBeingRepaired
-        guard isNeeded else { return 0 }
+        let isInFocus = value == run.selection.focus
+        let areNodesCatchingUpAfterCut = demonstration.isBeingRepaired
+        guard isInFocus || areNodesCatchingUpAfterCut else { return 0 }
 
         // The count is from the previous snapshot, so leave room for the values since then.
         let headroom = 128
@@ -129,37 +134,30 @@ extension DashboardState {
 
     // MARK: The value on the map
 
-    /// Updates `selection.value`, the one value that the map shows. It comes from one of two
-    /// properties of the selection:
-    ///
-    ///     the user follows      the map shows      which is
-    ///     no value              focus              chosen by the dashboard
-    ///     each value in turn    followedValue      copied from the focus
-    ///     one pinned value      followedValue      left as the user has set it
-    ///
-    /// The arguments are from the previous update.
-    private mutating func updateValueOnMap(
-        previousTime: Instant, previousDemonstration: Demonstration?
-    ) {
-        // Both the focus and the drawing of messages adapt to the playback speed. But a paused
-        // picture of a value must not change when the user chooses another speed.
+    /// Returns true if a value is in focus, and playback is still paused at `previousTime`. Such a
+    /// picture must not change when the user chooses another speed.
+    private func keepsPausedPicture(since previousTime: Instant) -> Bool {
         let isStill = run.clock.playback == .paused && run.cluster.snapshot.now == previousTime
-        let keepsPicture = isStill && run.selection.focus != nil
-        if !keepsPicture {
-            run.clock.pictureSpeed = run.clock.speed
-            run.selection.moveFocus(in: context, at: run.clock.speed, after: previousDemonstration)
-        }
-
-        if run.selection.followedValue == nil {
-            letModeOverrideFocus()
-        } else if !run.selection.isPinned, let focus = run.selection.focus {
-            run.selection.followedValue = focus
-        }
+        return isStill && run.selection.focus != nil
     }
 
-    /// Gives the mode the last word on the focus. A race, for example, takes its latest value.
-    private mutating func letModeOverrideFocus() {
-        run.selection.focus = run.mode.behavior.focus(in: run)
+    /// Updates the two things that depend on the playback speed: the speed for which messages are
+    /// drawn, and the focus.
+    private mutating func adaptPictureToPlayback(after previousDemonstration: Demonstration?) {
+        run.clock.pictureSpeed = run.clock.speed
+        run.selection.moveFocus(in: context, at: run.clock.speed, after: previousDemonstration)
+    }
+
+    /// Updates the value on the map, `selection.value`, which is computed as
+    /// `followedValue ?? focus`. There is a `followedValue` while the user follows values.
+    private mutating func updateValueOnMap() {
+        if run.selection.followedValue == nil {
+            // The map shows the focus, which the mode may replace. A race takes its latest value.
+            run.selection.focus = run.mode.behavior.focus(in: run)
+        } else if !run.selection.isPinned, let focus = run.selection.focus {
+            // The user has not pinned one value, and so follows each value that comes into focus.
+            run.selection.followedValue = focus
+        }
     }
 
     // MARK: Details
@@ -179,14 +177,19 @@ extension DashboardState {
         }
 
         addDetails(ofRivals: clusters.rivals)
+        updateTreeForecasts(from: clusters)
+    }
 
-        // The spread view lays out a value's broadcast tree by a forecast of the finished tree.
-        if run.views.showsSpread {
-            let progressOfValue = run.shownValue
-            run.views.spread.updateForecasts(from: clusters, for: progressOfValue)
-        } else {
+    /// Forecasts the finished broadcast tree of the value on the map. The spread view needs that to
+    /// lay out the tree while it grows.
+    private mutating func updateTreeForecasts(from clusters: Clusters) {
+        guard run.views.showsSpread else {
             run.views.spread.forecasts = []
+            return
         }
+        // `shownValue` wraps `selection.value` with the facts about its progress.
+        let progress = run.shownValue
+        run.views.spread.updateForecasts(from: clusters, for: progress)
     }
 
     /// Appends an entry for each rival to the lists in `details`.

@@ -6,6 +6,9 @@ import Formats
 ///
 /// A *cut* is a fault that blocks some links. A *partition* is a cut that splits the cluster. The
 /// user can heal a cut unless it is *scheduled*: given a fixed time by the option `--fault`.
+///
+/// Two commands heal. `.healLinks` ends the faults of the links that it names, and `.heal` ends all
+/// the user's link faults, including lossy links.
 extension ClusterCommands {
     /// Starts a partition with random sides, such as one from the partition menu.
     func partition(_ kind: PartitionKind) -> ActionResult {
@@ -49,7 +52,7 @@ extension ClusterCommands {
 
     /// The commands that heal the partitions. They have no effect on a scheduled one.
     private var commandsToHealPartitions: [LiveCommand] {
-        // Without a list of links we need `.heal`, which also ends the user's other link faults.
+        // A random partition lists no links that `.healLinks` could name.
         if hasRandomPartition { return [.heal] }
         return explicitPartitions.map { .healLinks($0) }
     }
@@ -68,21 +71,25 @@ extension ClusterCommands {
     private static let digitsHint = "1-5 pick another partition"
     private static let scheduledCutNote = "the scheduled cut stays, and ends by itself"
 
-    /// The meanings of the key, which depend on the links that are cut now.
+    /// The meanings of the key, each with the cuts for which it applies.
     private enum ToggleMeaning {
+        /// There is no cut, or there are just scheduled cuts that leave the cluster in one piece.
         case cutInHalves
-        case healPartitions
-        /// The key heals cuts that form no partition.
-        case healAllLinks
-        /// The key heals what it can, and says that a scheduled cut stays.
-        case healBesideScheduledCut
-        /// The key only says that it cannot heal the partition.
+        /// The cluster is partitioned, and all cuts are scheduled. The key just shows a notice.
         case refuseToHeal
+        /// There are both healable and scheduled cuts. The key ends all the user's link faults.
+        case healBesideScheduledCut
+        /// No cut is scheduled, and the cluster is partitioned. The key heals the partitions.
+        case healPartitions
+        /// No cut is scheduled, and none is a partition. The key ends all the user's link faults.
+        case healAllLinks
     }
 
     private var toggleMeaning: ToggleMeaning {
         if snapshot.blockedLinks.isEmpty { return .cutInHalves }
-        guard snapshot.hasHealableCut else { return isPartitioned ? .refuseToHeal : .cutInHalves }
+
+        let areAllCutsScheduled = !snapshot.hasHealableCut
+        if areAllCutsScheduled { return isPartitioned ? .refuseToHeal : .cutInHalves }
 
         if snapshot.scheduledCutCount > 0 { return .healBesideScheduledCut }
         return isPartitioned ? .healPartitions : .healAllLinks
@@ -100,23 +107,25 @@ extension ClusterCommands {
         case .cutInHalves:
             let result = cutInHalves(hint: "\(toggleKey) or 0 heals, \(Self.digitsHint)")
             return offeringDigits(with: result, includingHeal: true)
+        case .refuseToHeal:
+            // This is nil if `.heal` could still end a fault other than a cut, such as packet loss.
+            let nothingToHealNote = noOpReason(of: [.heal])
+            return .notice(nothingToHealNote ?? Self.scheduledCutNote)
+        case .healBesideScheduledCut:
+            return request([.heal], notice: "your faults are healed; \(Self.scheduledCutNote)")
         case .healPartitions:
             return requestHealing(
                 by: commandsToHealPartitions, leavesFaults: healingPartitionsLeavesFaults)
         case .healAllLinks:
             return requestHealing(by: [.heal], leavesFaults: false)
-        case .healBesideScheduledCut:
-            return request([.heal], notice: "your faults are healed; \(Self.scheduledCutNote)")
-        case .refuseToHeal:
-            return .notice(noOpReason(of: [.heal]) ?? Self.scheduledCutNote)
         }
     }
 
     /// True if `commandsToHealPartitions` leave another link fault, such as a lossy link, in place.
     private var healingPartitionsLeavesFaults: Bool {
-        let healsAllLinks = hasRandomPartition
-        return !healsAllLinks
-            && snapshot.faults.count(where: \.isOfLinks) > explicitPartitions.count
+        // A random partition is healed by `.heal`, which ends the other link faults too.
+        if hasRandomPartition { return false }
+        return snapshot.faults.count(where: \.isOfLinks) > explicitPartitions.count
     }
 
     /// Requests the healing `commands`, with a notice that says whether other faults remain.
@@ -146,7 +155,7 @@ extension ClusterCommands {
 extension ClusterSnapshot {
     /// True if a command can heal some cut.
     var hasHealableCut: Bool {
-        // `isHealable` covers any link fault, so it may be true only because of a lossy link.
+        // `isHealable` is also true if the user's one fault is a lossy link, so look for a cut too.
         let hasUnscheduledCut = faults.count(where: \.isCut) > scheduledCutCount
         return isHealable && hasUnscheduledCut
     }

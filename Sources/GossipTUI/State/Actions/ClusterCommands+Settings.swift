@@ -4,17 +4,21 @@ import Formats
 
 /// The commands and notices for the keys that step through topologies and batch intervals.
 ///
-/// A new setting usually applies to the present run. But some runs end in a *verdict*
-/// (`getsVerdict`), such as a pass or a fail against the limits of a challenge. There, each setting
-/// should be judged in a run of its own.
+/// These methods just return commands. `DashboardModel.chooseRun` later decides whether they change
+/// the present run or start a new one. For example, a run that ends in a *verdict*, a pass or a
+/// fail against the limits of a challenge, may be restarted to judge the new setting by itself.
+///
+/// `request` refuses commands once the run is over. Where a new run can follow, the methods let
+/// their commands through with `requestAfterEnd` instead.
 extension ClusterCommands {
     // MARK: The topology
 
     /// Switches to the next (`offset` 1) or the previous (-1) topology that allows this many nodes.
     func switchTopology(by offset: Int, in exploration: Exploration) -> ActionResult {
-        // Another topology may need a new run, which is pointless if the nodes ignore the topology.
-        let mayNeedNewRun = getsVerdict || cluster.isOver
-        if snapshot.isTopologyUnused, mayNeedNewRun {
+        // The model may restart a run that gets a verdict or is over. That is pointless for a
+        // topology that the nodes ignore.
+        let modelMayRestart = getsVerdict || cluster.isOver
+        if snapshot.isTopologyUnused, modelMayRestart {
             return .notice("the topology has no effect: the nodes do not use its links")
         }
 
@@ -23,7 +27,7 @@ extension ClusterCommands {
         let commands: [LiveCommand] = [.change(.overlay(next))]
         let words = "topology \(next.title)"
 
-        if topologyRestartsEndedRun { return requestAfterEnd(commands, notice: words) }
+        if acceptsTopologyAfterEnd { return requestAfterEnd(commands, notice: words) }
 
         let remark = snapshot.isTopologyUnused ? ": the nodes do not use its links" : ""
         return request(commands, notice: words + remark + snapshot.nodeRenamingNote(for: next))
@@ -60,7 +64,7 @@ extension ClusterCommands {
             words = "no batching: values are sent at once"
         }
         let commands: [LiveCommand] = [.change(.broadcastProtocol(next))]
-        if batchesRestartEndedRun { return requestAfterEnd(commands, notice: words) }
+        if acceptsBatchesAfterEnd { return requestAfterEnd(commands, notice: words) }
         return request(commands, notice: words)
     }
 
@@ -82,18 +86,17 @@ extension ClusterCommands {
 
     // MARK: Changing a run that has ended
 
-    /// Returns `commands` for the model to start a new run with. The usual `request` would refuse
-    /// them, because the present run is over.
+    /// Returns `commands` with their `notice`, without the checks of `request`.
     private func requestAfterEnd(_ commands: [LiveCommand], notice: String) -> ActionResult {
         .perform(.commands(commands), notice: notice)
     }
 
-    /// True if another topology restarts the run, which may have ended for any reason.
-    private var topologyRestartsEndedRun: Bool { canRestart && cluster.isOver }
+    /// True if the run is over, for whatever reason, and a new run can follow it.
+    private var acceptsTopologyAfterEnd: Bool { canRestart && cluster.isOver }
 
-    /// True if another batch interval restarts the run, to get a verdict of its own. An active
-    /// fault prevents that, because a new run would drop the user's faults.
-    private var batchesRestartEndedRun: Bool {
+    /// True if the run has finished with a verdict, and a new run can follow it. No fault may be
+    /// active, because a new run would drop the user's faults.
+    private var acceptsBatchesAfterEnd: Bool {
         let hasFinalVerdict = getsVerdict && cluster.phase == .finished
         let isOnlyCluster = cluster.rivals.isEmpty
         return canRestart && hasFinalVerdict && isOnlyCluster && snapshot.faults.isEmpty

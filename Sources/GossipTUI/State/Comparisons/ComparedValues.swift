@@ -3,21 +3,21 @@ import Engine
 /// One side of a comparison: some broadcast values, and how fast they have spread.
 ///
 /// Each side selects its values from one *period*, a part of a run. A *delivery* is the arrival of
-/// one value at one node. It is *late* if a fault has delayed it, and otherwise *timely*.
+/// one value at one node. It is *late* if a fault has delayed it, and otherwise *timely*. A value
+/// is *undisturbed* if none of its deliveries is late.
 struct ComparedValues: Hashable {
     /// The values of a period that are compared.
     enum Selection {
         /// All values, to show the effect of a fault.
         case all
-        /// The values that have met no fault, to show the usual latency.
+        /// The undisturbed values, to show the usual latency.
         case undisturbed
-        /// The undisturbed values that were simulated twice, with an old and a new setting, to show
-        /// the effect of that setting.
+        /// All values of an experiment that shows the effect of a setting. It simulates each value
+        /// with the old and the new setting, and its period has undisturbed values only.
         case paired
     }
 
-    /// The settings of this side, and the latencies of the values that the period covers. On a
-    /// `.paired` side, it covers only the paired values.
+    /// The settings of this side, and the latencies of all values of the period.
     let period: RunPeriod
     let selection: Selection
     /// The number of values that are compared.
@@ -28,13 +28,16 @@ struct ComparedValues: Hashable {
     let origin: NodeID?
     /// The latencies of the timely deliveries of the selected values.
     let deliveries: LatencyHistogram
-    /// The deliveries of the selected values that have not happened. Each is *pending* (under way),
-    /// *blocked* (stuck, as behind a cut) or *missing* (it will never happen).
+    /// The deliveries of the selected values that have not happened. Each is one of these:
+    ///
+    ///     pending   under way, perhaps on a detour around a fault
+    ///     blocked   stuck, as behind a cut
+    ///     missing   it will never happen
     var backlog: Backlog
     /// True if we can tell that the pending and blocked deliveries will still happen. We cannot
     /// with real nodes, for example, whose next steps are unknown.
     let willBacklogArrive: Bool
-    /// True if a fault that blocks deliveries is still in force. They may stay stuck after its end.
+    /// True if a fault, such as a cut, is still in the way of the selected values.
     let hasBlockingFault: Bool
     /// True if this side begins with a cut, and also counts the deliveries of older values that the
     /// cut has delayed. `valueCount` leaves those values out.
@@ -42,10 +45,10 @@ struct ComparedValues: Hashable {
 
     var scenario: Scenario { period.scenario }
 
-    /// The number of values that have reached every live node without a late delivery.
-    private var timelyValueCount: Int { period.timely.propagation.count }
+    /// The number of undisturbed values that are *complete*: they have reached every live node.
+    private var completeUndisturbedCount: Int { period.timely.propagation.count }
 
-    /// True if any delivery is late, blocked or missing, or is on a detour around a fault.
+    /// True if a delivery was late, will be late (it is blocked or on a detour), or is missing.
     var hasDisturbedDeliveries: Bool { lateCount(.delivery) > 0 || backlog.expectsLateOrMissing }
 
     /// True if enough values have finished spreading for a maximum latency to be shown. While the
@@ -57,8 +60,8 @@ struct ComparedValues: Hashable {
             return valueCount > 0 && backlog.spreadingValueCount == 0
         case .all where hasDisturbedDeliveries:
             // A value may have stopped spreading only because it is blocked. So require one that
-            // was timely at every node.
-            return timelyValueCount > 0
+            // has reached every live node undisturbed.
+            return completeUndisturbedCount > 0
         case .all, .undisturbed:
             // A value that is no longer spreading has reached every node, or has died out.
             return valueCount > backlog.spreadingValueCount
@@ -68,7 +71,7 @@ struct ComparedValues: Hashable {
     /// The screen's word for the deliveries that are stuck (`backlog.blocked`):
     ///
     ///     blocked      a fault is still in their way
-    ///     overdue      no fault is in their way now, and they will happen
+    ///     overdue      the fault has ended, and they are still stuck, but they will happen
     ///     unfinished   we cannot tell if they will happen
     var blockedDeliveriesWord: String {
         if hasBlockingFault { return "blocked" }
@@ -83,8 +86,8 @@ struct ComparedValues: Hashable {
     ///     .lastNode   one for each value: the time until every live node has it (`propagation`)
     ///     .stable     one for each value: the time until no client's read misses it
     ///
-    /// A value's sample is timely only if the value is undisturbed. Every `selection` includes all
-    /// such values of its period, so the last two measures need no filtering.
+    /// The timely samples of values are those of the period's undisturbed values. No `selection`
+    /// omits any of these, so they come straight from `period`.
     func timelyLatencies(_ measure: LatencyMeasure) -> LatencyHistogram {
         switch measure {
         case .delivery: deliveries
@@ -100,12 +103,12 @@ struct ComparedValues: Hashable {
 
     /// Returns the number of late samples: deliveries for `.delivery`, and otherwise values.
     func lateCount(_ measure: LatencyMeasure) -> Int {
-        // Only a fault makes a sample late, and only `.all` has the values that have met a fault.
+        // Only a fault makes a sample late, and only `.all` includes the disturbed values.
         guard selection == .all else { return 0 }
         if measure == .delivery { return period.lateDeliveryCount }
 
         let completeValueCount = period.propagation.count
-        return completeValueCount - timelyValueCount
+        return completeValueCount - completeUndisturbedCount
     }
 
     /// Returns the number of samples that the screen sums up as "held up". Even undisturbed values

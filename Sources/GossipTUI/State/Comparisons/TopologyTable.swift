@@ -8,10 +8,9 @@ import Engine
 /// of topology. A row stays after a seek or a restart. It is computed again only if a setting
 /// changes on which it depends.
 ///
-/// A topology is an `Overlay`. Most are built for whatever size the cluster has, but a graph from a
-/// file has its own size, and the user's *edits* may add or remove nodes. The *table size* is the
-/// cluster's size before such edits. A topology gets a row if it has that size before or after its
-/// own edits: at 25, a grid of 25 with an added node does, but a loaded graph of 30 nodes does not.
+/// A topology is an `Overlay`. Most are built for whatever size the cluster has. A topology has a
+/// *fixed size* if it is a graph from a file, or if the user's *edits* add or remove nodes. The
+/// *table size* is the cluster's size before such edits.
 struct TopologyTable: Hashable {
     /// One topology, with the computed reach and cost of a flood over it.
     struct Row: Hashable {
@@ -33,7 +32,7 @@ struct TopologyTable: Hashable {
 
         init(_ scenario: Scenario) {
             let network = scenario.network
-            // An overlay has no `baseNodeCount` if it is built for a cluster of any size.
+            // `baseNodeCount` is a fixed size before the edits; nil if the size is not fixed.
             tableSize = scenario.overlay.baseNodeCount ?? scenario.nodeCount
             seed = scenario.seed
             // If all links are alike, any pair of nodes gives their latency.
@@ -48,9 +47,11 @@ struct TopologyTable: Hashable {
     private(set) var rows: [Row] = []
     /// The index of the present topology's row.
     private(set) var currentRowIndex: Int?
-    /// The graph that the user has last loaded or edited; nil if there is none. The key `t` cycles
-    /// through the standard topologies and this one. It is noted here because the table sees every
-    /// topology that the user tries.
+    /// The user's own entry in the cycle of topologies that the key `t` steps through; nil until a
+    /// topology is loaded or edited. A loaded graph is added to the cycle. An edited grid replaces
+    /// the plain grid, and becomes the plain grid again if the user discards the edits.
+    ///
+    /// It is noted here because the table sees every topology that the user tries.
     private(set) var extraTopologyInCycle: Overlay?
     /// All topologies so far, without repetitions, and with the present seed. Those that do not fit
     /// the table size have no row.
@@ -119,28 +120,40 @@ struct TopologyTable: Hashable {
     private static func variant(of scenario: Scenario, with overlay: Overlay, tableSize: Int)
         -> Scenario?
     {
-        let nodeCountAfterEdits = overlay.requiredNodeCount ?? tableSize
-        guard overlay.nodeCounts.contains(nodeCountAfterEdits) else { return nil }
-
-        let nodeCountBeforeEdits = overlay.baseNodeCount
-        guard nodeCountBeforeEdits == tableSize || nodeCountAfterEdits == tableSize else {
-            return nil
-        }
+        guard let nodeCount = rowNodeCount(of: overlay, tableSize: tableSize) else { return nil }
 
         var variant = scenario
         variant.overlay = overlay
-        variant.nodeCount = nodeCountAfterEdits
+        variant.nodeCount = nodeCount
         return variant
+    }
+
+    /// Returns the number of nodes in the row of `overlay`; nil if it gets no row. A topology of
+    /// fixed size must have the table size before or after its edits. For a table size of 25:
+    ///
+    ///     topology                        before edits   after edits   result
+    ///     a plain grid                    not fixed      not fixed     25
+    ///     a grid of 25 with a node added  25             26            26
+    ///     a loaded graph of 30 nodes      30             30            nil
+    private static func rowNodeCount(of overlay: Overlay, tableSize: Int) -> Int? {
+        guard let sizeBeforeEdits = overlay.baseNodeCount,
+            let sizeAfterEdits = overlay.requiredNodeCount
+        else {
+            // The size is not fixed, but a topology supports only a certain range of sizes.
+            return overlay.nodeCounts.contains(tableSize) ? tableSize : nil
+        }
+        let fitsTable = sizeBeforeEdits == tableSize || sizeAfterEdits == tableSize
+        return fitsTable ? sizeAfterEdits : nil
     }
 
     /// Updates `extraTopologyInCycle` for the user's change to `overlay`.
     private mutating func updateExtraTopology(with overlay: Overlay) {
-        // The standard topologies have the default seed, and equality includes the seed.
+        // `topologyOrder` lists the standard topologies with the default seed, and `==` compares
+        // seeds too.
         let topology = overlay.withDefaultSeed
         let isLoadedOrEdited = !Scenario.topologyOrder.contains(topology)
-        // An edited grid takes the plain grid's place in the cycle. If the user goes back to the
-        // plain grid, that takes the place again.
-        let discardsEdits = topology == extraTopologyInCycle?.base.withDefaultSeed
+        let extraWithoutEdits = extraTopologyInCycle?.base.withDefaultSeed
+        let discardsEdits = topology == extraWithoutEdits
         if isLoadedOrEdited || discardsEdits { extraTopologyInCycle = topology }
     }
 
