@@ -9,6 +9,12 @@ import Text
 /// After a change of setting, the baseline may come from a *control run*, which repeats the same
 /// values with the old setting. For a partition, the sides are the values before and since the cut.
 ///
+/// The `measure` determines what one *sample* of a histogram is:
+///
+///     .delivery   the time until one node has one value
+///     .lastNode   the time until the last node has a value
+///     .stable     the time until no client's read misses a value
+///
 /// The bars count the *timely* samples, which no fault has delayed. An extra column counts the
 /// samples that are late or missing, including those that a fault still blocks.
 struct HistogramPairPane: Pane {
@@ -45,9 +51,8 @@ struct HistogramPairPane: Pane {
     private static func percents(for measure: LatencyMeasure, isBrief: Bool) -> [Int] {
         guard isBrief else { return [50, 95, 99] }
 
-        // A brief heading shows only the maximum, which decides which side is faster. The exception
-        // is the stable latency, the time until no client's read misses a value. The challenges of
-        // the Maelstrom test bench set a limit on its median, so that is shown too.
+        // The maximum decides which side is faster, so it is enough for a brief heading. The stable
+        // latency keeps its median, because the Maelstrom test bench's challenges limit that too.
         return measure == .stable ? [50] : []
     }
 
@@ -58,31 +63,34 @@ struct HistogramPairPane: Pane {
         return measure.title(within: columns - note.columns) + note
     }
 
-    /// True if the title must end in ", with gossip", the screen's word for anti-entropy. That is
-    /// so if anti-entropy has brought some node a value before ordinary forwarding did, and no
-    /// other text on the screen says so.
+    /// True if the title ends in ", with gossip", to warn that gossip (anti-entropy) has affected
+    /// the times. The note is left out if the headings name the gossip as a setting that differs,
+    /// or if the change gets a summary in words elsewhere on the screen.
     private var needsGossipNote: Bool {
         let change = comparison.change
-        let isExplainedInSummaryPane = change.hasSummary
-        if isExplainedInSummaryPane { return false }
-
-        // The headings name the settings in which the sides differ.
-        let isNamedInHeadings = change.difference.scenarios.differs {
+        let differsInGossip = change.difference.scenarios.differs {
             $0.broadcastProtocol.antiEntropy
         }
-        if isNamedInHeadings { return false }
+        return hasGossipShortcut && !differsInGossip && !change.hasSummary
+    }
 
-        guard let controlResult = comparison.controlRunResult else { return false }
-        return controlResult.sides.both.contains(where: \.hasAntiEntropyShortcut)
+    /// True if, on either side, gossip is known to have brought a node a value before ordinary
+    /// forwarding did. The sides have a record of this only if they come from a control run.
+    private var hasGossipShortcut: Bool {
+        guard let result = comparison.controlRunResult else { return false }
+        return result.sides.both.contains(where: \.hasAntiEntropyShortcut)
     }
 
     /// Returns the figures of both sides in a single line, of which each side gets about half.
     func summary(within columns: Int) -> StyledText {
         let parts = [ComparisonSide.changed, .baseline].map { side -> StyledText in
             let heading = heading(of: side)
+
+            // A heading offers its names and its figures in several lengths, longest first.
+            let shortestName = heading.names.last ?? ""
             let forms = heading.figureForms
             let figures = forms.first { $0.columns < columns / 2 } ?? forms.last ?? .empty
-            return .label("\(heading.names.last ?? ""): ") + figures
+            return .label("\(shortestName): ") + figures
         }
         return .joining(parts, within: columns)
     }
@@ -118,7 +126,8 @@ struct HistogramPairPane: Pane {
         var expectations = LatencyChart.Expectations(of: measure, in: unbatched)
 
         // Sides with different networks may have different hop times. Zero switches alignment off.
-        if sides.baseline.scenario.network != unbatched.network { expectations.hopTime = .zero }
+        let hasNetworkChanged = sides.baseline.scenario.network != snapshot.scenario.network
+        if hasNetworkChanged { expectations.hopTime = .zero }
 
         // After a change of topology, the axis must cover the longest path in either graph.
         if let graphs = comparison.change.topologies?.graphs {
@@ -137,19 +146,23 @@ struct HistogramPairPane: Pane {
 
     private func histogram(of side: ComparisonSide, columns: Int) -> HistogramPair.Histogram {
         let compared = sides[side]
-
-        // A bar shows its share of all samples, or of `expectedCount` if that is larger. Only the
-        // number of deliveries is known in advance: each value goes to all nodes but its origin.
-        let deliveryCount = compared.valueCount * (compared.scenario.nodeCount - 1)
-        let extraColumnCount = compared.lateBlockedOrMissingCount(measure)
         var histogram = HistogramPair.Histogram(
             heading: heading(of: side).line(within: columns),
             latencies: compared.timelyLatencies(measure),
-            lateOrMissingCount: extraColumnCount,
-            expectedCount: measure == .delivery ? deliveryCount : 0)
+            lateOrMissingCount: compared.lateBlockedOrMissingCount(measure),
+            expectedCount: expectedSampleCount(of: compared))
 
         if compared.valueCount == 0 { histogram.placeholder = placeholder(of: side) }
         return histogram
+    }
+
+    /// Returns the number of samples that a side is expected to reach; 0 for no expectation. While
+    /// it has fewer, a bar shows its share of this number instead of the samples so far.
+    private func expectedSampleCount(of compared: ComparedValues) -> Int {
+        guard measure == .delivery else { return 0 }
+
+        // Each value goes to all nodes but the one at which it starts.
+        return compared.valueCount * (compared.scenario.nodeCount - 1)
     }
 
     /// Returns the reason why a side has no values; empty if it needs none.
@@ -161,9 +174,8 @@ struct HistogramPairPane: Pane {
             return result.isStillSimulating ? "Simulating…" : "Waiting for a value."
         }
 
-        // The side before a cut stands for a healthy network, and omits values that met a fault.
-        let hasOnlyOmittedValues = sides[side].omittedCount > 0
-        if hasOnlyOmittedValues { return "No value had finished undisturbed." }
+        // Values were broadcast, but the side takes only undisturbed ones, and has omitted all.
+        if sides[side].omittedCount > 0 { return "No value had finished undisturbed." }
 
         // Otherwise, no value was broadcast. The changed side may yet get one from the clients.
         if side == .baseline { return "No value had these settings." }

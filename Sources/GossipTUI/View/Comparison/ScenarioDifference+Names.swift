@@ -4,13 +4,20 @@ import Formats
 import Text
 
 /// The labels of the two sides of a comparison, `baseline` and `changed`, such as `grid, tcp off`
-/// and `heap, tcp on`. A label lists the topology, the *rule* by which nodes forward values, and
-/// the other settings, each if the sides differ in it. Each of these *parts*, such as `heap`, is a
-/// small `SideLabel`, and joining them gives the whole one.
+/// and `heap, tcp on`. A label is joined from *parts*, in this order:
 ///
-/// One choice by the user can make several settings differ. Switching gossip on also gives it an
-/// interval. A setting that differs as part of such a larger choice is a *detail*. To stay short, a
-/// label leaves out a detail that has its default: `push gossip`, without the interval.
+///     if the sides differ in                    the label has            such as
+///     the topology                              its title                heap
+///     the *rule* by which nodes forward values  its name, its batches    flood, 50 ms batches,
+///                                               and its gossip           push gossip
+///     other settings                            their values             tcp on
+///
+/// Both a label and a part are a `SideLabel`, which has a long form (`50 ms batches`), a short form
+/// (`50 ms`), and a phrase for use in a sentence (`in 50 ms batches`).
+///
+/// Among the other settings, a label leaves out each *detail* that has its default. A detail is a
+/// setting that differs as part of a larger choice. For example, switching gossip on also gives it
+/// an interval, but the label is just `push gossip`.
 extension ScenarioDifference {
     private static let cache = Cache<ScenarioDifference, Pair<SideLabel>>()
     /// The settings for which the rule's name stands in a label. `dissemination` selects a built-in
@@ -36,6 +43,9 @@ extension ScenarioDifference {
         }
     }
 
+    /// True if the sides differ in several independent choices. Both labels record this alike.
+    var changesSeveralSettings: Bool { sideLabels.changed.differsInSeveralSettings }
+
     /// True if the two sides forward values by different rules.
     private var changesRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
 
@@ -48,7 +58,7 @@ extension ScenarioDifference {
         if changesRule { return true }
         // The setting belongs to a feature, such as gossip, that is on for only one side.
         if scenarios.differs(in: setting.isActive) { return true }
-        // Its `leader` differs: the setting that determines its default.
+        // The setting takes its default from another one, its `leader`, which differs too.
         return differing.contains { $0.name == setting.leader }
     }
 
@@ -65,7 +75,7 @@ extension ScenarioDifference {
         let scenario = scenarios[side]
         let others = otherSettingsWorthNaming(among: differing, on: side)
 
-        // An only part may have a terser short form, such as `on` for `tcp on`.
+        // If one setting is the whole label, its short form can be bare: `on` for `tcp on`.
         let isSingleSetting = others.count == 1 && !changesTopology && !changesRule
         if isSingleSetting { return [SideLabel(of: others[0], in: scenario, isOnlyPart: true)] }
 
@@ -76,16 +86,6 @@ extension ScenarioDifference {
         // A list leaves out the settings that have no value, such as an unlimited bandwidth.
         let withValues = others.filter { $0.value(scenario) != .absent }
         return parts + withValues.map { SideLabel(of: $0, in: scenario, isOnlyPart: false) }
-    }
-
-    /// Returns the parts for a side's rule, followed by its batches and its gossip even if those
-    /// have their defaults: `flood, 50 ms batches, push gossip`.
-    private func ruleParts(on side: ComparisonSide) -> [SideLabel] {
-        let scenario = scenarios[side]
-        let rule = scenario.broadcastProtocol.rule
-        let ruleName: [SideLabel] = rule.sendsNothing ? [] : [SideLabel(rule.name)]
-        let settings = batchAndGossipSettings(on: side).compactMap(Setting.named)
-        return ruleName + settings.map { SideLabel(of: $0, in: scenario, isOnlyPart: false) }
     }
 
     /// Returns the title of a side's topology or, if both have the same title, `old links` or
@@ -99,9 +99,22 @@ extension ScenarioDifference {
             long: overlay.title, short: overlay.title, phrase: "on \(overlay.nameInSentence)")
     }
 
-    /// Returns the names of the settings for batches and for gossip, each if `side` uses the
-    /// feature and differs in it from the other side.
-    private func batchAndGossipSettings(on side: ComparisonSide) -> [String] {
+    /// Returns the parts that describe a side's rule: `flood, 50 ms batches, push gossip`. A rule
+    /// that sends nothing, and so leaves the work to gossip, is not named.
+    private func ruleParts(on side: ComparisonSide) -> [SideLabel] {
+        let scenario = scenarios[side]
+        let rule = scenario.broadcastProtocol.rule
+        let ruleName: [SideLabel] = rule.sendsNothing ? [] : [SideLabel(rule.name)]
+        let settings = settingsShownWithRule(on: side).compactMap(Setting.named)
+        return ruleName + settings.map { SideLabel(of: $0, in: scenario, isOnlyPart: false) }
+    }
+
+    /// Returns the names of the settings that `ruleParts` shows for `side`:
+    ///
+    /// - the batch interval, if the side sends batches and the other side's interval differs;
+    /// - the gossip mode, if the side gossips and the other side's gossip differs;
+    /// - the gossip mode in any case if the rule sends nothing, in place of the rule's name.
+    private func settingsShownWithRule(on side: ComparisonSide) -> [String] {
         let protocols = scenarios.map(\.broadcastProtocol)
         let own = protocols[side]
         var names: [String] = []
@@ -111,14 +124,12 @@ extension ScenarioDifference {
             names.append("batch-interval")
         }
 
-        // For nodes that only gossip, the label has no rule, so it needs the gossip in any case.
-        let onlyGossips = own.rule.sendsNothing
         let hasDifferentGossip = own.antiEntropy != nil && protocols.differs { $0.antiEntropy }
-        if hasDifferentGossip || onlyGossips { names.append("gossip-mode") }
+        if hasDifferentGossip || own.rule.sendsNothing { names.append("gossip-mode") }
         return names
     }
 
-    /// Returns the `differing` settings for the label of `side`. It leaves out:
+    /// Returns the other settings for the label of `side`: all `differing` settings except
     ///
     /// - a setting that the parts for the topology and the rule already name;
     /// - a setting that is active only on the other side, like an interval without gossip;
@@ -129,7 +140,7 @@ extension ScenarioDifference {
         var alreadyNamed = ["topology"]
         if changesRule {
             alreadyNamed += Self.settingsThatSelectRule
-            alreadyNamed += batchAndGossipSettings(on: side)
+            alreadyNamed += settingsShownWithRule(on: side)
         }
 
         let scenario = scenarios[side]

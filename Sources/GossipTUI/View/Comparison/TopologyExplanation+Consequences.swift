@@ -12,7 +12,7 @@ extension TopologyExplanation {
     /// The first of these facts that applies.
     var consequenceWordings: [String] {
         let facts = [
-            predictionInWords.hintAfterFruitlessLinkEdit, detourWarning, otherSettingsWarning,
+            verdict.linkHintWordings, detourWarning, otherSettingsWarning,
             luckyOriginWarning, extraMessages, heapDoubling,
         ]
         return facts.first { !$0.isEmpty } ?? []

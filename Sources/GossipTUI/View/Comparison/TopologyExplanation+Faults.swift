@@ -56,7 +56,7 @@ extension TopologyExplanation {
     var causeOfMisses: [String] {
         // A disconnected graph has no diameter. It is reason enough, and the prediction names it.
         let areBothConnected = graphs.both.allSatisfy { $0.profile.diameter != nil }
-        guard areBothConnected else { return predictionInWords.mainSentence }
+        guard areBothConnected else { return verdict.mainWordings }
 
         // A protocol that repairs losses, for example by gossip, should make up for a fault. So the
         // fault is blamed only if the protocol has no such repair.

@@ -3,9 +3,9 @@ import Engine
 import Formats
 import Text
 
-/// The sentences that a `ChangeSummary` shows after a change of topology. The summary has two bars,
-/// with the measured times on the previous topology (`baseline`) and on the present one
-/// (`changed`). These sentences explain the bars:
+/// The sentences that a `ChangeSummary` shows after a change of topology. The summary compares two
+/// *sides*, the previous topology (`baseline`) and the present one (`changed`), with a bar for the
+/// measured time of each. These sentences explain the bars:
 ///
 /// ```
 /// From n0, the grid needs 8 hops and the heap 4.       first sentence: the distances
@@ -16,7 +16,7 @@ import Text
 /// apply. This file has the first sentence; `TopologyExplanation+Consequences.swift` the second.
 ///
 /// An *origin* is the node at which a value starts. In a *flood*, each node forwards the value to
-/// its neighbours.
+/// its neighbours. A *control run* repeats the present side's values on the previous topology.
 struct TopologyExplanation {
     /// The theory: the two graphs, ranked by floods that are computed and not simulated. Its
     /// `winner` has the shorter paths, whatever the bars show.
@@ -35,13 +35,12 @@ struct TopologyExplanation {
     var scenario: Scenario { snapshot.scenario }
     /// The previous topology and the present one, each with the `profile` of its computed floods.
     var graphs: Pair<TopologyTable.Row> { prediction.graphs }
-    var predictionInWords: TopologyVerdict {
-        TopologyVerdict(ranking: prediction, snapshot: snapshot)
-    }
+    /// The sentences that say which graph is the `winner` of the prediction.
+    var verdict: TopologyVerdict { TopologyVerdict(ranking: prediction, snapshot: snapshot) }
     /// True if all links have the same latency, so that fewer hops mean less time.
-    var hasEqualLinks: Bool { predictionInWords.hasEqualLinks }
+    var hasEqualLinks: Bool { scenario.network.hasSingleMeanLatency }
     /// True if the nodes really flood, as the prediction assumes.
-    private var protocolFloods: Bool { predictionInWords.protocolFloods }
+    private var protocolFloods: Bool { scenario.broadcastProtocol.rule.floods }
 
     /// The names within a sentence: `the grid`.
     var names: Pair<String> { graphs.map(\.overlay.nameInSentence) }
@@ -49,10 +48,7 @@ struct TopologyExplanation {
     private var titles: Pair<String> { graphs.map(\.overlay.title) }
 
     /// True if the sides differ in more than their links.
-    var hasOtherSettings: Bool {
-        let labels = measurement.change.difference.sideLabels
-        return labels.changed.differsInSeveralSettings
-    }
+    var hasOtherSettings: Bool { measurement.change.difference.changesSeveralSettings }
 
     /// True if both sides flood and differ only in their links, so that the graphs predict
     /// which side is faster.
@@ -60,23 +56,24 @@ struct TopologyExplanation {
 
     // MARK: The origins of the measured values
 
+    /// The outcome of the control run, which lists the `origins` of the measured values; nil if
+    /// there is no control run.
+    private var controlRun: ControlledResult? { measurement.controlRunResult }
+
     /// Returns the computed flood in `graph` from the measured values' origin, or the slowest flood
     /// if they have several origins. Nil if none is known: in a large graph, floods are computed
     /// from only some origins.
     func floodFromMeasuredOrigins(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
-        // The control run repeats the measured values on the previous topology.
-        guard let origins = measurement.controlRunResult?.origins else { return nil }
+        guard let origins = controlRun?.origins else { return nil }
         let floods = graph.profile.floods.filter { origins.contains($0.origin) }
         return floods.max { $0.timeOrHopCount < $1.timeOrHopCount }
     }
 
-    /// The origin of the measured values, if they all have the same one.
-    private var onlyMeasuredOrigin: NodeID? { measurement.measuredSides?.changed.origin }
-
-    /// The name of `onlyMeasuredOrigin`, and the hops from there to the last node in each graph;
-    /// nil if there is no such origin, or if those hops do not explain the times.
+    /// The name of the node at which all measured values began, and the hops from there to the last
+    /// node in each graph; nil if there is no such node, or if those hops do not explain the times.
     var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
-        guard let origin = onlyMeasuredOrigin else { return nil }
+        // The `origin` is the only one of the `origins`, and nil if there are several.
+        guard let origin = controlRun?.origin else { return nil }
 
         // An undisturbed flood takes the fastest paths, and over equal links those have the fewest
         // hops.
@@ -121,16 +118,17 @@ struct TopologyExplanation {
 
     /// The sentence about the longest distance in each graph, which is usually counted in hops.
     private var longestDistances: [String] {
-        // A disconnected graph has no diameter, and gets a sentence that says it is disconnected.
+        // A disconnected graph has no diameter. The verdict then says that it is disconnected.
         guard let hops = graphs.mapBoth(\.profile.diameter) else {
-            return predictionInWords.mainSentence
+            return verdict.mainWordings
         }
 
-        // If some links are slower than others, times say more than hops. But the times of both
-        // graphs are computed with the present latencies, so they do not describe the baseline if
-        // the user has changed the latencies too.
-        let comparesTimes = !hasEqualLinks && !measurement.change.difference.changesLatencies
-        return comparesTimes ? slowestPaths : farthestNodes(hops: hops)
+        if hasEqualLinks { return farthestNodes(hops: hops) }
+
+        // Over unequal links, times say more than hops. But both graphs are timed with the present
+        // latencies, which is wrong for the baseline if the user has changed the latencies too.
+        let areTimesValid = !measurement.change.difference.changesLatencies
+        return areTimesValid ? slowestPaths : farthestNodes(hops: hops)
     }
 
     /// The sentence that compares the times of the slowest paths; empty if they are equal.

@@ -8,8 +8,12 @@ import Text
 /// is a list of wordings, longest first, and is empty if it does not apply.
 ///
 /// In a *flood*, every node forwards a value to its neighbours, starting at the value's *origin*.
-/// The winner is the topology in which a flood from the worst origin is faster. A graph's `profile`
-/// is *exact* if floods from all origins were computed; in a large graph, only a sample is.
+/// The `winner` is the topology in which a flood from the worst origin is faster. If those floods
+/// are equally fast, the verdict is a *tie*. The ranking still has a `winner` then: the topology
+/// whose floods are faster on average over the origins or, failing that, send fewer messages.
+///
+/// A graph's `profile` has its computed floods. It is *exact* if they cover all origins; in a large
+/// graph, they cover only a sample.
 struct TopologyVerdict: Equatable {
     let ranking: TopologyComparison
     let scenario: Scenario
@@ -31,12 +35,12 @@ struct TopologyVerdict: Equatable {
 
     /// True if all links have the same latency, so that hops decide. Otherwise the time of the
     /// slowest path at mean latencies takes their place.
-    var hasEqualLinks: Bool { scenario.network.hasSingleMeanLatency }
+    private var hasEqualLinks: Bool { scenario.network.hasSingleMeanLatency }
 
     /// True if the protocol is the flood that the figures are computed for.
-    var protocolFloods: Bool { scenario.broadcastProtocol.rule.floods }
+    private var protocolFloods: Bool { scenario.broadcastProtocol.rule.floods }
 
-    /// The start of a `mainSentence` that is not a tie. If the protocol is not a flood, the
+    /// The start of the main sentence, except in a tie. If the protocol is not a flood, the
     /// topology with the shorter paths need not be faster, so the text does not say "beats".
     private var opening: String {
         protocolFloods ? "\(winnerName) beats \(loserName)" : "\(winnerName) has shorter paths"
@@ -44,28 +48,31 @@ struct TopologyVerdict: Equatable {
 
     private var shortOpening: String { protocolFloods ? "\(winnerName) wins" : winnerName }
 
-    /// The whole verdict: the `mainSentence`, and in the longer forms a second sentence. That is
-    /// the `hintAfterFruitlessLinkEdit` if it applies, or else `loserAdvantage`.
+    /// The wordings of the whole verdict. The three longest add a second sentence, if one applies:
+    ///
+    ///     main sentence     second sentence
+    ///     longest           longest
+    ///     second longest    longest
+    ///     second longest    shortest
+    ///     each in turn      none
     var texts: [String] {
-        let mains = mainSentence
-        guard protocolFloods else { return mains }
-        let hint = hintAfterFruitlessLinkEdit
-        let additions = hint.isEmpty ? loserAdvantage : hint
+        let main = mainWordings
+        let second = secondSentenceWordings
+        guard main.count >= 2, let longestSecond = second.first, let shortestSecond = second.last
+        else { return main }
 
-        // The two longest wordings of the main sentence get a second sentence.
-        guard let longMain = mains.first, let shorterMain = mains.dropFirst().first,
-            let longAddition = additions.first, let briefAddition = additions.last
-        else { return mains }
-        return [
-            "\(longMain) \(longAddition)", "\(shorterMain) \(longAddition)",
-            "\(shorterMain) \(briefAddition)",
-        ] + mains
+        let withSecondSentence = [
+            "\(main[0]) \(longestSecond)",
+            "\(main[1]) \(longestSecond)",
+            "\(main[1]) \(shortestSecond)",
+        ]
+        return withSecondSentence + main
     }
 
     // MARK: The main sentence
 
     /// The sentence that says which topology wins, and why.
-    var mainSentence: [String] {
+    var mainWordings: [String] {
         // A graph has no diameter if some node cannot reach another. Such a graph ranks last, so if
         // the winner is disconnected, the loser is too.
         guard let hops = winner.profile.diameter, let time = winner.profile.worstLatency else {
@@ -107,11 +114,11 @@ struct TopologyVerdict: Equatable {
         func messageCount(of topology: TopologyTable.Row) -> Int {
             topology.profile.messageCount ?? 0
         }
-        // Even a tie has a `winner`, chosen first by the mean flood, so it may send more messages.
         let isLoserCheaper = messageCount(of: loser) < messageCount(of: winner)
         let cheaper = isLoserCheaper ? loser : winner
+        let costlier = isLoserCheaper ? winner : loser
         let lowCount = messageCount(of: cheaper)
-        let highCount = messageCount(of: isLoserCheaper ? winner : loser)
+        let highCount = messageCount(of: costlier)
 
         let both =
             hasEqualLinks
@@ -128,9 +135,17 @@ struct TopologyVerdict: Equatable {
 
     // MARK: The second sentence
 
+    /// The hint about the next link if it applies, or else the loser's advantage; empty unless the
+    /// protocol floods.
+    private var secondSentenceWordings: [String] {
+        guard protocolFloods else { return [] }
+        let hint = linkHintWordings
+        return hint.isEmpty ? loserAdvantageWordings : hint
+    }
+
     /// The sentence that names the two nodes that are farthest apart, as a hint where the next link
     /// belongs. It applies if the user has edited links without beating the previous topology.
-    var hintAfterFruitlessLinkEdit: [String] {
+    var linkHintWordings: [String] {
         guard present.isEditedByUser, !isPresentFaster, hasEqualLinks,
             let longest = present.profile.hops?.longest
         else { return [] }
@@ -145,7 +160,7 @@ struct TopologyVerdict: Equatable {
 
     /// The sentence about the origins from which the loser is faster than the winner. Its example
     /// is the origin with the loser's shortest flood.
-    private var loserAdvantage: [String] {
+    private var loserAdvantageWordings: [String] {
         let exceptions = ranking.floodsWhereLoserIsFaster()
         let shortest = exceptions.min { $0.loser.timeOrHopCount < $1.loser.timeOrHopCount }
         guard let (loserFlood, winnerFlood) = shortest else { return [] }

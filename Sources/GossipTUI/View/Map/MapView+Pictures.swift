@@ -6,6 +6,7 @@ import Engine
 ///
 /// A *map* (`ClusterPane`) has the nodes, links and messages. A `SpreadPane` can take its place,
 /// and draws the nodes as a tree, hop by hop. Both show how one value, the `shownValue`, travels.
+/// That value's *arrivals* record which node got it when, and from whom.
 ///
 /// A race or a lesson may show several clusters. *Side* 0 is the first cluster, and the sides from
 /// 1 are its rivals.
@@ -17,7 +18,11 @@ extension MapView {
     static func mainMap(of state: DashboardState, in layout: ScreenLayout?) -> ClusterPane {
         let run = state.run
         var pane = basicMap(of: state, side: 0)
-        addValueDetails(of: run, to: &pane)
+
+        // A value that the user has just asked for takes the focus, even before a node accepts it.
+        if let awaitedValue = run.cluster.awaitedValue { pane.focus = awaitedValue }
+
+        addPathsOfValue(of: run, to: &pane)
         addFaultMarks(of: run, to: &pane)
         addSelection(of: run, to: &pane)
         pane.transition = run.views.transition  // The animation after a change of topology.
@@ -32,8 +37,8 @@ extension MapView {
         pane.peersOfSelectedNode = run.cluster.details.nodeReport?.links
 
         // The map may be about the failure detector (who suspects whom) instead of a value. That
-        // overrides parts of the above, so it comes last. Without the pane of statistics, its
-        // caption must give the main result.
+        // overrides parts of the above, so it comes last. Its result, the time to detect a failure,
+        // goes into the caption if there is no pane of statistics to show it.
         let lacksStatistics = layout.map { !$0.hasFrame(for: .statistics) } ?? false
         run.suspicionView?.show(in: &pane, givesResult: lacksStatistics)
         return pane
@@ -42,7 +47,8 @@ extension MapView {
     /// Returns the map of one side, without the selection and the marks for faults.
     static func plainMap(of state: DashboardState, side: Int = 0) -> ClusterPane {
         var pane = basicMap(of: state, side: side)
-        // The snapshot brings one such mark with it: on nodes that a value has failed to reach.
+        // The snapshot itself carries one mark for faults, on the nodes that a value has failed to
+        // reach. Remove it.
         pane.snapshot.outdatedNodes = NodeSet()
         return pane
     }
@@ -50,28 +56,14 @@ extension MapView {
     /// Returns the part that `mainMap` and `plainMap` have in common.
     private static func basicMap(of state: DashboardState, side: Int) -> ClusterPane {
         let cluster = state.run.cluster
-        let shown = state.run.shownValue
         let snapshot = side == 0 ? cluster.snapshot : cluster.rivals[side - 1]
 
-        // The map's `focus` is the value with the nodes that hold it now.
-        let focus = shown.spread(in: snapshot)
+        // The map's `focus` is the shown value, together with the nodes that hold it now.
+        let focus = state.run.shownValue.spread(in: snapshot)
         var pane = ClusterPane(snapshot: snapshot, glyphs: state.glyphs, focus: focus)
         pane.isSideBySide = !cluster.rivals.isEmpty
 
-        // The nodes are coloured by the time at which the value arrived.
-        pane.arrivalDisplay = state.arrivalDisplay
-        pane.arrivalMap = shown.arrivalMaps[side]
-        // The times would give away the answer to a lesson's open question.
-        pane.arrivalMap?.showsTimesInLegend = !state.run.mode.traits.withholdsAnswer
-
-        // In a large tree, the last few hops reach nearly all nodes, and ranges of time would merge
-        // them into one colour. So it is coloured by hop. But rivals keep their common scale of
-        // time, and a `SpreadPane` already shows the hops by position.
-        let colorsByHop =
-            snapshot.isLargeTreeTopology && !pane.isSideBySide && !state.run.views.showsSpread
-        if colorsByHop, let arrivals = shown.arrivalsByCluster[side] {
-            pane.arrivalMap?.colorByHop(arrivals, in: snapshot)
-        }
+        colorNodesByArrival(of: state, side: side, in: &pane)
 
         // A message that arrives within one frame of the screen may never be seen in flight. The
         // map draws a trail along its link instead. `frameTime` is the simulated time of a frame.
@@ -97,16 +89,37 @@ extension MapView {
         return pane
     }
 
-    /// Adds the value's arrivals (which node got it when, and from whom) and the links over which
-    /// it travelled.
-    private static func addValueDetails(of run: RunState, to pane: inout ClusterPane) {
-        // A value that the user has just asked for takes the focus, even before a node accepts it.
-        pane.focus = run.cluster.awaitedValue ?? pane.focus
+    /// Colours each node by the time at which the shown value arrived there. The pane's
+    /// `arrivalMap` holds these colours.
+    private static func colorNodesByArrival(
+        of state: DashboardState, side: Int, in pane: inout ClusterPane
+    ) {
+        let shown = state.run.shownValue
+        let snapshot = pane.snapshot
+        pane.arrivalDisplay = state.arrivalDisplay
+        pane.arrivalMap = shown.arrivalMaps[side]
+        // The times would give away the answer to a lesson's open question.
+        pane.arrivalMap?.showsTimesInLegend = !state.run.mode.traits.withholdsAnswer
 
-        // The arrivals that were last fetched from the run may be those of another value.
-        let arrivals = run.cluster.details.shownValueArrivals
-        pane.arrivals = arrivals?.value == pane.focus?.value ? arrivals : nil
+        // In a large tree, the last few hops reach nearly all nodes, and ranges of time would merge
+        // them into one colour. So it is coloured by hop. But rivals keep their common scale of
+        // time, and a `SpreadPane` already shows the hops by position.
+        let colorsByHop =
+            snapshot.isLargeTreeTopology && !pane.isSideBySide && !state.run.views.showsSpread
+        if colorsByHop, let arrivals = shown.arrivalsByCluster[side] {
+            pane.arrivalMap?.colorByHop(arrivals, in: snapshot)
+        }
+    }
+
+    /// Adds the lines along which the shown value has travelled.
+    private static func addPathsOfValue(of run: RunState, to pane: inout ClusterPane) {
+        // A map "follows" a value by drawing the tree of links over which it has spread.
         pane.followedValue = run.shownValue.drawnTree
+
+        // From the arrivals, the map draws a dotted line where a repair has just brought the value.
+        // Those that were last fetched from the run may belong to another value than the focus.
+        let fetched = run.cluster.details.shownValueArrivals
+        pane.arrivals = fetched?.value == pane.focus?.value ? fetched : nil
     }
 
     /// Marks the messages that the network has just lost, those that the moves of a puzzle drop,

@@ -18,30 +18,31 @@ import Text
 ///     grid · flood
 ///     grid
 ///
-/// A scenario with a bandwidth limit has another ranking. The limit is never dropped, because it
-/// explains most of the latency. The dissemination ranks second, and the topology third:
+/// A bandwidth limit is never dropped, because it explains most of the latency. With such a limit,
+/// the topology is dropped before the dissemination:
 ///
 ///     grid · flood · 100 ms per link · 50 Mbit/s per node
 ///     grid · flood · 50 Mbit/s per node
 ///     flood · 50 Mbit/s per node
 ///     50 Mbit/s per node
 extension HeaderPhrases {
-    /// A description of the scenario, such as `grid · flood`.
+    /// A description of the scenario, such as `grid · flood`. The usual order of its topics is:
+    /// topology, dissemination, anti-entropy, faults, loss, latency, bandwidth, load, seed.
     typealias Form = [ScenarioPhrase]
 
     /// Returns the abridged forms of `whole`, in order of preference.
     func shorterForms(of whole: Form) -> [Form] {
         // No abridged form mentions a repair that is built into the protocol.
         let kept = whole.filter { $0.topic != .ownRepair }
-        guard let bandwidth = kept.first(where: { $0.topic == .bandwidth }) else {
+        guard let limit = kept.first(where: { $0.topic == .bandwidth }) else {
             return prefixes(of: kept)
         }
 
-        // Abridge by the second ranking, and put the limit back where it was dropped.
-        let forms = formsDownToDissemination(of: kept).map { form in
-            form.contains(bandwidth) ? form : form + [bandwidth]
+        // A form that has lost the bandwidth limit gets it back at its end.
+        let formsWithLimit = formsDownToDissemination(of: kept).map { form in
+            form.contains(limit) ? form : form + [limit]
         }
-        return forms + [[bandwidth]]
+        return formsWithLimit + [[limit]]
     }
 
     /// True if nodes forward new values; false if anti-entropy alone spreads them.
@@ -60,8 +61,9 @@ extension HeaderPhrases {
         return forms
     }
 
-    /// Returns ever shorter forms of `whole`, of which the last is the name of the dissemination.
-    /// If there is no dissemination to keep, returns the usual prefixes.
+    /// Returns ever shorter forms of `whole`. They drop the phrases after the dissemination, then
+    /// the topology before it, and then all but its name. If there is no dissemination to keep,
+    /// returns the usual prefixes.
     private func formsDownToDissemination(of whole: Form) -> [Form] {
         guard nodesForwardValues,
             let index = whole.lastIndex(where: { $0.topic == .dissemination })
@@ -78,28 +80,32 @@ extension HeaderPhrases {
 
     /// Returns the wordings of `form` that are tried before its last phrase is dropped.
     private func rewordings(of form: Form) -> [Form] {
-        guard let last = form.last else { return [] }
-        if last.topic == .dissemination {
-            let earlier = Array(form.dropLast())
-            return shorterDisseminations.map { earlier + [$0] }
-        }
+        guard let lastTopic = form.last?.topic else { return [] }
+        if lastTopic == .dissemination { return withShorterDissemination(form) }
 
-        // The gossip's settings are given up to save the mention of gossip, of faults or of loss.
-        // Unlike the latency or the load, faults and loss have no topic of their own.
-        let faultsOrLoss = ScenarioPhrase.Topic.other
-        guard last.topic == .antiEntropy || last.topic == faultsOrLoss else { return [] }
-        let bareGossip = ScenarioPhrase(.antiEntropy, "gossip")
-        return [form.map { $0.topic == .antiEntropy ? bareGossip : $0 }]
+        // Gossip, faults and loss matter more than the gossip's settings, which are dropped first.
+        let outranksGossipSettings = lastTopic == .antiEntropy || lastTopic == .faultsOrLoss
+        return outranksGossipSettings ? [withBareGossip(form)] : []
     }
 
-    /// The wordings of the dissemination in fewer words, in order of preference.
-    private var shorterDisseminations: [ScenarioPhrase] {
-        var phrases: [ScenarioPhrase] = []
-        if let plainBatches { phrases.append(plainBatches) }
-        // A phrase that ends in `in rounds of 100 ms` is long, but the bare name may still fit.
+    /// Returns `form` with a bare `gossip` in place of `gossip to 5 peers every 5 s`.
+    private func withBareGossip(_ form: Form) -> Form {
+        let bareGossip = ScenarioPhrase(.antiEntropy, "gossip")
+        return form.map { $0.topic == .antiEntropy ? bareGossip : $0 }
+    }
+
+    /// Returns the wordings of `form`, which ends in the dissemination, with that phrase shortened:
+    ///
+    ///     batches every 50 ms, empty ones too    becomes    batches every 50 ms
+    ///     flood in rounds of 100 ms              becomes    flood
+    private func withShorterDissemination(_ form: Form) -> [Form] {
+        let start = Array(form.dropLast())
+        var forms: [Form] = []
+        if let phrase = disseminationWithoutEmptyBatches { forms.append(start + [phrase]) }
+
         let sendsInRounds = broadcastProtocol.rule.roundInterval != nil
-        if sendsInRounds { phrases.append(bareDissemination) }
-        return phrases
+        if sendsInRounds { forms.append(start + [bareDissemination]) }
+        return forms
     }
 
     /// The dissemination as its bare name, such as `flood`.
@@ -107,14 +113,21 @@ extension HeaderPhrases {
         ScenarioPhrase(.dissemination, broadcastProtocol.rule.name)
     }
 
-    /// The dissemination without the remark in `batches every 50 ms, empty ones too`; nil unless
-    /// the protocol sends empty batches.
-    private var plainBatches: ScenarioPhrase? {
-        var scenario = snapshot.scenario
-        guard case .every(let interval, sendsEmpty: true) = scenario.broadcastProtocol.batching
-        else { return nil }
+    /// The dissemination without the remark `empty ones too`; nil unless the protocol sends empty
+    /// batches.
+    private var disseminationWithoutEmptyBatches: ScenarioPhrase? {
+        guard case .every(let interval, sendsEmpty: true) = broadcastProtocol.batching else {
+            return nil
+        }
 
-        scenario.broadcastProtocol.batching = .every(interval, sendsEmpty: false)
-        return scenario.phrases(isBrief: true).first { $0.topic == .dissemination }
+        // A scenario words its own phrases, so ask a copy that sends no empty batches.
+        var copy = snapshot.scenario
+        copy.broadcastProtocol.batching = .every(interval, sendsEmpty: false)
+        return copy.phrases(isBrief: true).first { $0.topic == .dissemination }
     }
+}
+
+extension ScenarioPhrase.Topic {
+    /// The topic of phrases such as `2 faults` and `loss 0.1`, which have none of their own.
+    fileprivate static var faultsOrLoss: Self { .other }
 }
