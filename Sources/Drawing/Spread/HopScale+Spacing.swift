@@ -7,9 +7,9 @@ extension HopScale {
     struct Spacing {
         /// The number of lines from one row to the next, 1 to `maxPitch`.
         var pitch = 1
-        /// The number of first hops that have a free line below them although the pitch is 1. With
-        /// 2 extra lines, the hops 0 to 4 are on the lines 0, 2, 4, 5 and 6.
-        var extraLines = 0
+        /// The number of first hops that have a free line below them although the pitch is 1. If it
+        /// is 2, the hops 0 to 4 are on the lines 0, 2, 4, 5 and 6.
+        var spacedHopCount = 0
         /// The number of hops that share a row. The origin has a row of its own.
         var hopsPerRow = 1
         /// True if the heading has a line of its own; false if it overwrites the origin's labels.
@@ -18,6 +18,19 @@ extension HopScale {
         /// The pitch that leaves one free line between two rows.
         static let spacedPitch = 2
         static let maxPitch = 4
+
+        /// The first hop without a free line below it; `Int.max` if every hop has one.
+        var firstCompactHop: Int { pitch == 1 ? spacedHopCount : .max }
+
+        /// Returns the line of the row that has `hop`.
+        func line(ofHop hop: Int) -> Int {
+            let headingLines = hasHeadingLine ? 1 : 0
+            // The division rounds up, since hop 0 has row 0 to itself.
+            let row = (hop + hopsPerRow - 1) / hopsPerRow
+            // Each spaced hop above this one adds a free line.
+            let spacedHopsAbove = min(hop, spacedHopCount)
+            return headingLines + row * pitch + spacedHopsAbove
+        }
 
         /// Returns the most generous spacing at which the hops down to `depth` fit into `lines`. If
         /// it can, it leaves room down to `desiredDepth`, which is at least `depth` and at least 1.
@@ -39,7 +52,7 @@ extension HopScale {
 
             // 3. A row for each hop. All spare lines go to the branches, and none to the heading.
             if depth <= linesBelowOrigin {
-                return Spacing(extraLines: linesBelowOrigin - depth, hasHeadingLine: false)
+                return Spacing(spacedHopCount: linesBelowOrigin - depth, hasHeadingLine: false)
             }
 
             // 4. Two or more hops in each row, below a line for the heading and one for the origin.

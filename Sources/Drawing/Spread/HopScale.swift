@@ -8,8 +8,7 @@ import Text
 ///
 /// A *row* is a line with nodes: those of one hop or, if the tree is deeper than the picture is
 /// high, of several hops. Its labels give its hops, the time until its last node had the value, and
-/// the number of its nodes. A row with too many nodes to draw becomes a *bar* whose length shows
-/// their number, or a histogram of their arrival times.
+/// the number of its nodes.
 ///
 /// Below, a tree with room for two lines per hop is on the left, and a deep tree on the right:
 ///
@@ -20,10 +19,12 @@ import Text
 ///   1 100   2        3-4  ≤400   2
 /// ```
 package struct HopScale {
+    /// The distribution of the rows over the lines. Its *pitch* is the number of lines from one row
+    /// to the next: 2 in the left example, and 1 in the right one.
     private let spacing: Spacing
     /// The largest number of nodes in a row.
     let maxNodesPerRow: Int
-    /// The time until the last node of any tree.
+    /// The time until the last node of the slowest tree had the value.
     let longestTime: TimeSpan
     /// The width of each `Label`, at the index of its raw value.
     private let labelWidths: [Int]
@@ -35,19 +36,19 @@ package struct HopScale {
     /// Creates the scale on which all `trees` fit into `lines`. If it can, it leaves room down to
     /// the hop `otherDepth`, where the picture marks the depth of another topology.
     package init(_ trees: [SpreadTree], lines: Int, otherDepth: Int = 0) {
-        // `hops` starts with hop 0, so it has one element more than the depth.
-        let depth = (trees.map(\.hops.count).max() ?? 1) - 1
+        let depth = trees.map(\.depth).max() ?? 0
 
         // A small cluster cannot reach `usualDepth`: at its deepest, it has one node per hop.
-        let nodeCount = trees.map(\.nodeCount).max() ?? 1
-        let reservedDepth = min(Self.usualDepth, nodeCount - 1)
+        let clusterSize = trees.map(\.nodeCount).max() ?? 1
+        let reservedDepth = min(Self.usualDepth, clusterSize - 1)
         let desiredDepth = max(1, depth, otherDepth, reservedDepth)
 
-        // Bars need at most one free line between them.
-        let hasBars = trees.contains { $0.isLarge && !$0.hasUnequalHopTimes }
+        // In a large cluster, a row may be drawn as one bar. Bars get at most one free line between
+        // them, which is the `spacedPitch`.
+        let pitchLimit =
+            trees.contains(where: \.isDrawnAsBars) ? Spacing.spacedPitch : Spacing.maxPitch
         let spacing = Spacing.best(
-            depth: depth, desiredDepth: desiredDepth, lines: lines,
-            pitchLimit: hasBars ? Spacing.spacedPitch : Spacing.maxPitch)
+            depth: depth, desiredDepth: desiredDepth, lines: lines, pitchLimit: pitchLimit)
         self.spacing = spacing
 
         let rows = trees.flatMap { Self.rows(of: $0, hopsPerRow: spacing.hopsPerRow) }
@@ -61,19 +62,13 @@ package struct HopScale {
     // MARK: Lines
 
     /// Returns the line of the row that has `hop`.
-    func line(ofHop hop: Int) -> Int {
-        let headingLines = spacing.hasHeadingLine ? 1 : 0
-        // The division rounds up, since hop 0 has row 0 to itself.
-        let row = (hop + spacing.hopsPerRow - 1) / spacing.hopsPerRow
-        let extraLinesAbove = min(hop, spacing.extraLines)
-        return headingLines + row * spacing.pitch + extraLinesAbove
-    }
+    func line(ofHop hop: Int) -> Int { spacing.line(ofHop: hop) }
 
     /// True if each hop has a row of its own.
     var hasRowPerHop: Bool { spacing.hopsPerRow == 1 }
 
     /// The first hop without a free line below it; `Int.max` if every hop has one.
-    var firstCompactHop: Int { spacing.pitch == 1 ? spacing.extraLines : .max }
+    var firstCompactHop: Int { spacing.firstCompactHop }
 
     // MARK: Rows
 
@@ -182,7 +177,8 @@ package struct HopScale {
             write(parts, line: line(ofHop: row.firstHop))
         }
 
-        // The heading comes last, since it may have to overwrite the origin's labels.
+        // If the picture has no line to spare for the heading, the origin is on line 0 too. The
+        // heading is written last, so that it then replaces the origin's labels.
         write(shown.map { StyledText(aligned($0.heading, for: $0), .label) }, line: 0)
     }
 }

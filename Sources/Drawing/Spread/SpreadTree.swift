@@ -15,7 +15,7 @@ package struct SpreadTree: Equatable, Sendable {
         package var nodes: [NodeID] = []
         /// The time until the first of them had the value, without the jitter of delivery.
         var latencyOfFirstNode: TimeSpan
-        /// The time until all of them had the value, without the jitter of delivery.
+        /// The time until the last of them had the value, without the jitter of delivery.
         package var latency = TimeSpan.zero
     }
 
@@ -33,9 +33,10 @@ package struct SpreadTree: Equatable, Sendable {
     /// The number of nodes that got the value, but not along a known path, and so are not in the
     /// tree. For example, a read may show the value at a real node although no message was seen.
     private(set) var untracedCount = 0
-    /// True if hops take unequal times, which a picture can show as histograms: nodes have a
-    /// bandwidth limit, or take time to check a value before they forward it.
+    /// True if hops take unequal times, because nodes have a bandwidth limit or take time to check
+    /// a value before they forward it.
     let hasUnequalHopTimes: Bool
+    /// The arrivals of the value at nodes, in order of time.
     private let arrivals: [ValueArrivals.Arrival]
     /// Entry i is for node i.
     private var entries: [Entry]
@@ -59,7 +60,7 @@ package struct SpreadTree: Equatable, Sendable {
                 continue
             }
 
-            // Arrivals are in order of time, so each one becomes the hop's `latency` in turn.
+            // Arrivals are in order of time, so this node is the last of its hop so far.
             let time = arrival.at - acceptedAt
             if hop == hops.count { hops.append(Hop(latencyOfFirstNode: time)) }
             hops[hop].nodes.append(arrival.node)
@@ -85,6 +86,13 @@ package struct SpreadTree: Equatable, Sendable {
 
     /// True if the cluster is too large to be drawn node by node.
     package var isLarge: Bool { nodeCount > SpreadLayout.maxNodeCount }
+
+    /// True if the cluster is large, and each row of its picture is a bar whose length shows the
+    /// number of nodes. With unequal hop times, the rows are histograms instead.
+    var isDrawnAsBars: Bool { isLarge && !hasUnequalHopTimes }
+
+    /// The number of the deepest hop; 0 if the tree has only the origin.
+    var depth: Int { hops.count - 1 }
 
     var origin: NodeID { hops[0].nodes[0] }
 
@@ -116,19 +124,28 @@ package struct SpreadTree: Equatable, Sendable {
 }
 
 extension ClusterSnapshot {
-    /// Returns the time of an arrival after `hop` hops, without the jitter of delivery. Six hops of
-    /// 100 ms may take 603 ms, which the screen shows as 600.
+    /// Returns the time of an arrival at `hop`, without the jitter of delivery. If a hop takes
+    /// 100 ms, the result is a multiple of 100 ms that is close to the measured time:
+    ///
+    ///     hop   measured   result
+    ///       6        603      600   The time of 6 hops.
+    ///      60       6070     6000   The time of 60 hops, although the jitter makes 6100 nearer.
+    ///       6        803      800   Too slow for 6 hops, so the nearest multiple is taken.
+    ///       6        650      650   No multiple is close, so the time stays as measured.
     fileprivate func withoutJitter(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
-        func nilIfUnchanged(_ time: TimeSpan) -> TimeSpan? { time == measured ? nil : time }
+        guard let nearestMultiple = nearestMultipleOfHopTime(to: measured) else { return measured }
+        return time(ofHops: hop, ifCloseTo: measured) ?? nearestMultiple
+    }
 
-        // The other panes guess the number of hops from the time. If they leave this time as it was
-        // measured, so does the tree.
-        guard let byGuessedHops = nilIfUnchanged(roundedToWholeHops(measured)) else {
-            return measured
-        }
+    /// Returns `measured` as the dashboard rounds any latency; nil if it is shown unchanged.
+    private func nearestMultipleOfHopTime(to measured: TimeSpan) -> TimeSpan? {
+        let rounded = roundedToWholeHops(measured)
+        return rounded == measured ? nil : rounded
+    }
 
-        // On a long path, the jitter can add up to a whole hop, so the known number is better.
-        let byKnownHops = nilIfUnchanged(scenario.timeWithoutJitter(measured, hops: hop))
-        return byKnownHops ?? byGuessedHops
+    /// Returns the time of `count` hops if `measured` differs from it, but only by jitter.
+    private func time(ofHops count: Int, ifCloseTo measured: TimeSpan) -> TimeSpan? {
+        let rounded = scenario.timeWithoutJitter(measured, hops: count)
+        return rounded == measured ? nil : rounded
     }
 }
