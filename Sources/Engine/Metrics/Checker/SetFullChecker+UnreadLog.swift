@@ -16,8 +16,8 @@ extension SetFullChecker {
         }
 
         /// Entry i is the history index of the latest reply to a read at node i, or `noRead`.
-        private var latestReadIndices: [Int32]
-        /// A compact substitute for nil in `latestReadIndices`.
+        private var readCompletions: [Int32]
+        /// A compact substitute for nil in `readCompletions`.
         private static var noRead: Int32 { .max }
 
         /// The learnings at all nodes; one array has better cache locality than one per node. A
@@ -27,14 +27,14 @@ extension SetFullChecker {
         private var learningLimit = UnreadLog.smallestLearningLimit
         private static var smallestLearningLimit: Int { 4_096 }
 
-        init(nodeCount: Int) { latestReadIndices = Array(repeating: Self.noRead, count: nodeCount) }
+        init(nodeCount: Int) { readCompletions = Array(repeating: Self.noRead, count: nodeCount) }
 
         /// An estimate of the size in memory.
         var estimatedBytes: Int { learnings.capacity * MemoryLayout<Learning>.stride }
 
         /// Entry i holds the unread values of node i.
         var valuesByNode: [ValueSet] {
-            var values = Array(repeating: ValueSet(), count: latestReadIndices.count)
+            var values = Array(repeating: ValueSet(), count: readCompletions.count)
             for learning in learnings where isUnread(learning) {
                 _ = values[learning.node.index].insert(learning.value)
             }
@@ -44,19 +44,19 @@ extension SetFullChecker {
         /// Returns the history index of the latest reply to a read at `node`; nil if the node has
         /// answered no read since it last started.
         @inline(__always)
-        func latestReadIndex(at node: NodeID) -> Int32? {
-            let index = latestReadIndices[node.index]
+        func latestReadCompletion(at node: NodeID) -> Int32? {
+            let index = readCompletions[node.index]
             return index == Self.noRead ? nil : index
         }
 
         /// Records that `node` has answered a read, with the history index `completion`.
         @inline(__always)
         mutating func recordRead(at node: NodeID, completion: Int32) {
-            latestReadIndices[node.index] = completion
+            readCompletions[node.index] = completion
         }
 
         /// Forgets the latest read of `node`, and with it the node's unread values.
-        mutating func recordCrash(of node: NodeID) { latestReadIndices[node.index] = Self.noRead }
+        mutating func recordCrash(of node: NodeID) { readCompletions[node.index] = Self.noRead }
 
         /// Records that `node` has learned `value` after the first `historyCount` events.
         @inline(__always)
@@ -68,8 +68,8 @@ extension SetFullChecker {
         /// Returns true if the node's latest read came before the learning.
         @inline(__always)
         private func isUnread(_ learning: Learning) -> Bool {
-            guard let readIndex = latestReadIndex(at: learning.node) else { return false }
-            return readIndex < learning.historyCount
+            guard let completion = latestReadCompletion(at: learning.node) else { return false }
+            return completion < learning.historyCount
         }
 
         /// Removes the obsolete entries of `learnings` in place, and sets the next `learningLimit`.

@@ -15,23 +15,24 @@
 ///     ── broadcast ── known ────────────── last absent ── present ── last present ──▶ time
 ///                       └─ stable latency ─┘
 ///
-/// Comparing each read with each value would be slow. But a node keeps its values until it crashes,
-/// so its reads first lack a value, and then show it:
+/// The first fact is recorded at the reply that makes the value known. For the other two, comparing
+/// each read with each value would be slow. But a node keeps its values until it crashes, so its
+/// reads first lack a value, and then show it. Only the last of each kind, in capitals, counts:
 ///
-///     reads at one node:   absent  absent  ABSENT  (learns the value)  present  PRESENT
+///     a node that learns the value:   absent  ABSENT  (learns it)  present  PRESENT
+///     a node that does not:           absent  absent  absent  ABSENT
 ///
-/// Only the last of each kind can affect the three facts, so only these two are recorded:
+/// So the checker keeps the latest read of each node, and records it for a value on two occasions:
 ///
-/// * ABSENT is recorded when the node learns the value.
-/// * PRESENT is recorded when the node crashes, or when results are requested. The checker then
-///   infers what the node's latest read showed: the values that the node holds, without those that
-///   it has learned since. For any other value, that read is recorded as absent.
+/// * The node learns the value. Its latest read is then the ABSENT of the first line.
+/// * The node crashes, or results are requested. Its latest read is then PRESENT if the node held
+///   the value at that read, and otherwise ABSENT.
 ///
 /// Recording is thus linear in the number of operations and learned values, except that a crash
 /// visits every value.
 ///
-/// The *history* is the sequence of the clients' invocations and completions, and a history index
-/// is a position in it.
+/// The *history* is the sequence of the clients' invocations (requests) and completions (replies).
+/// A *history index* is a position in it.
 struct SetFullChecker: Sendable {
     /// Returns the nodes that hold a value.
     typealias Holders = (ValueID) -> NodeSet
@@ -42,27 +43,27 @@ struct SetFullChecker: Sendable {
         let value: ValueID
     }
 
-    /// The reads at one node. Its clients are not told apart: if two of their reads overlap, a
+    /// The state of reading at one node. Its clients are not told apart: if two reads overlap, a
     /// reply is paired with the node's latest invocation.
-    private struct NodeReads: Sendable {
+    private struct ReadState: Sendable {
         /// The time and the history index of the latest invocation of a read.
         var invocation: (instant: Instant, historyIndex: Int32)?
         /// The latest completed read since the node last started.
-        var latest: ValueReads.Read?
+        var latestRead: ValueReads.Read?
     }
 
     /// The number of invocations and completions so far.
     private var historyCount: Int32 = 0
-    /// The three facts of each value. They may lack the latest read of each node, which `crash`
-    /// and `reads(holders:)` add. Recording a read twice is harmless.
-    private var values = ValueTable<ValueReads>()
-    /// Entry i holds the reads at node i.
-    private var nodeReads: [NodeReads]
+    /// The three facts of each value, as far as they have been recorded. Recording a read twice is
+    /// harmless.
+    private(set) var readsByValue = ValueTable<ValueReads>()
+    /// Entry i is for node i.
+    private var readStates: [ReadState]
     /// True if a client has ever got the reply to a read.
     private var hasReads = false
-    /// The values that each node has learned since its latest read. The log also has a compact copy
-    /// of that read's history index.
-    private var unread: UnreadLog
+    /// The values that each node has learned since its latest read, and that this read thus lacked.
+    /// The log tells the order of a learning and a read by their places in the history.
+    private var learnedSinceRead: UnreadLog
 
     /// The values that clients do not know yet, each paired with every node that holds it. A read
     /// at such a node makes the value known.
@@ -71,8 +72,8 @@ struct SetFullChecker: Sendable {
     private var unknownValueCount = 0
 
     init(nodeCount: Int) {
-        nodeReads = Array(repeating: NodeReads(), count: nodeCount)
-        unread = UnreadLog(nodeCount: nodeCount)
+        readStates = Array(repeating: ReadState(), count: nodeCount)
+        learnedSinceRead = UnreadLog(nodeCount: nodeCount)
     }
 
     // MARK: Requests and replies
@@ -82,9 +83,9 @@ struct SetFullChecker: Sendable {
         let historyIndex = nextHistoryIndex()
         switch operation.action {
         case .broadcast:
-            values.append(ValueReads(invocation: historyIndex))
+            readsByValue.append(ValueReads(invocation: historyIndex))
             unknownValueCount += 1
-        case .read: nodeReads[operation.node.index].invocation = (instant, historyIndex)
+        case .read: readStates[operation.node.index].invocation = (instant, historyIndex)
         case .call: break
         }
     }
@@ -99,10 +100,10 @@ struct SetFullChecker: Sendable {
             markKnown(value, at: instant, historyIndex, reader: nil)
             holdingsOfUnknownValues.removeAll { $0.value == value }
         case .read:
-            guard let invocation = nodeReads[node.index].invocation else { return }
+            guard let invocation = readStates[node.index].invocation else { return }
             hasReads = true
-            unread.recordRead(at: node, completion: historyIndex)
-            nodeReads[node.index].latest = ValueReads.Read(
+            learnedSinceRead.recordRead(at: node, completion: historyIndex)
+            readStates[node.index].latestRead = ValueReads.Read(
                 node: node, invokedAt: invocation.instant, completedAt: instant,
                 invocation: invocation.historyIndex, completion: historyIndex)
 
@@ -110,7 +111,7 @@ struct SetFullChecker: Sendable {
             for holding in holdingsOfUnknownValues where holding.node == node {
                 markKnown(holding.value, at: instant, historyIndex, reader: node)
             }
-            holdingsOfUnknownValues.removeAll { values[$0.value.index].isKnown }
+            holdingsOfUnknownValues.removeAll { readsByValue[$0.value.index].isKnown }
         case .call: break
         }
     }
@@ -128,8 +129,8 @@ struct SetFullChecker: Sendable {
     private mutating func markKnown(
         _ value: ValueID, at instant: Instant, _ historyIndex: Int32, reader: NodeID?
     ) {
-        if !values[value.index].isKnown { unknownValueCount -= 1 }
-        values.update(value.index) { $0.markKnown(at: instant, historyIndex, reader: reader) }
+        if !readsByValue[value.index].isKnown { unknownValueCount -= 1 }
+        readsByValue.update(value.index) { $0.markKnown(at: instant, historyIndex, reader: reader) }
     }
 
     // MARK: Learning and crashes
@@ -141,27 +142,27 @@ struct SetFullChecker: Sendable {
         if hasReads || unknownValueCount > 0 { recordLearning(of: value, at: node) }
     }
 
+    /// Records that the node's latest read lacked `value`, and that its next read will show it.
     private mutating func recordLearning(of value: ValueID, at node: NodeID) {
-        if let readCompletion = unread.latestReadIndex(at: node) {
-            unread.recordLearning(of: value, at: node, historyCount: historyCount)
+        if let readCompletion = learnedSinceRead.latestReadCompletion(at: node) {
+            learnedSinceRead.recordLearning(of: value, at: node, historyCount: historyCount)
 
-            // The node's latest read lacked the value. That counts only if the broadcast began
-            // before the read completed.
-            if values[value.index].wasBroadcast(before: readCompletion) {
+            // A read that completed before the broadcast began does not count as an absence.
+            if readsByValue[value.index].wasBroadcast(before: readCompletion) {
                 recordAbsence(of: value, fromLatestReadAt: node)
             }
         }
 
         // If no client knows of the value yet, the node's next read makes it known.
-        if unknownValueCount > 0, !values[value.index].isKnown {
+        if unknownValueCount > 0, !readsByValue[value.index].isKnown {
             holdingsOfUnknownValues.append(Holding(node: node, value: value))
         }
     }
 
     @inline(__always)
     private mutating func recordAbsence(of value: ValueID, fromLatestReadAt node: NodeID) {
-        guard let read = nodeReads[node.index].latest else { return }
-        values.update(value.index) { $0.recordAbsence(read) }
+        guard let read = readStates[node.index].latestRead else { return }
+        readsByValue.update(value.index) { $0.recordAbsence(read) }
     }
 
     /// Records that `nodes` crashed and lost all values. `holders` must give the holders as they
@@ -169,62 +170,33 @@ struct SetFullChecker: Sendable {
     mutating func crash(_ nodes: NodeSet, holders: Holders) {
         // Record the latest reads of these nodes now, while `holders` still tells what they held.
         let latestReads = ValueReads.LatestReads(
-            of: nodes.compactMap { nodeReads[$0.index].latest },
-            learnedSinceRead: unread.valuesByNode)
-        for index in values.indices {
+            of: nodes.compactMap { readStates[$0.index].latestRead },
+            learnedSinceRead: learnedSinceRead.valuesByNode)
+        for index in readsByValue.indices {
             let value = ValueID(index)
             let holdersOfValue = holders(value)
-            values.update(index) {
+            readsByValue.update(index) {
                 $0.recordLatestReads(latestReads, of: value, holders: holdersOfValue)
             }
         }
 
         for node in nodes {
-            nodeReads[node.index].latest = nil
-            unread.recordCrash(of: node)
+            readStates[node.index].latestRead = nil
+            learnedSinceRead.recordCrash(of: node)
         }
         holdingsOfUnknownValues.removeAll { nodes.contains($0.node) }
     }
 
-    // MARK: Results
+    // MARK: Queries
 
-    /// Returns the `ValueReads` of each value as of now. O(nodes × values).
-    func reads(holders: Holders) -> [ValueReads] {
-        let latestReads = ValueReads.LatestReads(
-            of: nodeReads.compactMap(\.latest), learnedSinceRead: unread.valuesByNode)
-        return values.indices.map { index in
-            var reads = values[index]
-            let value = ValueID(index)
-            reads.recordLatestReads(latestReads, of: value, holders: holders(value))
-            return reads
-        }
+    /// Returns the latest read of each node that has one.
+    func latestReadsOfAllNodes() -> ValueReads.LatestReads {
+        ValueReads.LatestReads(
+            of: readStates.compactMap(\.latestRead), learnedSinceRead: learnedSinceRead.valuesByNode
+        )
     }
 
-    /// Returns the stable latency of a value that every live node holds. As in Maelstrom's report,
-    /// it is rounded down to whole milliseconds.
-    ///
-    /// Only absent reads affect the latency, and those are already recorded: by `learn` for the
-    /// live nodes, and by `crash` for the others.
-    func stableLatency(ofComplete value: ValueID) -> TimeSpan {
-        .milliseconds(values[value.index].stableLatency.microseconds / 1_000)
-    }
-
-    /// Returns the results as if the run ended now. O(nodes × values).
-    func results(holders: Holders) -> SetFullResults {
-        var results = SetFullResults(attemptCount: values.count)
-        for (index, reads) in reads(holders: holders).enumerated() {
-            switch reads.verdict {
-            case .stable(let latency):
-                results.stableLatencies.append(Int(latency.microseconds / 1_000))
-            case .lost: results.lost.append(ValueID(index))
-            case .neverRead: results.neverReadCount += 1
-            }
-        }
-        results.stableLatencies.sort()
-        return results
-    }
-
-    /// An estimate of the bytes that each copy of the checker needs for itself. It leaves out the
-    /// reads of the values, which copies share.
-    var unsharedBytes: Int { unread.estimatedBytes }
+    /// An estimate of the bytes that each copy of the checker needs for itself. It leaves out
+    /// `readsByValue`, which copies share.
+    var unsharedBytes: Int { learnedSinceRead.estimatedBytes }
 }

@@ -3,6 +3,12 @@
 ///
 /// A value is *known* once its broadcast, or a read that shows it, has completed. Events are
 /// ordered by their *history index*: their position among all requests and replies of clients.
+///
+/// A node keeps its values until it crashes, so its reads first lack the value, and then show it.
+/// Only the last of each kind matters. The checker therefore records just a node's latest read:
+///
+/// * with `recordAbsence` when the node learns the value, since that read was its last without it;
+/// * with `recordLatestReads` when the node crashes, or when verdicts are needed.
 public struct ValueReads: Sendable {
     /// A completed read.
     public struct Read: Hashable, Sendable {
@@ -47,6 +53,7 @@ public struct ValueReads: Sendable {
     /// The history index at which a client invoked the broadcast of the value.
     private let broadcastIndex: Int32
 
+    /// Creates the record of a value whose broadcast began at the history index `invocation`.
     init(invocation: Int32) { broadcastIndex = invocation }
 
     /// The reads of a value that was not broadcast, as if its broadcast came after all events.
@@ -98,11 +105,9 @@ public struct ValueReads: Sendable {
     /// Records each of the `latest` reads as present or absent. A node's read showed `value` if the
     /// node is one of the `holders`, and has not learned the value since that read.
     ///
-    /// To save time, the checker does not visit every value at every read. It calls this method for
-    /// the nodes that crash, and for all nodes when it needs verdicts.
+    /// A holder's last read without the value is already recorded, from when it learned the value.
     mutating func recordLatestReads(_ latest: LatestReads, of value: ValueID, holders: NodeSet) {
-        // A shortcut for the usual case, in which all reads showed the value: only the newest one
-        // matters.
+        // Usually all of these reads showed the value. Then only the newest can be `lastPresent`.
         let isHeldByAllNodes = holders.count == latest.nodeCount
         if isHeldByAllNodes, !latest.learnedSinceReadAtAnyNode.contains(value) {
             if let newest = latest.newest { recordPresence(newest) }
@@ -118,6 +123,7 @@ public struct ValueReads: Sendable {
         }
     }
 
+    /// Records a read that showed the value.
     private mutating func recordPresence(_ read: Read) {
         if read.invocation > lastPresentIndex { lastPresent = read }
     }

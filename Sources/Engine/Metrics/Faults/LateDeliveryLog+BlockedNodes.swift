@@ -2,32 +2,29 @@
 /// have lost time. A delivery to such a node counts as late, so that the dashboard can tell a
 /// fault's delay from a slow protocol.
 ///
-/// Suppose that a value travels along n0 → n1 → n2 → n3, and the link from n2 to n3 is cut. The
-/// value's `Entry` then lists n3 in one of these sets:
+/// Suppose that a value travels along n0 → n1 → n2 → n3, and a fault keeps it from n3: either the
+/// link from n2 is cut, or n3 has crashed. The value's `Entry` then lists n3 in these sets:
 ///
-///     blocked           The cut is active, and leaves no route to n3.
-///     unblockedInTime   The cut has healed before the value reached n2.
-///     expectedLate      The cut has healed, but the value has had to wait at n2.
+///     blocked           The fault is active.
+///     unblockedInTime   The link has healed, or n3 has restarted, before the value reached n2.
+///     expectedLate      The fault has ended, but only after the value had reached n2.
 ///     arrivedLate       The value has reached n3, and was late.
-///
-/// A crash of n3 blocks it in the same way, until its restart.
 ///
 /// The `routes` are the paths that values take without faults. They are *exact* if values take the
 /// shortest paths over known links; with random peers, for example, they are not. Shortest paths
 /// depend on the *origin*, the node where a value began, so each origin has its own `routeMap`.
 extension LateDeliveryLog {
     /// Marks the nodes that the active faults, the `obstacles`, keep from a value as `blocked`.
-    /// Call it when the value begins, and after `releaseBlockedNodes` when the faults change.
+    /// `instant` is the time at which the value begins, or a later one at which the faults change.
+    /// In the second case, call `releaseBlockedNodes` first.
     mutating func markBlockedNodes(of spread: ValueSpread, at instant: Instant) {
         guard !obstacles.isEmpty else { return }
 
-        // A node that has missed the value in a crash stays late after its restart.
-        let entry = self[spread.value] ?? Entry()
-        let restartedTooLate = nodesDownOrRestarted(during: spread).subtracting(downNodes)
-        let lateInAnyCase = entry.expectedLate.union(restartedTooLate)
-
         // The candidates lack the value, and could still get it on time.
-        let candidates = spread.holders.union(lateInAnyCase).complement(nodeCount: nodeCount)
+        let entry = self[spread.value] ?? Entry()
+        let nodesLackingValue = spread.holders.complement(nodeCount: nodeCount)
+        let alreadyLate = entry.expectedLate.union(nodesRestartedTooLate(for: spread))
+        let candidates = nodesLackingValue.subtracting(alreadyLate)
         guard !candidates.isEmpty else { return }
 
         // Only a node that got the value on time can pass it on in time.
@@ -45,19 +42,26 @@ extension LateDeliveryLog {
         }
     }
 
+    /// Returns the running nodes that have restarted since a value began, except for those that
+    /// are `unblockedInTime`. They may have lost or missed the value while they were down.
+    private func nodesRestartedTooLate(for spread: ValueSpread) -> NodeSet {
+        nodesDownOrRestarted(during: spread).subtracting(downNodes)
+    }
+
     /// Gives a value deadlines, after which a delivery counts as late even at an unblocked node.
     private mutating func setDeadlinesForAllNodes(of spread: ValueSpread, at instant: Instant) {
         // A delivery is late if it takes longer than values usually do.
         setOverallDeadline(of: spread)
 
-        // If the fault has interrupted the value, a delivery by a repair, such as anti-entropy, is
-        // late from now on. For a new value a repair proves nothing: it also occurs without faults.
-        let wasAlreadySpreading = spread.acceptedAt < instant
-        if wasAlreadySpreading { setRepairDeadline(of: spread.value, to: instant) }
+        // If the faults change while the value is under way, they are also blamed for each later
+        // delivery by a repair, such as anti-entropy. A value that is just beginning gets no such
+        // deadline, since repairs also occur without faults.
+        let isValueUnderWay = spread.acceptedAt < instant
+        if isValueUnderWay { setRepairDeadline(of: spread.value, to: instant) }
     }
 
-    /// Moves each node that the `previous` faults have blocked to `unblockedInTime` if those faults
-    /// have cost it no time, and otherwise to `expectedLate`.
+    /// Ends the blocks of the `previous` faults, which were active until `instant`. A blocked node
+    /// becomes `unblockedInTime` if they have cost it no time, and otherwise `expectedLate`.
     mutating func releaseBlockedNodes(
         of spread: ValueSpread, blockedBy previous: Obstacles, at instant: Instant
     ) {
@@ -88,7 +92,8 @@ extension LateDeliveryLog {
         let lateHolders = spread.holders.intersection(entry.arrivedLate)
 
         func canCrossInTime(from source: NodeID, to destination: NodeID) -> Bool {
-            // The value has waited if it is already at the start of a link that was faulty.
+            // A faulty link has cost time if the value is already at its start. If the value has
+            // yet to get there, it has not waited.
             let hasWaitedAtLink =
                 onTimeHolders.contains(source) && previous.hinder(from: source, to: destination)
             if hasWaitedAtLink { return false }

@@ -1,17 +1,17 @@
 /// Setting a value's deadlines. The arrival of the value at a node counts as *late*, or delayed by
 /// a fault, if it comes after any deadline that applies to it.
 ///
-/// Suppose that a value travels along n0 → n1 → n2, and the message from n0 to n1 is lost:
+/// Suppose that a value travels along n0 → n1 → n2, and the message from n0 to n1 is dropped. The
+/// receiver, n1, gets a deadline: the time when that message would have arrived.
 ///
-///     Deadline               Applies to               Time
-///     droppedCopyDeadlines   n1, the receiver         when the lost message would have arrived
-///     overallDeadline        all nodes                when values usually have reached all nodes
-///     repairDeadline         repairs, at all nodes    when the lost message would have arrived
+/// The drop delays n2 as well. The log accounts for that in one of two ways:
 ///
-/// A *repair* is a message that makes up for a loss, as in anti-entropy.
-///
-/// The loss delays n2 as well, but the log does not know that. The two deadlines for all nodes
-/// catch such nodes: one because the value comes slowly, the other because it needs a repair.
+/// * If the cause is a lasting fault, such as a cut, and the log knows the exact routes that values
+///   take, n2 needs no deadline. `markBlockedNodes` finds it by following the routes.
+/// * If the message was randomly lost, or the exact routes are unknown, the log falls back on two
+///   deadlines for all nodes. The *overall deadline* is the time when the value would usually have
+///   reached them all. The *repair deadline* is the same time as n1's deadline, but applies only to
+///   *repairs*: messages that make up for a loss, as in anti-entropy.
 extension LateDeliveryLog {
     /// Records that `message` will never arrive, and sets deadlines for those of its values that
     /// the receiver lacks.
@@ -19,7 +19,8 @@ extension LateDeliveryLog {
         of message: Message, _ reason: DropReason, over network: NetworkModel,
         _ ledger: SpreadLedger
     ) {
-        // Anti-entropy sends whole sets to random nodes, so no delivery depends on one of them.
+        // Anti-entropy sends all of a node's values to random peers, so no delivery depends on any
+        // one of these messages.
         if case .all = message.content.payload { return }
         let receiver = message.destination
         // Services, such as a key-value store, are numbered after the nodes.
@@ -37,13 +38,12 @@ extension LateDeliveryLog {
         // The tolerance allows for a message that is somewhat slower than the link's mean latency.
         let expectedArrival = message.sentAt + latency + network.tolerance(onLinkOf: latency)
 
-        // The log finds the nodes behind a lasting fault, such as a cut, if it knows the exact
-        // routes that values take. It does not search for those behind a random loss.
-        let knowsDelayedNodes = routes.areExact && reason != .lost
+        let isRandomLoss = reason == .lost
+        let needsDeadlinesForAllNodes = isRandomLoss || !routes.areExact
 
         for value in values {
             setDroppedCopyDeadline(of: value, at: receiver, to: expectedArrival)
-            if !knowsDelayedNodes {
+            if needsDeadlinesForAllNodes {
                 setOverallDeadline(of: ledger.spread(of: value))
                 setRepairDeadline(of: value, to: expectedArrival)
             }
@@ -64,7 +64,8 @@ extension LateDeliveryLog {
         }
     }
 
-    /// Makes a value's arrivals late if they take longer than the `usualLatency`, if it is known.
+    /// Makes a value's arrivals late if they take longer than the `usualLatency`, the time in which
+    /// values reach all nodes without faults. While that time is unknown, there is no limit.
     mutating func setOverallDeadline(of spread: ValueSpread) {
         let deadline = usualLatency.map { spread.acceptedAt + $0 } ?? .distantFuture
         update(spread.value) { $0.overallDeadline = min($0.overallDeadline, deadline) }

@@ -2,21 +2,22 @@ extension LateDeliveryLog {
     /// The effects of faults on one value. The log uses them to decide which *deliveries*, the
     /// arrivals of the value at single nodes, are late.
     ///
-    /// Suppose that the value travels along n0 → n1 → n2 → n3, and the link from n2 to n3 is cut.
-    /// Now n3 is `blocked`. If the cut heals while the value is at n1, n3 is `unblockedInTime`. If
-    /// the value has had to wait at n2, n3 is `expectedLate`:
+    /// The log judges in two ways, and a delivery is late if either says so.
     ///
-    ///                            ┌─▶ expectedLate ── the value arrives ──▶ arrivedLate
-    ///     blocked ─ fault ends ──┤
-    ///                            └─▶ unblockedInTime
+    /// **By sets of nodes**, for the nodes that it finds behind a fault. Suppose that the value
+    /// travels along n0 → n1 → n2 → n3, and the link from n2 to n3 is cut. Now n3 is `blocked`. If
+    /// the cut heals while the value is at n1, n3 is `unblockedInTime`. If the value has had to
+    /// wait at n2, n3 is `expectedLate`.
     ///
-    /// A delivery is also late if it comes after one of the deadlines below.
+    /// **By deadlines**, for the delays that those sets miss. Suppose that the copy from n0 to n1
+    /// is randomly lost. No node is blocked, so n1 gets a deadline of its own, and two deadlines
+    /// for all nodes catch the delay of n2 and n3.
     struct Entry: Sendable {
         // MARK: Sets of nodes
 
         /// The nodes to which the active faults leave no route.
         var blocked = NodeSet()
-        /// The nodes that were blocked, and have lost time by it.
+        /// The nodes that were blocked, and have lost time by it. Some may have the value by now.
         var expectedLate = NodeSet()
         /// The nodes that were blocked, but have lost no time by it.
         var unblockedInTime = NodeSet()
@@ -38,19 +39,21 @@ extension LateDeliveryLog {
         var firstBlockedAt = Instant.distantFuture
         /// The time of the value's latest delivery, or `firstBlockedAt` if that is later.
         var lastProgressAt = Instant.zero
-        /// The value's normal pace: the longest time from `lastProgressAt` to a delivery that was
-        /// not late. It is measured only while some node is blocked.
+        /// The value's normal pace: the longest gap between two successive deliveries, of which the
+        /// second was on time and came while some node was blocked. The first gap is counted from
+        /// `firstBlockedAt`.
         var longestGap = TimeSpan.zero
 
         // MARK: Deadlines
 
         /// For each receiver of a dropped copy, the time by which that copy would have arrived.
         var droppedCopyDeadlines: [NodeID: Instant] = [:]
-        /// The time by which the value would have reached every node without faults. It stays
-        /// `distantFuture` if the log can tell exactly which nodes the faults delay.
+        /// The time by which the value would usually have reached every node. A delivery after it
+        /// is late at any node.
         var overallDeadline = Instant.distantFuture
-        /// The time after which a delivery by a *repair*, such as anti-entropy, is late at any
-        /// node. It too stays `distantFuture` if the log can tell the delayed nodes.
+        /// The time at which a fault interrupted the value, such as when a lost copy was due. If a
+        /// *repair*, such as anti-entropy, delivers the value after that, the delivery is taken
+        /// to make up for the fault, and is late even before the `overallDeadline`.
         var repairDeadline = Instant.distantFuture
 
         // MARK: Queries
@@ -108,9 +111,10 @@ extension LateDeliveryLog {
             }
             lastProgressAt = instant
 
-            // The node may lose the value in a crash and get it again. These two records must not
-            // apply to that second delivery.
+            // The dropped copy has been made up for.
             droppedCopyDeadlines.removeValue(forKey: node)
+            // The log overlooks the restart of a node in `unblockedInTime`. It must not overlook a
+            // later one, since the node now has a value to lose.
             unblockedInTime.remove(node)
         }
     }
