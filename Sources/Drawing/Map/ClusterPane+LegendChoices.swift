@@ -26,13 +26,13 @@ extension ClusterPane {
         let wordings = [longest] + [shortCount].each(followedBy: batches)
         guard hasAntiEntropy else { return wordings }
 
-        // The entry for anti-entropy, `◆ gossip`, is welcome, but not worth shortening the numbers
-        // to their tersest wording, the last line above.
+        // Readable numbers matter more than the entry for anti-entropy, `◆ gossip`, so the tersest
+        // wording does not get it. That wording is told by its width, as it may be repeated.
         let tersestColumns = shortCount.columns + LegendRow.gapColumns + shortBatch.columns
-        let widerThanTersest = wordings.filter { $0.columns > tersestColumns }
-        let withAntiEntropy = widerThanTersest.each(followedBy: antiEntropyWordings)
+        let allButTersest = wordings.filter { $0.columns > tersestColumns }
+        let withAntiEntropy = allButTersest.each(followedBy: antiEntropyWordings)
 
-        // Pairing two lists mixes long and short lines. The widest, which says most, goes first.
+        // Of the wordings with that entry, the widest says most, and goes first.
         return withAntiEntropy.sorted { $0.columns > $1.columns } + wordings
     }
 
@@ -45,11 +45,11 @@ extension ClusterPane {
 
     /// Returns true if batches in flight could be seen in the picture.
     private func canShowBatches(in layout: ClusterLayout) -> Bool {
-        // In a territory, the nodes are patches of colour without links.
+        // A territory shows a large cluster as patches of colour, without links.
         if layout.isTerritory { return false }
 
-        // On fast links, a message may arrive between two frames. Without latency, it is
-        // never in flight.
+        // On links that are fast for the speed of playback, a batch is seen only if a frame catches
+        // it in flight. Without any latency, no frame does.
         let hasNoLatency = snapshot.scenario.network.meanLatencies.upperBound == .zero
         let arrivesUnseen = hasFastLinks && hasNoLatency
         return !arrivesUnseen
@@ -59,37 +59,44 @@ extension ClusterPane {
 
     // MARK: Symbols
 
-    /// Returns the wordings for symbols. Each has a start, for the nodes, and an ending, for the
-    /// messages. The ending is shortened first.
+    /// Returns the wordings for symbols. A full wording has a start, for the nodes, and an ending,
+    /// for the messages:
     ///
     /// ```
-    /// ══ mesh of n3  s silent  ◆ repair  ▶ new ▷ redundant
-    /// └─── mesh ──┘  └ mark ┘  └repair┘  └─── messages ──┘
-    /// └─────── start ───────┘  └───────── ending ────────┘
+    /// ══ mesh  ─ peer  s silent  ◆ repair  ▶ new ▷ redundant
+    /// └──── mesh ───┘  └ marks┘  └repair┘  └─── messages ──┘
+    /// └──────── start ────────┘  └───────── ending ────────┘
     /// ```
     ///
-    /// A *mesh* is the neighbours to which a node pushes values. A *repair* brings nodes values
-    /// that they have missed, for example by anti-entropy or by retries.
+    /// - The *mesh* of a node is the peers to which it pushes values; it may have other peers too.
+    /// - A *mark* is a character that the protocol puts on some nodes, such as `s` or `*`.
+    /// - A *repair* brings nodes values that they have missed, as anti-entropy and retries do.
     func symbolWordings(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
         let repair = includingRepair ? repairEntry : nil
 
-        // Once anti-entropy has brought the value across a healed cut, the picture is about
-        // that event, and no other symbol is explained.
+        // Once anti-entropy has brought the value across a healed cut (a network partition), the
+        // picture is about that event, and no other symbol is explained.
         if repair != nil && hasCrossedCutByAntiEntropy { return antiEntropyWordings }
 
         let mesh = meshWordings(in: layout)
         let marks = nodeMarkEntries
         let messages = commonSymbolWordings(in: layout)
-        if mesh.isEmpty && marks.columns == 0 && repair == nil { return messages }
+        let hasOnlyMessages = mesh == nil && marks.columns == 0 && repair == nil
+        if hasOnlyMessages { return messages }
 
-        let meshOrNothing: [StyledText] = mesh.isEmpty ? [.empty] : mesh
-        let starts = meshOrNothing.each(followedBy: [marks])
+        let longAndBriefMesh: [StyledText] =
+            if let mesh { [mesh.long, mesh.brief] } else { [.empty] }
+        let starts = longAndBriefMesh.each(followedBy: [marks])
         let allEndings = endings(messages: messages, repair: repair, in: layout)
 
-        // A mesh has a long and a brief wording, and may have a third that omits an entry. That one
-        // is a last resort, and gets no ending.
-        let longAndBriefStarts = starts.prefix(2)
-        return longAndBriefStarts.each(followedBy: allEndings) + starts + [marks]
+        // As room runs out, the wordings lose one part after another.
+        var wordings = starts.each(followedBy: allEndings)  // ══ mesh  ─ peer  s silent  ◆ repair
+        wordings += starts  // ══ mesh  ─ peer  s silent
+        if let bareMesh = mesh?.withoutOtherPeers {
+            wordings.append(.joining([bareMesh, marks]))  // ══ mesh  s silent
+        }
+        wordings.append(marks)  // s silent
+        return wordings
     }
 
     private var hasCrossedCutByAntiEntropy: Bool {

@@ -6,30 +6,33 @@ import Engine
 /// or more entries: `▶ new ▷ redundant`. Each list of wordings holds alternatives, best first, of
 /// which the legend shows at most one.
 ///
-/// The `focus` is the broadcast value that the picture is about; nil if it is about all values.
+/// The legend is one row of text. These wordings share it with the entries for batches, meshes and
+/// repairs, which are added elsewhere.
+///
+/// The `focus` is the broadcast value whose spread the picture shows, if it singles one out.
 extension ClusterPane {
-    /// The small arrowhead in samples such as `3▸`. The `arrows` begin with the one to the right.
-    var smallRightArrow: Unicode.Scalar { ClusterGlyphs(glyphs).arrows[0] }
-
     /// Returns the wordings for the most common symbols; empty if none need an explanation.
     func commonSymbolWordings(in layout: ClusterLayout) -> [StyledText] {
-        // A cluster that is too large for the pane is drawn as a *territory*: patches of colour
-        // without links. It has its own symbols, unless it is divided among the frames of groups.
+        // A *territory* shows a large cluster as patches of colour without links, and has symbols
+        // of its own. They do not apply if the nodes are boxed in groups, such as data centres.
         if layout.isUngroupedTerritory { return territoryWordings(in: layout) }
 
-        // Once the value has crossed a healed cut, the row is left to the entry for the repair,
-        // such as `◆ gossip`, which the caller adds.
-        if arrivalAcrossCut != nil { return [] }
+        // Once the value has crossed a healed cut (a network partition), leave the room to the
+        // entry for the repair that took it across, such as `◆ gossip`.
+        let hasCrossedHealedCut = arrivalAcrossCut != nil
+        if hasCrossedHealedCut { return [] }
 
-        // On fast links, most messages are seen only as trails after they have arrived.
+        // On fast links, most messages arrive between two frames, and only leave a *trail*.
         if hasFastLinks, snapshot.phase != .finished { return trailWordings }
 
-        // Batches are explained by `batchWordings`.
         let showsSingleMessages = focus != nil && !snapshot.sendsBatches
         return showsSingleMessages ? messageWordings : []
     }
 
     // MARK: Single messages
+
+    /// The small arrowhead `▸`. The `arrows` begin with the one to the right.
+    var smallRightArrow: Unicode.Scalar { ClusterGlyphs(glyphs).arrows[0] }
 
     /// The arrowhead of a message that brings the value in focus to a node that lacks it.
     private var solidHead: StyledText { .sign(ClusterGlyphs(glyphs).head(.right), .focus) }
@@ -44,15 +47,15 @@ extension ClusterPane {
         let hasCutLinks = !snapshot.blockedLinks.isEmpty
         if hasCutLinks { return cutWordings }
 
-        // GossipSub, the protocol with a mesh, explains that mesh and its control messages in this
-        // row, and not the messages of other values.
+        // While several values spread at once, the messages of the other values are explained too,
+        // unless the protocol has a mesh (GossipSub), whose entries need the room.
         let valuesOverlap =
             snapshot.scenario.workload.mayOverlapValues && snapshot.phase == .operating
-        let explainsOtherValues = valuesOverlap && !snapshot.hasMesh
-        if explainsOtherValues { return overlappingValueWordings }
+        if valuesOverlap && !snapshot.hasMesh { return overlappingValueWordings }
 
-        let drawsPathOfValue = followedValue != nil
-        if drawsPathOfValue { return pathWordings }
+        // Highlighting a value's path is optional: `followedValue` holds its links, or is nil.
+        let highlightsPath = followedValue != nil
+        if highlightsPath { return pathWordings }
 
         return [
             solidHead + .faint(" new to its receiver  ") + redundantEntry,
@@ -98,7 +101,7 @@ extension ClusterPane {
         let lacking = TerritoryPicture.lackingCell(of: self, in: layout)
         let lackingSample = StyledText.sign(lacking.glyph, lacking.style)
 
-        // With no value in focus, the cells tell which nodes have missed any value.
+        // If there are values but no `focus`, the cells tell which nodes have missed any of them.
         if isAboutAllValues {
             let filled = TerritoryPicture.filledCell
             let current = StyledText.sign(filled.glyph, filled.style) + .faint(" up to date")
@@ -128,7 +131,8 @@ extension ClusterPane {
             snapshot.showsLinks ? signs.trailSample : signs.offLinkTrailSample, .useful)
         let long = trail + .faint(" just arrived")
 
-        // Anti-entropy ("gossip") needs an entry of its own only beside other messages.
+        // The trails of anti-entropy ("gossip") get an entry of their own if the protocol also
+        // sends other messages.
         let hasTwoKindsOfTrails = broadcast.antiEntropy != nil && !broadcast.rule.sendsNothing
         guard hasTwoKindsOfTrails else {
             return [trail + .faint(" message that just arrived"), long]

@@ -44,10 +44,10 @@ extension ClusterPane {
 
     /// Returns a scale with as many entries as fit; empty if nothing has room.
     func scaleWithEntries(of layout: ClusterLayout, in row: LegendRow) -> StyledText {
-        // Anti-entropy repairs gaps with messages drawn as `◆`. Their entry may be appended to that
-        // for batches, as in `[3] batch of 3  ◆ gossip`. The symbols must not repeat it then.
+        // The entry for repair messages may come with the numbers: `[3] batch of 3  ◆ gossip`.
+        // The symbols must not repeat it then.
         let numbers = numberWordings(in: layout)
-        let numbersExplainRepair = numbers.first?.spans.contains { $0.style == .repair } ?? false
+        let numbersExplainRepair = numbers.first?.hasRepairSign ?? false
         let symbols = symbolWordings(in: layout, includingRepair: !numbersExplainRepair)
 
         if numbers.isEmpty { return scaleWithSymbols(symbols, of: layout, in: row) }
@@ -68,59 +68,33 @@ extension ClusterPane {
         }
         let choices = row.fittingBesideHeading(withSets) + symbols
 
-        return LegendRow(scales: scalesBesideSymbols(row.scales), columns: row.columns)
-            .text(withFirstOf: choices)
+        // The symbols get the room that the shortest of these scales leaves.
+        let scales = ArrivalMap.Wordings(
+            withHeading: row.scales.withHeading,
+            withoutHeading: headlessScalesBesideSymbols(in: row))
+        return LegendRow(scales: scales, columns: row.columns).text(withFirstOf: choices)
     }
 
-    /// Returns the scales that may stand beside symbols. The symbols get only the room that the
-    /// shortest of these leaves.
-    private func scalesBesideSymbols(_ all: ArrivalMap.Wordings) -> ArrivalMap.Wordings {
-        // Usually, the scale's heading matters more than the symbols.
-        let hasValueCrossedHealedCut = arrivalAcrossCut != nil
-        guard hasValueCrossedHealedCut else {
-            return ArrivalMap.Wordings(withHeading: all.withHeading, withoutHeading: [])
-        }
+    /// Returns the scales without a heading to which the legend may resort, to make room for
+    /// symbols. Usually there are none, because the heading matters more.
+    private func headlessScalesBesideSymbols(in row: LegendRow) -> [StyledText] {
+        // The exception is a value that has crossed a healed cut (a network partition): the symbol
+        // of the message that took it across matters more than the heading.
+        let hasCrossedHealedCut = arrivalAcrossCut != nil
+        guard hasCrossedHealedCut else { return [] }
 
-        // The picture is now about the repair that crossed the cut, so its symbol may displace the
-        // heading. It may not reduce the scale to its tersest wording, such as `████ late`.
-        let allButTersest = Array(all.withoutHeading.dropLast())
-        return ArrivalMap.Wordings(withHeading: all.withHeading, withoutHeading: allButTersest)
+        // Even then, the last scale, such as `████ late`, is too terse.
+        return Array(row.scales.withoutHeading.dropLast())
     }
 
-    /// Returns the legend for a picture with numbers. It has the first of these that fits:
-    ///
-    /// 1. A scale with a heading, the numbers, and the symbols, which include the marks.
-    /// 2. A scale with a heading, the marks, and the numbers in any wording but the tersest.
-    /// 3. Any scale, the marks, and the numbers.
-    /// 4. Any scale, and the numbers.
-    ///
-    /// Step 2 leaves out the tersest wording, because clear numbers matter more than a heading. For
-    /// example, in a row of 36 columns:
-    ///
-    /// ```
-    /// latency 0 ██████ 800 ms  [3] batch of 3   step 2: too wide, with 39 columns
-    /// latency 0 ██████ 800 ms  [3] batch        would fit, but step 2 leaves it out
-    /// 0 ██████ 800 ms  [3] batch of 3           step 3: chosen
-    /// ```
+    /// Returns the legend for a picture with numbers.
     private func scaleWithNumbers(
         _ numbers: [StyledText], symbols: [StyledText], in row: LegendRow
     ) -> StyledText {
-        // The explanation of batches is not shortened to make room for symbols.
-        let bestWording = Array(numbers.prefix(1))
-        let allowedBesideSymbols = snapshot.sendsBatches ? bestWording : numbers
-        // `each(followedBy:)` joins every wording of one list with every wording of the other.
-        let withSymbols = allowedBesideSymbols.each(followedBy: symbols)
+        let choices = rankedEntries(numbers: numbers, symbols: symbols, in: row)
 
-        // For most protocols, `nodeMarkEntries` is an empty text, which adds nothing.
-        let withMarks = [nodeMarkEntries].each(followedBy: numbers)
-
-        let withSymbolsBesideHeading = row.fittingBesideHeading(withSymbols)
-        let withMarksBesideHeading = row.fittingBesideHeading(Array(withMarks.dropLast()))
-        let choices = [withSymbolsBesideHeading, withMarksBesideHeading, withMarks, numbers]
-            .flatMap { $0 }
-
-        // An unexplained number on the map is worse than colours without a scale. So the scale goes
-        // if the numbers fit only without it.
+        // An unexplained number on the map is worse than colours without a scale. So the scale is
+        // dropped if the numbers fit only without it.
         let leastColumnsForBoth =
             (numbers.last?.columns ?? 0) + LegendRow.gapColumns + (row.scales.leastColumns ?? 0)
         let fitsWithoutScale = numbers.contains { $0.columns <= row.columns }
@@ -129,4 +103,33 @@ extension ClusterPane {
         }
         return row.text(withFirstOf: choices)
     }
+
+    /// Returns the wordings of the entries for a picture with numbers, best first.
+    /// `each(followedBy:)` joins every wording of one list with every wording of another.
+    private func rankedEntries(numbers: [StyledText], symbols: [StyledText], in row: LegendRow)
+        -> [StyledText]
+    {
+        // 1. The numbers and all symbols, if the scale keeps its heading. The explanation of
+        //    batches is not shortened to make room for symbols.
+        let numbersBesideSymbols = snapshot.sendsBatches ? Array(numbers.prefix(1)) : numbers
+        var choices = row.fittingBesideHeading(numbersBesideSymbols.each(followedBy: symbols))
+
+        // 2. The marks, if any, and clear numbers, if the scale keeps its heading. The last wording
+        //    of the numbers, such as `[3] batch`, is left out: clarity beats the heading.
+        let marks = [nodeMarkEntries]
+        let clearNumbers = Array(numbers.dropLast())
+        choices += row.fittingBesideHeading(marks.each(followedBy: clearNumbers))
+
+        // 3. The marks and the numbers, even if the scale loses its heading.
+        choices += marks.each(followedBy: numbers)
+
+        // 4. The numbers alone.
+        choices += numbers
+        return choices
+    }
+}
+
+extension StyledText {
+    /// True if the text has the `◆` of a repair message, which is recognised by its style.
+    fileprivate var hasRepairSign: Bool { spans.contains { $0.style == .repair } }
 }

@@ -78,19 +78,27 @@ extension ClusterPane {
 
     // MARK: Legend and letters
 
-    /// Returns the wordings of the legend's entry for the mesh, longest first; empty if no mesh is
-    /// drawn, or if the links are those of a protocol file. If n3 is selected, they are:
+    /// The wordings of the legend's entries for the mesh. If n3 is selected, they are:
     ///
     /// ```
-    /// nodes with names              nodes of one cell
-    /// ══ mesh of n3  ─ other peer   + n3  m mesh  p other peer
-    /// ══ mesh  ─ peer               m mesh  p peer
-    /// ══ mesh                       m mesh
+    ///                     nodes with names              nodes of one cell
+    /// long                ══ mesh of n3  ─ other peer   + n3  m mesh  p other peer
+    /// brief               ══ mesh  ─ peer               m mesh  p peer
+    /// withoutOtherPeers   ══ mesh                       m mesh
     /// ```
     ///
-    /// If n3 has no peers outside its mesh, the parts about them are left out.
-    func meshWordings(in layout: ClusterLayout) -> [StyledText] {
-        guard let mesh, isGossipSub, !layout.isGrouped else { return [] }
+    /// If n3 has no peers outside its mesh, `long` and `brief` leave out the entry for such peers,
+    /// and `withoutOtherPeers` is nil.
+    struct MeshWordings {
+        let long: StyledText
+        let brief: StyledText
+        let withoutOtherPeers: StyledText?
+    }
+
+    /// Returns the wordings for the mesh; nil if no mesh is drawn, or if the links are those of a
+    /// protocol file.
+    func meshWordings(in layout: ClusterLayout) -> MeshWordings? {
+        guard let mesh, isGossipSub, !layout.isGrouped else { return nil }
         let name = snapshot.names[mesh.node]
 
         let meshSign: StyledText
@@ -110,12 +118,13 @@ extension ClusterPane {
         }
 
         let brief = meshSign + .faint(" mesh")
-        guard !mesh.otherPeers.isEmpty else { return [long, brief] }
-        return [
-            .joining([long, otherSign + .faint(" other peer")]),
-            .joining([brief, otherSign + .faint(" peer")]),
-            brief,
-        ]
+        guard !mesh.otherPeers.isEmpty else {
+            return MeshWordings(long: long, brief: brief, withoutOtherPeers: nil)
+        }
+        return MeshWordings(
+            long: .joining([long, otherSign + .faint(" other peer")]),
+            brief: .joining([brief, otherSign + .faint(" peer")]),
+            withoutOtherPeers: brief)
     }
 
     /// Shows the mesh in a picture whose nodes are single cells: the selected node becomes `+`, its

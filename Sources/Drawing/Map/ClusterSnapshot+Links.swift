@@ -3,19 +3,11 @@ package import Engine
 /// The links that the map draws for a snapshot.
 ///
 /// The snapshot's `overlay` is a topology, usually the one that the user has set, and `neighbors`
-/// has its adjacency lists. But not every protocol sends values over those links. On a grid:
+/// has its adjacency lists. But a protocol may send values over other links, and may *report* those
+/// in its `protocolState`.
 ///
-/// ```
-/// protocol                                 links on the map
-/// flood                                    the grid
-/// hub, which brings its own topology       its star, which it reports
-/// one that picks peers at random           none
-/// a file that reports its links            the reported links
-/// a file that never reads its neighbours   none, unless its links in use form a known topology
-/// ```
-///
-/// A *file* is a protocol file, which the user has written. If its links form a known topology,
-/// such as a ring, that is the `observedOverlay`, and takes the place of the user's in `overlay`.
+/// A *protocol file* is a protocol that the user has written. If the links that it uses form a
+/// known topology, such as a ring, that `observedOverlay` replaces the user's in `overlay`.
 extension ClusterSnapshot {
     // MARK: The links on the map
 
@@ -26,31 +18,29 @@ extension ClusterSnapshot {
     /// of `overlay`.
     var mapLinks: [[NodeID]] { protocolState.links ?? neighbors }
 
-    /// True if the map has links: those of `overlay` if values follow them, or a hub's star.
-    package var showsLinks: Bool { !valuesIgnoreOverlayLinks || isDrawnAroundHub }
-
     /// True if the protocol has named a node, such as its hub, around which to draw a star.
     private var isDrawnAroundHub: Bool { protocolState.center != nil }
 
-    /// True if values do not follow the links of `overlay`.
-    package var valuesIgnoreOverlayLinks: Bool {
+    /// True if the map draws links. It draws none for a protocol that picks peers at random, for
+    /// example.
+    package var showsLinks: Bool { isDrawnAroundHub || valuesFollowKnownLinks }
+
+    /// True if values follow the links of `overlay`, or those that a protocol file reports.
+    private var valuesFollowKnownLinks: Bool {
         switch scenario.broadcastProtocol.routing {
         case .scenarioTopology:
-            return runsProtocolFile && fileUsesUnknownLinks
+            // A built-in protocol such as flood keeps to `overlay`, but a file need not.
+            return runsProtocolFile ? areLinksOfFileKnown : true
         case .fixedTopology(let protocolsTopology):
             // For example, `hub` sends over a star, even if the user has set a grid.
-            return overlay != protocolsTopology
+            return overlay == protocolsTopology
         case .random:
-            return true
+            return false
         }
     }
 
-    /// True if the protocol file sends over links of its own that the map knows nothing about.
-    private var fileUsesUnknownLinks: Bool {
-        let neverReadsNeighbors = ignoresTopology
-        let linksFormKnownTopology = observedOverlay != nil
-        return neverReadsNeighbors && !protocolFileReportsLinks && !linksFormKnownTopology
-    }
+    /// True if values follow neither the links of `overlay` nor any that a protocol file reports.
+    package var valuesIgnoreOverlayLinks: Bool { !valuesFollowKnownLinks }
 
     // MARK: Protocol files
 
@@ -59,6 +49,13 @@ extension ClusterSnapshot {
 
     /// True if a file defines the protocol, and its nodes report the links that they have chosen.
     package var protocolFileReportsLinks: Bool { runsProtocolFile && protocolState.links != nil }
+
+    /// True if the map can tell which links the protocol file uses.
+    private var areLinksOfFileKnown: Bool {
+        let readsItsNeighbors = !ignoresTopology
+        let linksFormKnownTopology = observedOverlay != nil
+        return readsItsNeighbors || protocolFileReportsLinks || linksFormKnownTopology
+    }
 
     /// True if a protocol file reports links that do not form any known topology. The map then
     /// expects them to change at any time.
@@ -77,6 +74,8 @@ extension ClusterSnapshot {
         overlay.isImplicitCompleteGraph(nodeCount: neighbors.count)
     }
 
-    /// True if the scenario's protocol spreads values in the same way on any topology.
+    /// True if setting another topology cannot change how values spread. Values may still follow
+    /// the present one: plain `hub` follows a star that the user has set, but would keep to its
+    /// star on a grid too.
     package var isTopologyUnused: Bool { !scenario.broadcastProtocol.usesTopology }
 }

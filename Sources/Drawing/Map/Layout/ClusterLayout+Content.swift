@@ -5,7 +5,7 @@ import Text
 extension ClusterLayout {
     /// The text that nodes should have room for.
     package struct NodeContent {
-        /// The width of the longest name; 0 for the default names.
+        /// The width of the longest custom name; 0 if the nodes have their default names.
         private var nameColumns = 0
         /// True if nodes hold values, which they can show as a set such as `{0-4}`.
         private var hasValues = true
@@ -28,19 +28,26 @@ extension ClusterLayout {
             // The default names are `n0`, `n1` and so on, of which the last is the longest.
             let defaultNameColumns = NodeID(nodeCount - 1).description.columns
             let widestName = max(defaultNameColumns, nameColumns)
+
+            // 1. Sizes with room for a name and a set of values.
             let withValueSets =
                 hasValues ? NodeSize.withValueSet(widestName, nodeCount: nodeCount, in: area) : []
 
-            // Longer names first get sizes that hold them in full, which `.number` does not: it
-            // drops the first letter. The sizes for the default names come last, and shorten them.
+            // 2. If custom names are longer than the default ones, sizes that hold them in full.
             let hasLongNames = nameColumns > defaultNameColumns
-            let forLongNames =
-                hasLongNames
-                ? NodeSize.sizesForNameColumns(nameColumns).filter { $0 != .number } : []
+            let forLongNames = hasLongNames ? sizesForWholeNames : []
+
+            // 3. Sizes that suit the default names. A longer name is cut short in them.
             let forDefaultNames = NodeSize.sizesForNameColumns(defaultNameColumns)
 
             let sizes = withValueSets + forLongNames + forDefaultNames
             return hasOnlyNames ? sizes.filter { $0.rows == 1 } : sizes
+        }
+
+        /// The sizes that have room for all `nameColumns`.
+        private var sizesForWholeNames: [NodeSize] {
+            // The size `.number` has two cells, and shows a name such as `n12` as `12`.
+            NodeSize.sizesForNameColumns(nameColumns).filter { $0 != .number }
         }
     }
 

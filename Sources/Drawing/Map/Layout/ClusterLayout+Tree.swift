@@ -1,27 +1,22 @@
 /// Trees in layers: the root at the top, parents above the middle of their children.
 ///
 /// ```
-///      n0          The nodes are in heap order: the children of node i start at arity * i + 1.
-///   ┌──┴──┐        A "fork" is the set of lines from a parent to its children.
+///      n0          The nodes are in heap order:
+///   ┌──┴──┐        the children of node i start at arity * i + 1.
 ///   n1    n2
-///   →0    →0       A "label" below a leaf stands for a link that has no line (`LinkLabel`).
 /// ```
 ///
 /// Positions are the top left cells of nodes. In a picture that is too small, nodes overlap; the
 /// caller then tries a smaller `nodeSize`.
 extension ClusterLayout.Region {
-    /// The last column and row in which a node can start and still be inside the picture.
+    /// The last column in which a node can start and still be inside the picture.
     private var lastStartColumn: Int { startColumnCount - 1 }
-    private var lastStartRow: Int { startRowCount - 1 }
-
-    /// The most layers of a "shallow" tree. A tree with more layers is "deep".
-    private static let maxShallowLayers = 3
 
     /// Returns the top left cells of the nodes of a tree with `arity` children per node.
     func tree(arity: Int) -> [Point] {
         let layers = Self.layers(nodeCount: nodeCount, arity: arity)
         let across = columnsOfTree(layers, arity: arity)
-        let down = hasLabels ? rowsAboveLabels(layers, arity: arity) : rowsWithoutLabels(layers)
+        let down = rowsOfTree(layers, arity: arity)
         return zip(layers, down).flatMap { layer, row in
             layer.map { Point(column: across[$0], row: row) }
         }
@@ -38,68 +33,6 @@ extension ClusterLayout.Region {
         }
         return layers
     }
-
-    // MARK: Rows
-
-    /// Entry i is the row of layer i. In a deep tree, the rows that remain after an even division
-    /// go to the lower layers, whose links are the most crowded.
-    private func rowsWithoutLabels(_ layers: [Range<Int>]) -> [Int] {
-        let count = layers.count
-        let (step, spare) = lastStartRow.quotientAndRemainder(dividingBy: max(1, count - 1))
-        let isShallow = count <= Self.maxShallowLayers
-        let layersShareRows = step <= 0
-        if isShallow || layersShareRows {
-            return Self.evenly(count, over: startRowCount, prefersMargins: prefersMargins)
-        }
-
-        // Layers are `step` rows apart, and each of the last `spare` layers one row more. Five
-        // layers in 11 rows are at 0, 2, 4, 7 and 10.
-        let lastRegularLayer = count - 1 - spare
-        return (0..<count).map { layer in layer * step + max(0, layer - lastRegularLayer) }
-    }
-
-    /// Entry i is the row of layer i in a tree whose leaves have labels.
-    ///
-    /// The layers start without gaps. The spare rows are then handed out in the order of the steps
-    /// below, so that a low picture gets what matters most.
-    private func rowsAboveLabels(_ layers: [Range<Int>], arity: Int) -> [Int] {
-        let gapCount = layers.count - 1
-        var gaps = LayerGaps(
-            count: gapCount, spare: max(0, lastStartRow - gapCount * nodeSize.rows))
-
-        // 1. The forks, from the bottom up. In a deep tree, the root's fork waits for step 4,
-        //    because the root's links can also leave at its sides.
-        let isDeep = layers.count > Self.maxShallowLayers
-        for index in (0..<gapCount).dropFirst(isDeep ? 1 : 0).reversed() {
-            gaps.widen(index, toAtLeast: minForkRows)
-        }
-
-        // 2. The labels below the last layer.
-        gaps.setAside(LinkLabel.rows)
-
-        // 3. The last gap: one row of fork, and the labels of any leaves in the layer above it.
-        //    That layer has leaves only if the last layer is not full.
-        let nodesAboveLastLayer = layers[layers.count - 1].lowerBound
-        let nodeCountIfFull = arity * nodesAboveLastLayer + 1  // Their children, and the root.
-        let isLastLayerFull = nodeCount == nodeCountIfFull
-        let labelRows = isLastLayerFull ? 0 : LinkLabel.rows
-        gaps.widen(gapCount - 1, toAtLeast: labelRows + 1)
-
-        // 4. Taller forks.
-        gaps.growForks(upTo: Self.maxForkRows, labelRows: labelRows)
-
-        // The rows that are still left centre the tree.
-        var layerRows = [gaps.spare / 2]
-        for gap in gaps.heights {
-            layerRows.append(layerRows[layerRows.count - 1] + nodeSize.rows + gap)
-        }
-        return layerRows
-    }
-
-    /// The rows that a fork gets before the labels get any: two between tall nodes, otherwise one.
-    private var minForkRows: Int { nodeSize.rows > 1 ? 2 : 1 }
-    /// The most rows that a fork gets in a tree with labels.
-    private static let maxForkRows = 7
 
     // MARK: Columns
 
@@ -126,12 +59,16 @@ extension ClusterLayout.Region {
     /// Returns columns that keep the nodes apart and inside the picture, with parents as near to
     /// the middle of their children as that allows.
     private func squeezed(_ tree: TidyTree, _ layers: [Range<Int>], arity: Int) -> [Int] {
-        // The leaves start from their tidy positions, scaled so that the widest layer begins at
-        // column 0 and fits.
+        // The nodes start from their tidy positions, shifted so that the widest layer begins at
+        // column 0.
         let widest = layers.max { $0.count < $1.count } ?? 0..<1
         let origin = tree.positions[widest.lowerBound]
         let span = tree.positions[widest.upperBound - 1] - origin
-        let scale = min(Double(separation), Double(lastStartColumn) / span)
+
+        // A tidy distance of 1 needs `separation` columns. It gets fewer if the widest layer would
+        // not fit otherwise.
+        let scaleThatFillsPicture = Double(lastStartColumn) / span
+        let scale = min(Double(separation), scaleThatFillsPicture)
         var across = tree.positions.map { Int((($0 - origin) * scale).rounded()) }
 
         for layer in layers.reversed() {
@@ -156,43 +93,5 @@ extension ClusterLayout.Region {
             }
         }
         return across
-    }
-}
-
-/// The free rows between the layers of a tree, while the picture's spare rows are handed out.
-private struct LayerGaps {
-    /// Entry i is the number of free rows between layers i and i + 1.
-    private(set) var heights: [Int]
-    /// The rows that have not been handed out yet.
-    private(set) var spare: Int
-
-    init(count: Int, spare: Int) {
-        heights = [Int](repeating: 0, count: count)
-        self.spare = spare
-    }
-
-    /// Widens a gap to `wanted` rows, if it exists and the spare rows suffice.
-    mutating func widen(_ index: Int, toAtLeast wanted: Int) {
-        guard heights.indices.contains(index) else { return }
-        let extra = wanted - heights[index]
-        guard extra >= 0, extra <= spare else { return }
-        spare -= extra
-        heights[index] = wanted
-    }
-
-    /// Keeps `rows` spare rows out of the gaps, if there are that many.
-    mutating func setAside(_ rows: Int) { if spare >= rows { spare -= rows } }
-
-    /// Gives one spare row after another to the shortest fork, until all forks have `limit` rows.
-    /// In the last gap, `labelRows` do not count towards the fork.
-    mutating func growForks(upTo limit: Int, labelRows: Int) {
-        while spare > 0 {
-            var forks = heights
-            if !forks.isEmpty { forks[forks.count - 1] -= labelRows }
-            guard let shortest = forks.indices.min(by: { forks[$0] < forks[$1] }),
-                forks[shortest] < limit
-            else { return }
-            widen(shortest, toAtLeast: heights[shortest] + 1)
-        }
     }
 }

@@ -1,25 +1,29 @@
 /// The mapping between the nodes of a large tree and the cells that show them as patches of colour.
 ///
-/// Each level of the tree lies in a *band*, a block of rows. A *slot* is a place for a node in a
-/// level, counted from the left. Only the last level can have empty slots, at its right end. The
-/// slots are spread evenly over the band's columns, so that children are below their parents. If
-/// there are more slots than columns, they fill the band column by column:
+/// A *band* is a block of rows that shows one level of the tree, or several levels laid over each
+/// other in the same cells.
+///
+/// A *slot* is a place for a node in a level, counted from the left. Only the last level can have
+/// empty slots, at its right end. The slots of a level are spread evenly over the band's columns,
+/// so that children are below their parents. If there are more slots than columns, they fill the
+/// band column by column:
 ///
 /// ```
-/// 0 2 4 6    eight slots in a band of four columns and two rows
-/// 1 3 5 7
+/// row 0   0 2 4 6    eight slots in a band of four columns and two rows
+/// row 1   1 3 5 7
 /// ```
 ///
-/// A node takes either all columns of its slot, or only the middle one:
+/// The nodes of a band's deepest level fill their slots. Those of its other levels take only the
+/// middle column of theirs. In this band of a single row, the cell in column 2 shows both A and d:
 ///
 /// ```
-/// . . A . . . B .    A and B take the middle columns of their slots
-/// c c d d e e f f    c, d, e and f fill their slots
+/// column          0 1 2 3 4 5 6 7
+/// upper level     . . A . . . B .
+/// deepest level   c c d d e e f f
 /// ```
 ///
-/// The top levels are *forked*: they are drawn as a tree, with lines between them. Their nodes take
-/// the middle column. In the bands below, the deepest level of each band fills its slots, and any
-/// other level takes the middle columns, so that one cell can stand for both A and d.
+/// The top levels are an exception. They are *forked*: drawn as a tree, with lines between them.
+/// Each has a band to itself, but its nodes take only the middle column.
 extension TreeLevels: Territory {
     /// Returns the middle of the cells that show `node`.
     func middle(of node: Int) -> Point {
@@ -56,7 +60,7 @@ extension TreeLevels: Territory {
             let fillsSlots = !isForked && level == band.deepestLevel
             if fillsSlots { return candidates }
 
-            // Nodes that share a cell have the same middle column.
+            // The candidates share this cell, so the first one's middle column is that of all.
             let isMiddleColumn = middle(of: first).column == cell.column
             return isMiddleColumn ? candidates : nil
         }

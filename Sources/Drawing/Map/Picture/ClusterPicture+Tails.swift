@@ -3,14 +3,14 @@ import Engine
 /// The tails of messages in flight, and the numbers of their values: the `·7` of `──·7▶───`.
 ///
 /// Tails are drawn after all heads, into the cells that are still vacant. In `·7▶`, the 7 is in the
-/// `nearTail` cell and the dot in the `farTail` cell. An `index` is a position in `messages`, and a
-/// `ImportanceRank` is a message's importance.
+/// `nearTail` cell and the dot in the `farTail` cell. An `index` is a position in `messages`, and
+/// an `ImportanceRank` is a message's importance.
 extension ClusterPicture {
     /// True if the nodes are dots that forward to a mesh of peers, as in GossipSub. Among such
     /// dots, a tail without a line would look like one more node.
     private var omitsTails: Bool { layout.nodeSize == .dot && snapshot.hasMesh }
 
-    /// Draws the tail of a message and, unless it is redundant or one of many, its value's number.
+    /// Draws the tail of a message and, if the message is important enough, its value's number.
     mutating func drawTail(
         of index: Int, _ rank: ImportanceRank, at place: MessagePlace, style: Style
     ) {
@@ -41,10 +41,10 @@ extension ClusterPicture {
 
         // On a horizontal line, the number extends away from the head: `·12▶` or `◀12·`. On any
         // other line, it is centred across the line.
-        let isAlong = near.row == place.head.row
+        let isHorizontal = near.row == place.head.row
         let isLeftOfHead = near.column < place.head.column
         var firstColumn = near.column
-        if !isAlong {
+        if !isHorizontal {
             firstColumn -= digits.count / 2
         } else if isLeftOfHead {
             firstColumn -= digits.count - 1
@@ -54,7 +54,7 @@ extension ClusterPicture {
         let after = Point(column: firstColumn + digits.count, row: near.row)
 
         // Right beside a digit or a node's name, the number would read as a part of it.
-        let mayTouchNode = mayNumberTouchNode(value, isAlongLine: isAlong)
+        let mayTouchNode = mayNumberTouchNode(value, onHorizontalLine: isHorizontal)
         func wouldMerge(with cell: Point) -> Bool {
             let isNodeOrLabel = isCovered(cell)
             if isNodeOrLabel { return !mayTouchNode }
@@ -65,9 +65,9 @@ extension ClusterPicture {
         }
         for (digit, cell) in zip(digits, cells) { put(digit, at: cell, for: index) }
 
-        // The tail follows the number. That is in the far cell, unless a second digit has taken it.
+        // The tail goes in the far cell or, if a second digit has taken that, just past the number.
         var tail = place.farTail
-        if isAlong && digits.count > 1 { tail = isLeftOfHead ? before : after }
+        if isHorizontal && digits.count > 1 { tail = isLeftOfHead ? before : after }
         if let tail, isVacant(tail) {
             put(Cell(glyph: glyphs.tail, style: style), at: tail, for: index)
         }
@@ -76,7 +76,7 @@ extension ClusterPicture {
 
     /// Returns true if the number of `value` can stand right beside a node's box, and still be told
     /// from the name in it.
-    private func mayNumberTouchNode(_ value: ValueID, isAlongLine: Bool) -> Bool {
+    private func mayNumberTouchNode(_ value: ValueID, onHorizontalLine: Bool) -> Bool {
         // A name such as `n12` fills a narrow box up to its edge.
         let isBoxNarrow = layout.nodeSize.columns <= 3
         if isBoxNarrow { return false }
@@ -84,9 +84,11 @@ extension ClusterPicture {
         // A wide box of several rows is clearly a thing of its own.
         if layout.nodeSize.rows > 1 { return true }
 
-        // A box of one row needs colour to set it apart, and the nodes that have the value in focus
-        // (the one whose spread the picture shows) are filled with colour.
-        return isAlongLine && value == focusValue
+        // A box of one row stands out only if it is filled with colour, as are the nodes that have
+        // the value in focus (the one whose spread the picture shows). On a horizontal line, the
+        // box behind the number is taken to be the sender's, and the sender has `value`.
+        let isSenderFilled = value == focusValue
+        return onHorizontalLine && isSenderFilled
     }
 
     /// Returns the only value of a message; nil if it has several, or none that was broadcast.
