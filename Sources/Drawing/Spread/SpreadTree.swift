@@ -87,8 +87,8 @@ package struct SpreadTree: Equatable, Sendable {
     /// True if the cluster is too large to be drawn node by node.
     package var isLarge: Bool { nodeCount > SpreadLayout.maxNodeCount }
 
-    /// True if the cluster is large, and each row of its picture is a bar whose length shows the
-    /// number of nodes. With unequal hop times, the rows are histograms instead.
+    /// True if the cluster is large, and hops too wide to list become bars that show their
+    /// numbers of nodes. With unequal hop times, they become histograms instead.
     var isDrawnAsBars: Bool { isLarge && !hasUnequalHopTimes }
 
     /// The number of the deepest hop; 0 if the tree has only the origin.
