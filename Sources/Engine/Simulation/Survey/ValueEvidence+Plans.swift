@@ -1,17 +1,20 @@
-/// The evidence that the nodes' plans give on values that have not reached all nodes. A *plan* is a
-/// set of values that a node will send when a timer fires, such as its next batch.
+/// Finding signs in the nodes' plans that a value, which some nodes lack, will still spread. A
+/// *plan* is a set of values that a node will send when a timer fires, such as its next batch.
 ///
-/// Each such value has an entry with its *holders*, the nodes that have it, and its state. A plan
-/// can `raise` that state to `.waiting`, or to `.blocked` if a fault is in the way: a crash, a
-/// pause or a *cut* (blocked links).
+/// Each value has an entry with its *holders*, the nodes that have it, and a state. `raise` keeps
+/// the strongest state that any message or plan has suggested. From weakest to strongest:
 ///
-/// A plan may *skip* some peers for now. GossipSub, for example, offers values on a timer only to
-/// peers outside its *mesh*, a changing set of preferred peers.
+///     unknown     no sign so far
+///     blocked     a fault is in the way: a crash, a pause or a cut (blocked links)
+///     waiting     a timer will send it; a timer that repairs losses ranks below the others
+///     in flight   a message is carrying it
+///
+/// A plan may *skip* some peers. For example, GossipSub pushes values at once to its *mesh*, a
+/// changing set of preferred peers, and so its plan skips the peers that are now in the mesh.
 extension ValueEvidence {
     /// The nodes to which a plan may lead.
     private enum Destination {
-        /// The receivers cannot be listed, and so their links cannot be checked here. The survey
-        /// checks later whether faults cut the holders off from all other nodes.
+        /// The receivers cannot be listed, and so their links cannot be checked here.
         case unlisted
         case nodes([NodeID])
     }
@@ -32,14 +35,8 @@ extension ValueEvidence {
         }
     }
 
-    /// Adds the evidence of one plan of `node`. For each value, every receiver that lacks it leads
-    /// to one of three results:
-    ///
-    /// - A fault is in the way: the value is blocked.
-    /// - The plan skips that receiver for now: the value joins `valuesForSkippedPeers`.
-    /// - Otherwise the plan will bring it there: the value is waiting.
-    ///
-    /// Waiting is a stronger sign than blocked, so one open way outweighs any blocked ones.
+    /// Adds the evidence of one plan of `node`: each of its values is waiting if the way to some
+    /// receiver that lacks it is open, and blocked if faults are in the way.
     private func addPlan(_ plan: PlannedSend, of node: NodeID, isPaused: Bool) {
         let destination = destination(of: plan, at: node)
         let waiting = ValueState.waiting(for: plan.event)
@@ -55,8 +52,7 @@ extension ValueEvidence {
         }
 
         for index in plan.values.compactMap(entries.index(of:)) {
-            // This plan cannot improve on a value that is in flight, or already waits for the same
-            // event.
+            // A shortcut: at best, this plan raises the state to `waiting`.
             let knownState = entries[index].state
             if knownState == .inFlight || knownState == waiting { continue }
 
@@ -69,9 +65,11 @@ extension ValueEvidence {
                 if let obstacle = obstacle(towards: receiver) {
                     raise(index, to: .blocked(by: obstacle))
                 } else if plan.skippedPeers.contains(receiver) {
+                    // The plan may or may not still skip this peer when its timer fires. The
+                    // survey therefore reports such a value as unknown, and not as stopped.
                     _ = valuesForSkippedPeers.insert(entries[index].value)
                 } else {
-                    // No other receiver can give a stronger sign.
+                    // One open way is enough.
                     raise(index, to: waiting)
                     break
                 }
@@ -79,8 +77,8 @@ extension ValueEvidence {
         }
     }
 
-    /// Returns the nodes that may get the values of a `plan` of `node`. They include the peers that
-    /// the plan skips for now, since it may no longer skip them when its timer fires.
+    /// Returns the nodes that may get the values of a `plan` of `node`, including the peers that
+    /// it skips for now.
     private func destination(of plan: PlannedSend, at node: NodeID) -> Destination {
         if let receiver = plan.receiver { return .nodes([receiver]) }
 
@@ -95,7 +93,8 @@ extension ValueEvidence {
             return .unlisted
         }
 
-        // A skipped peer need not be a neighbour: a mesh also sends back over a one-way link.
+        // The skipped peers (GossipSub's mesh) may not all be neighbours: with a one-way link from
+        // A to B, B can have A in its mesh, although A is not among B's neighbours.
         return .nodes(simulation.links.neighbors(of: node) + plan.skippedPeers)
     }
 }

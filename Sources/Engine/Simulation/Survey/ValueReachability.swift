@@ -4,14 +4,12 @@
 ///
 /// There are two tests:
 ///
+/// - The *test of parts* is quick. Faults and the topology divide the cluster into `parts`, and a
+///   value can spread if some part has both holders and other nodes. Its no is certain. Its yes can
+///   be wrong if a link works in one direction only, or if a route leads through a paused or
+///   crashed node.
 /// - The *test of pairs* examines the pairs of nodes one by one. In a large cluster it is skipped,
 ///   and answers unknown.
-/// - The *test of parts* is quick. Faults and the topology divide the cluster into `parts`, and a
-///   value can spread if some part has both holders and other nodes.
-///
-/// A no from the parts is certain. A yes can be wrong, because they ignore the direction of links,
-/// and can overlook that a route leads through a paused or crashed node. For example, if the link
-/// A–B is *cut* (blocked by a fault) and C is down, A and B may count as one part, joined by C.
 final class ValueReachability {
     /// The answer to the question whether a value can get to another node.
     enum Answer {
@@ -26,6 +24,7 @@ final class ValueReachability {
     private let cluster: SimulatedCluster
     private let protocolInUse: BroadcastProtocol
     private let nodeCount: Int
+    /// True if a *cut*, a fault that blocks links, blocks them in one direction only.
     private let hasOneWayCut: Bool
 
     // The cached answers of `canPush`, `canRepair` and `isEnclosedByTopology`, by the holders.
@@ -33,10 +32,10 @@ final class ValueReachability {
     private var repairAnswers: [NodeSet: Bool] = [:]
     private var enclosureAnswers: [NodeSet: Bool] = [:]
 
-    /// The groups of nodes that faults or the topology separate from each other. A paused node is a
-    /// part of its own, and a node that is down is in none.
+    /// The groups of nodes that faults or the topology separate from each other. After the
+    /// grouping, each paused node becomes a part of its own, and nodes that are down are left out.
     private lazy var parts: [NodeSet] = cluster.simulation.liveComponents().map { NodeSet($0) }
-    /// The groups of nodes that have declared each other dead; nil if there are none.
+    /// The *split brain*: groups of nodes that have declared each other dead; nil if none have.
     private lazy var splitBrain: SplitBrain? = SplitBrain(in: cluster)
 
     init(in cluster: SimulatedCluster) {
@@ -48,6 +47,14 @@ final class ValueReachability {
             guard blocksLinks, let links = active.fault.links else { return false }
             return !links.isMutual
         }
+    }
+
+    /// True if there is both a cut and a paused or crashed node. The grouping into `parts` may then
+    /// have used a route through that node: with the link A–B cut and C down, it can join A and B
+    /// through C, and leave C out only afterwards.
+    private var mayPartsOverlookOutage: Bool {
+        cluster.simulation.outages.areAnyPausedOrDown
+            && !cluster.simulation.network.blockedLinks.isEmpty
     }
 
     // MARK: Sending
@@ -64,8 +71,10 @@ final class ValueReachability {
         }
     }
 
-    /// Answers whether a message of one of the `holders` can reach another node. Only a no is
-    /// certain; after a wrong yes, the survey reports a blocked value as waiting.
+    /// Answers whether a message of one of the `holders` can reach another node.
+    ///
+    /// A yes of the parts is not checked. The survey mainly asks about values that a node already
+    /// plans to send, and only a no makes it overrule that plan.
     func canPush(from holders: NodeSet) -> Answer {
         guard hasOneWayCut else { return Answer(hasMixedGroup(in: parts, holders: holders)) }
 
@@ -111,14 +120,9 @@ final class ValueReachability {
         if hasOneWayCut || hasOneWayLinks { return canAnyPairRepair(from: holders, by: repair) }
 
         guard hasMixedGroup(in: parts, holders: holders) else { return .no }
+        guard mayPartsOverlookOutage else { return .yes }
 
-        // The parts say yes, which is doubtful if there is both a cut and a paused or crashed node.
-        let isDoubtful =
-            cluster.simulation.outages.areAnyPausedOrDown
-            && !cluster.simulation.network.blockedLinks.isEmpty
-        guard isDoubtful else { return .yes }
-
-        // Ask the pairs. If they cannot tell, the yes of the parts stands.
+        // The yes of the parts is doubtful, so ask the pairs. If they cannot tell, it stands.
         let answerOfPairs = canAnyPairRepair(from: holders, by: repair)
         return answerOfPairs == .unknown ? .yes : answerOfPairs
     }
@@ -134,9 +138,8 @@ final class ValueReachability {
             return .unknown
         }
 
-        // The protocol memberlist exchanges over TCP, which needs both directions of the link.
-        let settings = cluster.nodes.all.first?.failureDetector?.gossipSettings
-        let needsConnection = settings?.pushPullCarriesValues == true
+        let needsConnection = exchangesValuesOverTCP
+
         // Some protocols push their values to a peer that does not answer their summary (a
         // version vector).
         let fallsBackToPush =
@@ -157,8 +160,16 @@ final class ValueReachability {
         }
     }
 
+    /// True if anti-entropy uses a TCP connection, which needs both directions of the link.
+    private var exchangesValuesOverTCP: Bool {
+        // The protocol memberlist exchanges its lists of members over TCP, in its "push/pull". With
+        // some settings, the values travel in that same exchange.
+        let memberlistSettings = cluster.nodes.all.first?.failureDetector?.gossipSettings
+        return memberlistSettings?.pushPullCarriesValues == true
+    }
+
     /// Returns the split brain that confines a value to its `holders`; nil if there is none, or if
-    /// the value can still spread within one of its sides.
+    /// the value can still spread within one of its groups (`sides`).
     func splitBrain(confining holders: NodeSet) -> SplitBrain? {
         guard let splitBrain else { return nil }
         return hasMixedGroup(in: splitBrain.sides, holders: holders) ? nil : splitBrain

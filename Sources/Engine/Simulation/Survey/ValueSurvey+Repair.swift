@@ -1,49 +1,43 @@
-/// The ways in which a protocol *repairs* losses, that is, recovers the values that nodes missed.
-enum RepairKind {
-    /// Periodic exchanges with random peers. This is the usual repair.
-    case antiEntropy
-    /// The protocol push-sum sends again in each of its rounds.
-    case pushSumRounds
-    /// The hub protocol repairs through the node that is its leader.
-    case hubLeader
-
-    /// Creates the kind of repair that `broadcastProtocol` uses; nil unless it repairs all losses.
-    init?(of broadcastProtocol: BroadcastProtocol) {
-        guard broadcastProtocol.hasFullLossRepair else { return nil }
-
-        // Two protocols have a repair of their own. Push-sum has a goal, an average to compute,
-        // and the hub has none.
-        if broadcastProtocol.traits.goal != nil {
-            self = .pushSumRounds
-        } else if broadcastProtocol.antiEntropy != nil {
-            self = .antiEntropy
-        } else {
-            self = .hubLeader
-        }
-    }
-}
-
-/// The state of a value that no message or scheduled send will spread, so that it depends on the
-/// repair. Its *holders* are the nodes that have it, and the *others* are those that lack it.
+/// Deciding the state of a value that some nodes lack, and that no message or planned send will
+/// spread. It then depends on the protocol's *repair*, which recovers the values that nodes missed.
+///
+/// The *holders* of the value are the nodes that have it, and the *others* are those that lack it.
+/// `reach` tells whether the holders can get through to the others under the present faults.
 extension ValueSurvey {
-    /// Returns the state of such a value: `.unknown` if the repair may or may not spread it, and
-    /// nil if the repair plays no part.
+    /// Returns the state of such a value: `.unknown` if it may or may not spread, and nil if the
+    /// repair plays no part, so that the survey's remaining rules decide.
     func stateUnderRepair(holders: NodeSet, others: NodeSet) -> ValueState? {
         guard let repair = RepairKind(of: protocolInUse), !holders.isEmpty else { return nil }
 
-        // In a *split brain*, the holders and the others have declared each other dead. No repair
-        // helps if they never reunite.
-        let splitBrain = reach.splitBrain(confining: holders)
-        if splitBrain?.reunion == .never, !evidence.hasUnforeseeableSends { return .splitBrain }
+        // Some nodes may send values without any sign beforehand, such as those of a protocol
+        // written in Python. The survey can then tell only whether a fault is in the way.
+        if evidence.hasUnforeseeableSends {
+            let isOutOfReach = reach.canRepair(from: holders, by: repair) == .no
+            if isOutOfReach, let fault = obstacle(before: others) { return .blocked(by: fault) }
+            return .unknown
+        }
+        return foreseenState(under: repair, holders: holders, others: others)
+    }
+
+    /// Returns the result of `stateUnderRepair` when there are no unforeseeable sends.
+    private func foreseenState(under repair: RepairKind, holders: NodeSet, others: NodeSet)
+        -> ValueState?
+    {
+        // In a *split brain*, the holders and the others have declared each other dead, and the
+        // repair needs their reunion first. Without a split brain, `reunion` is nil.
+        let reunion = reach.splitBrain(confining: holders)?.reunion
+        if reunion == .never { return .splitBrain }
 
         switch reach.canRepair(from: holders, by: repair) {
         case .yes:
-            if isUnpredictable(repair, holders: holders) { return .unknown }
-            if let splitBrain { return stateAwaiting(splitBrain.reunion) }
-            return stateAwaitingTimer(of: repair)
+            if isUnpredictable(repair, holders: holders) || reunion == .byChance { return .unknown }
+            return .waiting(for: reunion == .byTimer ? .rejoin : nextTurn(of: repair))
 
         case .no:
-            if let obstacle = obstacle(before: others) { return .blocked(by: obstacle) }
+            if let fault = obstacle(before: others) { return .blocked(by: fault) }
+
+            // No fault is active. The remaining rules may declare the value stopped, a verdict that
+            // is withheld if the repair is unpredictable.
             return isUnpredictable(repair, holders: holders) ? .unknown : nil
 
         case .unknown:
@@ -51,27 +45,16 @@ extension ValueSurvey {
         }
     }
 
-    /// Returns the state of a value that can be repaired only after the `reunion` of a split brain.
-    private func stateAwaiting(_ reunion: SplitBrain.Reunion) -> ValueState {
-        switch reunion {
-        case .byTimer: .waiting(for: .rejoin)
-        case .byChance: .unknown
-        case .never: .splitBrain
-        }
-    }
-
-    /// Returns the state of a value that waits for the next turn of the `repair`. That turn is
-    /// called a round if the protocol has no other way to spread values.
-    private func stateAwaitingTimer(of repair: RepairKind) -> ValueState {
+    /// Returns the event by which reports name the next turn of the `repair`.
+    private func nextTurn(of repair: RepairKind) -> AwaitedEvent {
+        // A repair that is the only way to spread values has "rounds". Any other repair, even the
+        // hub's, is shown to the user as "anti-entropy".
         let spreadsOnlyByRepair = protocolInUse.rule.sendsNothing || repair == .pushSumRounds
-        return .waiting(for: spreadsOnlyByRepair ? .round : .antiEntropy)
+        return spreadsOnlyByRepair ? .round : .antiEntropy
     }
 
-    /// Returns true if the survey cannot tell what the nodes will send, or whether the `repair`
-    /// will ever send again.
+    /// Returns true if the survey cannot tell whether the `repair` will ever send the value.
     private func isUnpredictable(_ repair: RepairKind, holders: NodeSet) -> Bool {
-        if evidence.hasUnforeseeableSends { return true }
-
         switch repair {
         case .antiEntropy:
             // Its timer never stops.
@@ -91,6 +74,32 @@ extension ValueSurvey {
             let needsAnnouncements = protocolInUse.announcesRestarts
             let omitsAnnouncements = simulation.initialScenario.hasLegacyRestarts
             return needsAnnouncements && omitsAnnouncements && simulation.workCounts.crashCount > 0
+        }
+    }
+}
+
+/// The ways in which a protocol recovers the values that nodes missed.
+enum RepairKind {
+    /// Periodic exchanges with random peers. This is the usual repair.
+    case antiEntropy
+    /// The protocol push-sum sends again in each of its rounds.
+    case pushSumRounds
+    /// The hub protocol repairs through the node that is its leader.
+    case hubLeader
+
+    /// Creates the kind of repair that `broadcastProtocol` uses; nil unless it repairs all losses.
+    init?(of broadcastProtocol: BroadcastProtocol) {
+        guard broadcastProtocol.hasFullLossRepair else { return nil }
+
+        // A full repair is either anti-entropy or built into the protocol. Two protocols have one
+        // built in: push-sum, whose `goal` is to compute an average, and the hub.
+        let isPushSum = broadcastProtocol.traits.goal != nil
+        if isPushSum {
+            self = .pushSumRounds
+        } else if broadcastProtocol.antiEntropy != nil {
+            self = .antiEntropy
+        } else {
+            self = .hubLeader
         }
     }
 }
