@@ -4,28 +4,34 @@ import Formats
 
 /// Finding the value that the map follows after a change: its `Demonstration`.
 ///
-/// A new topology or a partition is visible only when a value spreads through it. The map follows
-/// the user's latest broadcast since the change. The dashboard may add a broadcast to the user's
-/// change, at the same instant; that one counts as the user's. Without a broadcast, the map follows
-/// the first value since the change or, after a partition has healed, a value from before.
+/// A new topology or a partition is visible only when a value spreads through it. So the dashboard
+/// usually broadcasts a value at the instant of the change, and the user may broadcast more later.
+/// The map follows the latest of these broadcasts. If there is none, it follows another value:
 ///
-/// If the demonstration has a `readingTime`, playback pauses for that long once the value has
-/// spread. While it `isBeingRepaired`, after a healing, playback may fast-forward.
+///     change          value if there is no broadcast
+///     topology        the clients' next value at the node from which spreading is slowest
+///     healing         a value from before the healing, which is now being repaired
+///     anything else   the clients' next value
+///
+/// A demonstration's `start` is the time of its command: the broadcast, or else the change. If it
+/// has a `readingTime`, playback pauses for that long once the value has spread.
 extension ChangeDetector {
-    /// Returns the value that shows the `change` of the latest command, or that the user has
-    /// broadcast since; nil if there is none.
+    /// Returns the demonstration of the latest `change` or, if that is nil, of a broadcast alone.
+    /// Returns nil if there is nothing to follow.
     func demonstration(of change: LatestChange?) -> Demonstration? {
-        guard state.mode.traits.mayBroadcastOrStartNewRun else { return nil }
+        // In a lesson or a race, the dashboard does not show the effect of a command by itself.
+        let modeHasDemonstrations = state.mode.traits.mayBroadcastOrStartNewRun
+        guard modeHasDemonstrations else { return nil }
 
         var shown: Demonstration?
         if let change {
             shown = demonstrationByKind(of: change)
         } else {
-            shown = latestBroadcast ?? openingDemonstration
+            shown = demonstrationOfLatestBroadcast() ?? demonstrationOfOpening()
         }
 
-        // If the nodes also do other work, such as detecting failures, the value is not all there
-        // is to watch. A pause would interrupt that work, and a fast-forward would rush past it.
+        // If the nodes also do other work, such as detecting failures, playback must neither pause
+        // for the value nor fast-forward through its repair.
         if doesMoreThanSpreadValues {
             shown?.readingTime = nil
             shown?.isBeingRepaired = false
@@ -33,57 +39,47 @@ extension ChangeDetector {
         return shown
     }
 
-    /// Returns the demonstration that suits the kind of `change`; nil if a healing has no value to
-    /// repair, and the user has broadcast none.
+    /// Returns the demonstration of `change`, as in the table above; nil for a healing with neither
+    /// a broadcast nor a value to repair.
     private func demonstrationByKind(of change: LatestChange) -> Demonstration? {
-        let start = change.id.start
+        let changeTime = change.id.start
+        let broadcast = demonstrationOfLatestBroadcast()
+
+        // A broadcast that the user has made later is simply followed, without a pause.
+        if let broadcast, broadcast.start != changeTime { return broadcast }
 
         switch change.kind {
         case .topology(let topologies):
-            return topologyDemonstration(of: change, slowestOrigin: topologies.origin)
+            let slowestOrigin = topologies.origin
+            var shown =
+                broadcast ?? demonstrationOfFirstValue(since: changeTime, from: slowestOrigin)
+
+            // Playback pauses for a wholly new topology, but not for an edit such as an added link.
+            if change.difference.replacesTopology {
+                shown.readingTime = Demonstration.floodReadingTime
+            }
+            return shown
+
         case .partition:
-            return partitionDemonstration(at: start)
+            if let broadcast { return pausingAtCut(broadcast) }
+            return demonstrationOfFirstValue(since: changeTime, from: nil)
+
         case .healing(let healing):
-            if let broadcast = latestBroadcast { return broadcast }
+            if let broadcast { return broadcast }
             guard let value = healing.exampleValue else { return nil }
-            return repairDemonstration(of: healing, with: value, at: start)
+            return repairDemonstration(of: healing, with: value, at: changeTime)
+
         case .batching, .settings:
-            return latestBroadcast ?? firstValue(since: start, from: nil)
+            return broadcast ?? demonstrationOfFirstValue(since: changeTime, from: nil)
         }
     }
 
-    /// Returns the demonstration of a new topology. `slowestOrigin` is the node from which a value
-    /// takes longest to spread, in the old or the new topology.
-    private func topologyDemonstration(of change: LatestChange, slowestOrigin: NodeID?)
-        -> Demonstration
-    {
-        let start = change.id.start
-        var shown = latestBroadcast ?? firstValue(since: start, from: slowestOrigin)
-
-        // Playback pauses for a wholly new topology, but not for an edit such as an added link.
-        let beganWithChange = shown.start == start
-        if beganWithChange, change.difference.replacesTopology {
-            shown.readingTime = Demonstration.floodReadingTime
-        }
-        return shown
-    }
-
-    /// Returns the demonstration of a partition that began at `start`.
-    private func partitionDemonstration(at start: Instant) -> Demonstration {
-        guard var shown = latestBroadcast else { return firstValue(since: start, from: nil) }
-
-        let beganWithChange = shown.start == start
-        guard beganWithChange else { return shown }
-
-        // Playback pauses once this value has spread as far as the partition allows.
+    /// Returns `broadcast` with a pause once its value has spread as far as the partition allows.
+    private func pausingAtCut(_ broadcast: Demonstration) -> Demonstration {
+        var shown = broadcast
         shown.readingTime = Demonstration.partitionReadingTime
         if let value = shown.value { shown.hasSpreadUpToCut = hasStoppedSpreading(value) }
         return shown
-    }
-
-    /// Returns the demonstration of the first value since `start`, from `origin` unless it is nil.
-    private func firstValue(since start: Instant, from origin: NodeID?) -> Demonstration {
-        Demonstration(start: start, value: values(since: start, from: origin).first)
     }
 
     /// Returns true if `value` is no longer spreading, whether or not it has reached all nodes.
@@ -91,34 +87,22 @@ extension ChangeDetector {
         run.backlog(of: value.index..<value.index + 1, in: snapshot).spreadingValueCount == 0
     }
 
-    // MARK: Broadcasts
+    // MARK: Finding the value
 
-    /// The demonstration with which the dashboard opens: the run's first value floods a grid from
-    /// its corner, in slow motion. Nil for any other opening, or once another command has followed.
-    private var openingDemonstration: Demonstration? {
-        let isSlowMotion = !state.clock.speed.isAtLeastRealTime
-        guard commands.count == 1, isSlowMotion, opensWithCornerBroadcast else { return nil }
-
-        return Demonstration(
-            start: .zero, value: ValueID(0), readingTime: Demonstration.floodReadingTime)
+    /// Returns the demonstration of the first value since `start`, from `origin` unless that is
+    /// nil. Its `value` is nil until such a value has begun.
+    private func demonstrationOfFirstValue(since start: Instant, from origin: NodeID?)
+        -> Demonstration
+    {
+        Demonstration(start: start, value: values(since: start, from: origin).first)
     }
 
-    /// True if the run's first command is the dashboard's broadcast from the corner of a grid.
-    private var opensWithCornerBroadcast: Bool {
-        // The dashboard opens with the scenario's default broadcast, except that on a plain grid it
-        // moves the origin to the corner.
-        let defaultBroadcast = run.scenario.firstBroadcast
-        let dashboardBroadcast = run.scenario.firstBroadcastOnDashboard
-        let isMovedToCorner = dashboardBroadcast != defaultBroadcast
-        return isMovedToCorner && commands.first?.liveCommand == dashboardBroadcast
-    }
-
-    /// The value of the user's latest broadcast; nil if there was none since the last
+    /// Returns the demonstration of the latest broadcast; nil if there was none since the last
     /// *intervention*, which is a new setting, a fault, or the end of a fault.
     ///
-    /// Every broadcast counts as the user's (`isByUser`), except the run's opening broadcast and
-    /// those scripted by a lesson or a race.
-    private var latestBroadcast: Demonstration? {
+    /// The broadcast that the dashboard adds to a change counts as the user's (`isByUser`). The
+    /// run's opening broadcast and scripted broadcasts do not, and are ignored.
+    private func demonstrationOfLatestBroadcast() -> Demonstration? {
         let laterCommands = commands.dropFirst(commandSummary.lastIntervention.commandCount)
         for entry in laterCommands.reversed() {
             guard case .broadcast(let origin) = entry.liveCommand, cluster.isByUser(entry) else {
@@ -150,5 +134,26 @@ extension ChangeDetector {
         return snapshot.recentValues.filter { spread in
             spread.acceptedAt >= start && (origin == nil || spread.origin == origin)
         }.map(\.value)
+    }
+
+    // MARK: The opening
+
+    /// Returns the demonstration with which the dashboard opens: the run's first value floods a
+    /// grid from its corner, in slow motion. Nil for any other opening, or after a second command.
+    private func demonstrationOfOpening() -> Demonstration? {
+        let isSlowMotion = !state.clock.speed.isAtLeastRealTime
+        guard commands.count == 1, isSlowMotion, let cornerBroadcast,
+            commands.first?.liveCommand == cornerBroadcast
+        else { return nil }
+
+        return Demonstration(
+            start: .zero, value: ValueID(0), readingTime: Demonstration.floodReadingTime)
+    }
+
+    /// The broadcast from a grid's corner, which the dashboard makes in place of the scenario's
+    /// ordinary `firstBroadcast`; nil if it keeps the ordinary one.
+    private var cornerBroadcast: LiveCommand? {
+        let broadcast = run.scenario.firstBroadcastOnDashboard
+        return broadcast == run.scenario.firstBroadcast ? nil : broadcast
     }
 }

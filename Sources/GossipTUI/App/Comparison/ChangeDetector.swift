@@ -6,18 +6,9 @@ import Formats
 ///
 /// The screen shows the effect of that change in two ways. A *comparison* has the latencies with
 /// and without the change. A `Demonstration` is a value that the map follows. The detector chooses
-/// the change and the value, and returns them as its `findings`. It is created again for each
-/// update of the state.
+/// both, and returns them as its `findings`. It is created again for each update of the state.
 ///
-/// A comparison stays until the user closes it, or until the next *intervention*: a new setting, a
-/// fault, or the end of a fault. The comparison of a setting also ends when the clients' load
-/// changes. A setting that was changed during a fault is compared again after that fault:
-///
-///     what happens                             what is compared
-///     `partition`                              the partition
-///     `topology heap`                          the topology
-///     `heal`                                   the healing
-///     the repair ends, and a new value begins  the topology again
+/// It starts from the last *intervention*: a new setting, a fault, or the end of a fault.
 struct ChangeDetector {
     @Indirect private(set) var cluster: ClusterRun
     @Indirect private(set) var snapshot: ClusterSnapshot
@@ -51,16 +42,15 @@ struct ChangeDetector {
     // MARK: Findings
 
     /// The change to compare, and the value for the map to follow.
+    ///
+    /// The map demonstrates the `latestChange`. The comparison is usually of that change too, but
+    /// after a fault it may return to a setting that was changed during the fault.
     var findings: (change: LatestChange?, demonstration: Demonstration?) {
         let latest = latestChange
         let demonstration = demonstration(of: latest)
-
-        // If the user has closed the latest comparison, no earlier one takes its place.
-        if isClosed(latest) { return (nil, demonstration) }
-
         let isMapShowingRepair = demonstration?.isBeingRepaired ?? false
-        let chosen = chooseComparison(latest: latest, isMapShowingRepair: isMapShowingRepair)
-        return (isClosed(chosen) ? nil : chosen, demonstration)
+        let compared = changeToCompare(latest: latest, isMapShowingRepair: isMapShowingRepair)
+        return (compared, demonstration)
     }
 
     /// The change that the last intervention has made: new settings, a partition or a healing. Nil
@@ -72,70 +62,6 @@ struct ChangeDetector {
         case .cutOrHealing: return partitionOrHealing(madeBy: intervention)
         case .otherFault: return nil
         }
-    }
-
-    /// Returns the change to compare. That is usually the `latest`, but the end of a fault brings
-    /// back the settings that were changed during it.
-    private func chooseComparison(latest: LatestChange?, isMapShowingRepair: Bool) -> LatestChange?
-    {
-        switch commandSummary.lastIntervention.kind {
-        case .settings:
-            return latest
-        case .otherFault:
-            return settingsUnlessFaultBeganSince
-        case .cutOrHealing:
-            // Links that are cut or healed without a partition count like any other fault.
-            guard let partitionOrHealing = latest else { return settingsUnlessFaultBeganSince }
-
-            // A healing stays for as long as the map shows its repair.
-            if !isMapShowingRepair, let settings = settingsToResume(after: partitionOrHealing) {
-                return settings
-            }
-            return isPlainPlayground ? partitionOrHealing : nil
-        }
-    }
-
-    /// Returns true if the user has closed the comparison of `change`.
-    private func isClosed(_ change: LatestChange?) -> Bool {
-        guard let change else { return false }
-        return change.id == cluster.comparisonRunner.facts.closedChange
-    }
-
-    // MARK: Settings that were changed during a fault
-
-    /// The latest change of settings; nil if a fault has begun since then.
-    ///
-    ///     crash, new topology, restart    the topology
-    ///     new topology, crash             nil: the crash has ended the comparison
-    ///     new topology, crash, restart    still nil
-    private var settingsUnlessFaultBeganSince: LatestChange? {
-        guard commandSummary.latestSettingChange != nil, !commandSummary.hasFaultSinceSetting
-        else { return nil }
-        return settingsToCompare
-    }
-
-    /// Returns the settings that were changed during the partition; nil if there are none. Also nil
-    /// until it has healed, the values from before have stopped moving, and a new value has begun.
-    private func settingsToResume(after partitionOrHealing: LatestChange) -> LatestChange? {
-        guard wasSettingChangedDuringPartition, let healing = partitionOrHealing.healing,
-            let valueCountAtHealing = run.latestPartition?.valueCountAtHealing
-        else { return nil }
-
-        let haveOldValuesStopped = healing.incompleteOldValues.allSatisfy(\.state.hasStopped)
-        let hasNewValue = snapshot.valueCount > valueCountAtHealing
-        return haveOldValuesStopped && hasNewValue ? settingsToCompare : nil
-    }
-
-    /// True if the latest partition had already begun at the latest change of a setting.
-    private var wasSettingChangedDuringPartition: Bool {
-        guard let settingChange = commandSummary.latestSettingChange,
-            let partitionStart = run.latestPartition?.periodSinceCut.start
-        else { return false }
-
-        // The times alone cannot tell, because commands share one time while the clock is paused.
-        let isLaterInTime = settingChange.start > partitionStart
-        let isLaterInCommandOrder = !commandSummary.hasFaultSinceSetting
-        return isLaterInTime || isLaterInCommandOrder
     }
 
     // MARK: The kind of cluster

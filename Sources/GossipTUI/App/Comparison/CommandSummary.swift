@@ -6,7 +6,9 @@ import Engine
 /// After the commands `topology heap`, `partition` and `heal`, the last intervention is the
 /// healing, and the latest change of a setting is the new topology.
 ///
-/// The screen compares a new setting with a *baseline*: the same run with that change undone.
+/// The *settings* are the topology, the network and the protocol. Three other changes do not count
+/// as settings: the clients' load, the options for random faults, and adding *anti-entropy* (the
+/// periodic repair of losses) to a protocol that already spreads values.
 struct CommandSummary {
     /// A command, or a group of simultaneous commands, that changes a setting, or that starts or
     /// ends a fault.
@@ -32,8 +34,8 @@ struct CommandSummary {
     private(set) var lastIntervention = Intervention(kind: .settings, commandCount: 0)
     /// The latest change of a setting; nil if there is none, or if its comparison has ended.
     private(set) var latestSettingChange: SettingChange?
-    /// The latest time at which a command switched on anti-entropy, the periodic repair of losses;
-    /// zero if none has. Latencies from before that time are not comparable with later ones.
+    /// The latest time at which a command switched on anti-entropy; zero if none has. Latencies
+    /// from before that time are not comparable with later ones.
     private(set) var antiEntropyStart = Instant.zero
     /// The number of commands up to and including the latest command that started a fault.
     private var commandCountAtLatestFault = 0
@@ -108,8 +110,8 @@ struct CommandSummary {
         }
     }
 
-    /// Returns true if the step from `previous` to `present`, which changes no setting, makes it
-    /// unfair to go on comparing `latestSettingChange`.
+    /// Returns true if a new load or added anti-entropy, in the step from `previous` to `present`,
+    /// makes it unfair to go on comparing `latestSettingChange`.
     private func endsComparison(from previous: Scenario, to present: Scenario) -> Bool {
         guard let latestSettingChange else { return false }
 
@@ -118,13 +120,22 @@ struct CommandSummary {
         let hasActiveClients = present.workload.rate > 0
         if hasActiveClients, present.workload != previous.workload { return true }
 
-        // New anti-entropy is fair if the baseline gets it too, which requires that both spread
-        // values by the same rule. After a change from `flood` to `hub`, only `hub` would get it,
-        // and the repairs would look like a merit of `hub`.
-        guard present.hasGainedAntiEntropy(since: previous) else { return false }
-        let baselineGetsItToo = latestSettingChange.difference(in: present)
-            .addsAntiEntropyToSameRule
-        return !baselineGetsItToo
+        // If only the new setting had anti-entropy, it would get the credit for the repairs.
+        return present.hasGainedAntiEntropy(since: previous)
+            && !latestSettingChange.baselineSharesAntiEntropy(of: present)
+    }
+}
+
+extension SettingChange {
+    /// Returns true if the *baseline*, with which this change is compared, gets the anti-entropy
+    /// that `present` has gained.
+    ///
+    /// The baseline is `present` with the settings from before this change, including the whole old
+    /// protocol. That protocol is given the anti-entropy only if it spreads values by the same rule
+    /// as the present one: after a new topology, but not after a change from `flood` to `hub`.
+    fileprivate func baselineSharesAntiEntropy(of present: Scenario) -> Bool {
+        let differenceFromBaseline = difference(in: present)
+        return differenceFromBaseline.addsAntiEntropyToSameRule
     }
 }
 
@@ -137,11 +148,8 @@ extension Scenario {
 
 extension LiveChange {
     /// Returns true if this changes a setting of `scenario`: its topology, network or protocol.
-    ///
-    /// A new load from the clients does not count. Nor do the two changes across which the run
-    /// keeps its statistics: new options for random faults, and anti-entropy that is merely added
-    /// to a protocol that already spreads values.
     fileprivate func countsAsSetting(in scenario: Scenario) -> Bool {
+        // A run restarts its statistics for exactly two kinds of change: a setting, and the load.
         !changesLoad && restartsStatistics(in: scenario)
     }
 }
