@@ -1,9 +1,14 @@
 /// A Plumtree node, with one epidemic broadcast tree per origin.
 ///
-/// Values are pushed eagerly along their origin's tree. The other links are lazy: they carry only
-/// announcements (`IHave`), from which a node notices that the tree is broken and grafts a link
-/// onto it. A tree starts as a flood, and a node that receives a duplicate prunes the link that
-/// brought it. A tree is identified by its root, which is the origin of its values.
+/// A tree is identified by its *root*, the origin of its values. For each tree, a node divides its
+/// neighbours into *eager* peers, to which it pushes values, and *lazy* peers, to which it only
+/// announces them (`IHave`). At first all peers are eager, so a tree starts as a flood.
+///
+/// Each direction of a link is eager or lazy on its own, and the sender keeps that state. The
+/// receiver changes it with a message:
+///
+///     prune    "only announce to me"    sent when a duplicate arrives
+///     graft    "push to me again"       sent when an announced value does not arrive in time
 ///
 /// Once its tree has formed, a value costs n-1 messages in a cluster of n nodes, plus an
 /// announcement each way on every lazy link. Links must be bidirectional. A lost announcement is
@@ -22,8 +27,7 @@ struct PlumtreeNode: DisseminationStrategy {
     /// The neighbours that get only announcements of values, by the root of their tree.
     private var lazyPeers: [NodeID: NodeSet] = [:]
     /// The node's parent in the tree of each root: the neighbour that brought the root's first
-    /// value, or was grafted last. The node never prunes its parent. Otherwise two values that
-    /// arrive over two links in opposite orders could make the node prune both links.
+    /// value, or to which the node last sent a graft.
     private var parents: [NodeID: NodeID] = [:]
     /// The neighbour that delivered the latest new value of each root.
     private var latestSenders: [NodeID: NodeID] = [:]
@@ -65,9 +69,9 @@ struct PlumtreeNode: DisseminationStrategy {
     private enum Verb {
         /// Carries values, and announces the named values.
         static let push = "push"
-        /// Adds the link to the trees of the named values, and requests those values.
+        /// Requests the named values, and asks the receiver to push in their trees from now on.
         static let graft = "graft"
-        /// Removes the link from some trees. It has no values, and its numbers are their roots.
+        /// Asks the receiver to stop pushing in some trees. It has no values, only their roots.
         static let prune = "prune"
     }
 
@@ -80,8 +84,8 @@ struct PlumtreeNode: DisseminationStrategy {
         graftTimeout = broadcastProtocol.rule.graftTimeout ?? .zero
     }
 
-    /// Returns the values that the node will forward at `event`, and those that it will fetch for
-    /// itself by a graft.
+    /// Returns the values that the node will forward at `event`, such as its next batch, and the
+    /// announced values, which a graft will bring to the node itself.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
         let graft = AwaitedEvent(noun: "a graft", isRepair: true)
         return [
@@ -118,7 +122,7 @@ struct PlumtreeNode: DisseminationStrategy {
     }
 
     /// Sends each neighbour one message with the pending values that did not come from it. A value
-    /// is carried if the link is in its tree, and is otherwise only announced.
+    /// is only announced if the neighbour is a lazy peer in its tree, and is otherwise carried.
     mutating func flush(on host: inout some NodeHost) {
         for neighbor in host.neighbors {
             var eager: [RootedValue] = []
@@ -170,14 +174,14 @@ struct PlumtreeNode: DisseminationStrategy {
             receivePushed(zip(values, roots).map(RootedValue.init), from: source, on: &host)
             receiveAnnounced(namedWithRoots.map(RootedValue.init), from: source, on: &host)
         case Verb.prune:
-            for root in roots { lazyPeers[root, default: NodeSet()].insert(source) }
+            receivePrune(inTreesOf: roots, from: source)
         case Verb.graft:
             receiveGraft(for: namedWithRoots.map(RootedValue.init), from: source, on: &host)
         default: learnAndTake(values, from: source, on: &host)
         }
     }
 
-    /// Queues the pushed values that are new, and prunes a link from the tree of each duplicate.
+    /// Queues the pushed values that are new, and sends prunes for the duplicates.
     private mutating func receivePushed(
         _ pushed: [RootedValue], from source: NodeID, on host: inout some NodeHost
     ) {
@@ -202,14 +206,17 @@ struct PlumtreeNode: DisseminationStrategy {
         }
     }
 
-    /// Returns the neighbour whose link a duplicate shows to be redundant; nil if there is none.
+    /// Returns the neighbour that should stop pushing to this node; nil if there is none.
+    ///
+    /// That is usually the `sender` of the duplicate, but never the parent. If neighbour Q delivers
+    /// a value first and the parent's copy is the duplicate, Q is pruned although it was faster.
+    /// Otherwise one value could prune the parent and the next Q, and neither would push any more.
     private func neighborToPrune(inTreeOf root: NodeID, afterDuplicateFrom sender: NodeID)
         -> NodeID?
     {
         guard sender == parents[root] else { return sender }
 
-        // The link to the parent must stay, so prune the link that has overtaken it. That is taken
-        // to be the link that brought the latest new value, unless the parent brought that too.
+        // The node does not record who delivered each value, so it takes the latest sender for Q.
         let latestSender = latestSenders[root]
         return latestSender == sender ? nil : latestSender
     }
@@ -228,7 +235,12 @@ struct PlumtreeNode: DisseminationStrategy {
         if !isTimerSet { host.set(firstStrategyTimer, at: announcements.first?.deadline) }
     }
 
-    /// Puts the link to `source` back into the trees of the `wanted` values, and sends the values.
+    /// Makes `source` a lazy peer in the trees of `roots`.
+    private mutating func receivePrune(inTreesOf roots: [NodeID], from source: NodeID) {
+        for root in roots { lazyPeers[root, default: NodeSet()].insert(source) }
+    }
+
+    /// Makes `source` an eager peer in the trees of the `wanted` values, and sends it the values.
     private mutating func receiveGraft(
         for wanted: [RootedValue], from source: NodeID, on host: inout some NodeHost
     ) {
@@ -239,8 +251,8 @@ struct PlumtreeNode: DisseminationStrategy {
 
     // MARK: Grafting
 
-    /// Grafts a link for each announced value that is overdue. One holder is asked at a time; the
-    /// next is asked after another time-out.
+    /// Sends a graft for each announced value that is overdue. If several announcements of a value
+    /// are due, the first holder is asked now, and the next after another time-out.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         let due = announcements.prefix { $0.deadline <= host.now }
         announcements.removeFirst(due.count)

@@ -35,13 +35,13 @@ package struct ChallengeRules: Sendable {
     package func verdict(on run: ChallengeEvidence) -> ChallengeVerdict {
         let setupGaps: [Gap] = gapsInClusterAndLoad(of: run.scenario) + gapsInFaults(of: run)
         let changeGaps: [Gap] = run.disturbances.hasChanges ? [.settingsChanged] : []
-        let timeGaps = gapsInTime(of: run.scenario)
+        let timeGaps = gapsInTime(of: run.scenario)  // in the duration and the final quiet time
 
-        // The limits mean nothing for another setup. Other gaps do not excuse a run: one that is
-        // unfinished or too short still fails if it exceeds a limit. After a change of settings,
-        // `run` offers no metric that mixes the old and the new settings.
+        // The limits apply only to the required setup. With that setup, even a run that is
+        // unfinished or too short fails if it exceeds one.
+        let hasRequiredSetup = setupGaps.isEmpty && !run.hasOtherOptions
         var limitFindings = Findings()
-        if let limits, setupGaps.isEmpty, !run.hasOtherOptions {
+        if let limits, hasRequiredSetup {
             limitFindings = check(limits, in: run, hasRequiredTimes: timeGaps.isEmpty)
         }
 
@@ -58,18 +58,16 @@ package struct ChallengeRules: Sendable {
     private func check(_ limits: ChallengeLimits, in run: ChallengeEvidence, hasRequiredTimes: Bool)
         -> Findings
     {
-        // Periodic messages go on in the quiet time at the end of a run, and weigh more in a
-        // shorter run. So the final messages per operation are comparable only with the required
-        // times. An unfinished run has not completed that quiet time, and is judged as it stands.
-        let isCostComparable = hasRequiredTimes || run.isUnfinished
         func comparableValue(of metric: Metric) -> Double? {
-            isCostComparable || metric.isTime ? run.metricValue(metric) : nil
+            let isComparable =
+                metric.isTime || isCostComparable(in: run, hasRequiredTimes: hasRequiredTimes)
+            return isComparable ? run.metricValue(metric) : nil
         }
         let excesses = limits.excesses(measuring: comparableValue)
         let certainExcesses = excesses.filter { !run.busyMachineMayExplain($0) }
         var findings = Findings(failures: certainExcesses.map { .excess($0) })
 
-        // On a busy machine, real nodes run late. That can cause an excess, or hide one.
+        // On a busy machine, real (not simulated) nodes run late. That can cause or hide an excess.
         if let lateness = run.lateness {
             let excused = excesses.filter { !certainExcesses.contains($0) }
             let doubtful = doubtfulMetrics(
@@ -81,9 +79,19 @@ package struct ChallengeRules: Sendable {
             }
         }
 
+        // For example, all metrics of a finished run are nil if its settings were changed.
         let lacksMetric = limits.bounds.contains { run.metricValue($0.metric) == nil }
         if lacksMetric { findings.gaps.append(.unmeasured) }
         return findings
+    }
+
+    /// Returns true if the cost of `run`, its messages per operation, may be held against a limit.
+    ///
+    /// A run ends with a quiet time, in which periodic messages go on without any operations. They
+    /// inflate the final cost, the more so the shorter the run. So a finished run must have the
+    /// required times. An unfinished run is judged by its cost so far, before that full inflation.
+    private func isCostComparable(in run: ChallengeEvidence, hasRequiredTimes: Bool) -> Bool {
+        hasRequiredTimes || run.isUnfinished
     }
 
     /// Returns the metrics that have kept their limits, but perhaps only thanks to `lateness`, the
@@ -103,13 +111,14 @@ package struct ChallengeRules: Sendable {
     }
 }
 
-/// The two kinds of `gaps` that the evidence brings along, because its scenario does not show them.
 extension ChallengeEvidence {
     /// True if the run has not reached its end.
     fileprivate var isUnfinished: Bool { gaps.contains(.unfinished) }
 
-    /// True if a test of real nodes was started with other options than the challenge's.
-    fileprivate var hasOtherOptions: Bool { gaps.contains { $0 != .unfinished } }
+    /// True if a command-line option, such as the latency, differs from the challenge's.
+    fileprivate var hasOtherOptions: Bool {
+        gaps.contains { if case .option = $0 { true } else { false } }
+    }
 }
 
 extension ChallengeLimits {

@@ -8,13 +8,11 @@
 ///
 /// Both sides run ahead of the live run's clock, because a value's course depends on later
 /// requests, which may share its batches. When the user gives a new command, they return to a
-/// checkpoint before it, and replay it. So the result depends only on the commands up to the moment
-/// shown, and the experiment remains usable after any seek or command.
+/// checkpoint before it, and replay it. So the experiment remains usable after any seek or command.
 ///
-/// `PairedRun` simulates the sides, and collects their finished values in *groups*. A group has the
-/// values that were requested within a short span of its first, usually one burst of the clients.
-/// It is omitted if it meets a passing fault, such as a partition. It is kept if a loss rate or a
-/// dead node delays it, or the comparison would hide the failures of the more fragile setting.
+/// `PairedRun` simulates the sides, and collects their finished values in *groups*, usually one for
+/// each burst of requests. It omits a group that meets a passing fault, such as a partition. It
+/// keeps one that a loss rate or a dead node delays, so that a fragile setting shows its failures.
 ///
 /// This type adds up the groups:
 ///
@@ -22,8 +20,11 @@
 ///     latencies           ─────────▶|                    those that the live run has finished
 ///     messages            ─────────────────────▶|        the forecast
 ///
-/// The values that the user has seen are too few for a steady count of messages. So the *forecast*
-/// covers up to a few hundred values, whether the live run has reached them or not.
+/// * Latencies: the changed side keeps pace with the live run, so its deliveries count only up to
+///   the moment shown. Nobody watches the baseline, so all deliveries of its values count at once.
+/// * Messages: the values that the user has seen are too few for a steady count. So the *forecast*
+///   covers up to a few hundred values, whether the live run has reached them or not. Under a rapid
+///   load it skips the first groups, the *warm-up*, in which the traffic is still building up.
 package struct ControlledExperiment: Sendable {
     /// The sum of the first groups, which saves adding them again in each frame.
     private struct Tally {
@@ -83,7 +84,7 @@ package struct ControlledExperiment: Sendable {
         let finished = finishedGroups(in: history.run)
         var result = finished.result
 
-        // Until a group has finished, the screen shows the first one as it spreads.
+        // Rather than nothing, show the first group while it spreads, as the one unfinished group.
         var shownGroupCount = finished.groupCount
         if shownGroupCount == 0, let first = runs.valueGroups.first {
             result.add(first, at: now)  // only its values that have begun by now
@@ -109,7 +110,12 @@ package struct ControlledExperiment: Sendable {
     /// `moment`.
     private func needsSteps(forValuesUpTo moment: Instant) -> Bool {
         guard !runs.isHalted else { return false }
-        return hasCommandsToReplay || runs.collectedUntil <= moment
+        return hasCommandsToReplay || !hasCollectedValues(begunBy: moment)
+    }
+
+    /// Returns true if each value that begins by `moment` is in a group, or has been omitted.
+    private func hasCollectedValues(begunBy moment: Instant) -> Bool {
+        runs.collectedUntil > moment
     }
 
     private var hasCommandsToReplay: Bool { runs.appliedCommandCount < commands.count }
@@ -120,8 +126,9 @@ package struct ControlledExperiment: Sendable {
 
     /// Returns the sum of the groups that the live `run` has finished.
     ///
-    /// The sum ends before the first group that is still spreading. Only the baseline would have
-    /// that group's slowest deliveries, which would make the new setting look faster.
+    /// The sum ends before the first group that is still spreading. That group would count whole on
+    /// the baseline, but without its slowest deliveries on the changed side, which would make the
+    /// new setting look faster.
     private mutating func finishedGroups(in run: WatchedRun) -> Tally {
         let now = run.now
 
@@ -139,7 +146,8 @@ package struct ControlledExperiment: Sendable {
         return sum
     }
 
-    /// Returns a result to which no group has been added yet.
+    /// Returns a result to which no group has been added yet. Values are numbered through the whole
+    /// run, so it needs the number at which the compared values begin.
     private func emptyResult(in run: WatchedRun) -> ControlledResult {
         let firstValue = firstComparedValue(begunBy: run.now)?.index ?? 0
         return ControlledResult(of: change, in: run.currentScenario, firstValue: firstValue)
@@ -159,7 +167,7 @@ package struct ControlledExperiment: Sendable {
         let groupCount = max(shownGroupCount, runs.costForecast.groupCount)
         guard isForecastReady, groupCount > 0 else { return nil }
 
-        // Under a rapid load, the totals skip the first groups as a warm-up, and so may be empty.
+        // The totals have no values if all of these groups belong to the warm-up.
         let totals = runs.valueGroups[groupCount - 1].cumulativeCosts
         return totals.changed.valueCount > 0 ? totals : nil
     }
@@ -168,8 +176,7 @@ package struct ControlledExperiment: Sendable {
     private var isForecastReady: Bool {
         if runs.isHalted { return true }
         if hasCommandsToReplay { return false }  // they may add values
-        let hasPassedChange = runs.collectedUntil > change.start
-        return hasPassedChange && runs.costForecast.isComplete
+        return hasCollectedValues(begunBy: change.start) && runs.costForecast.isComplete
     }
 
     // MARK: New commands
@@ -185,8 +192,9 @@ package struct ControlledExperiment: Sendable {
         commands = Array(present)
         tally = nil
 
-        // The runs have simulated nothing after their `horizon`, so a later difference is harmless.
-        guard runs.horizon >= divergence else { return }
+        // A difference is harmless if it lies beyond the time that the runs have simulated.
+        let simulatedUntil = runs.horizon
+        guard simulatedUntil >= divergence else { return }
         runs = checkpoints.rewind(toBefore: divergence) ?? PairedRun(of: change, in: history)
     }
 }

@@ -1,34 +1,36 @@
 /// The routing of the user's commands to the two sides of a `PairedRun`, which measures the effect
-/// of a `change` of settings. The *changed* side gets every command. The *baseline* gets those that
-/// leave its old setting in place, such as faults.
+/// of a `change` of settings. The *changed* side gets every command. So does the *baseline* before
+/// the change. From then on, it gets only those that leave its old setting in place, like faults.
 ///
-/// Before the change, both sides get the same commands. From the change on, the baseline gets the
-/// `counterpart` of each, if there is one.
+/// After the change, both sides record the deliveries and messages of each broadcast value, and the
+/// pair *collects* the finished values for the comparison. The earliest values also give the
+/// `costForecast`, a prediction of the messages per value. Commands can alter either.
 extension PairedRun {
     /// Applies `command`, which has `index` in the history of the run.
     mutating func apply(_ command: LiveCommand, at index: Int) {
         changed.apply(command)
-        if index < change.commandIndices.lowerBound {
+        let isBeforeChange = index < change.commandIndices.lowerBound
+        if isBeforeChange {
             baseline.apply(command)
             return
         }
 
         if let counterpart = counterpart(of: command) { baseline.apply(counterpart) }
-        expectNewValue()
+        reopenCollection()
 
         // A broadcast only adds a value. The rest concerns commands that alter the cluster.
         if case .broadcast = command { return }
+        renewForecastAllowance()
 
-        // The forecast of the costs may take only so much `work`. A long partition wastes that on
-        // values that are not compared, and this command may be the one that heals it.
-        costForecast.renewWorkAllowance(workSoFar: work)
-
+        // A change may consist of several commands. The comparison begins after the last.
         let isLastOfChange = index == change.commandIndices.upperBound - 1
         if isLastOfChange {
             synchronizeSides()
             beginRecording()
         }
     }
+
+    // MARK: The baseline's commands
 
     /// Returns the command that the baseline gets in place of `command`; nil if it gets none.
     private mutating func counterpart(of command: LiveCommand) -> LiveCommand? {
@@ -49,19 +51,31 @@ extension PairedRun {
     /// Returns the command that updates the baseline's protocol after the changed side has switched
     /// its own; nil if none is needed.
     ///
-    /// The baseline keeps its old protocol, with one exception. If the changed side adds
-    /// anti-entropy to the same rule of spreading, such as flooding, the baseline adds it too.
+    /// `baselineScenario(for:)` decides which protocol the baseline should have. That is its old
+    /// one, unless the user has added anti-entropy to the same rule of spreading, such as flooding.
+    /// The baseline then gets the anti-entropy too.
     private mutating func protocolChangeForBaseline() -> LiveCommand? {
         let dueProtocol = change.baselineScenario(for: changed.cluster.current).broadcastProtocol
         let isNew = dueProtocol != baseline.cluster.current.broadcastProtocol
         return isNew ? .change(.broadcastProtocol(dueProtocol)) : nil
     }
 
-    /// Withdraws the claims that the forecast is complete and that all values are collected,
-    /// because a command may start a value right now.
-    private mutating func expectNewValue() {
+    // MARK: Effects on the comparison
+
+    /// Notes that there may be new values to collect from now on. A broadcast starts one, and so
+    /// may another command, such as one that raises the clients' rate from 0.
+    private mutating func reopenCollection() {
         costForecast.isComplete = false
         collectedUntil = min(collectedUntil, changed.cluster.now)
+    }
+
+    /// Gives the forecast a fresh allowance of `work`, the simulated events and messages that it
+    /// may spend on finding values.
+    ///
+    /// Values that meet a fault are not compared, so a long partition can use up the allowance for
+    /// nothing. Any command that alters the cluster is treated as the possible end of such a fault.
+    private mutating func renewForecastAllowance() {
+        costForecast.renewWorkAllowance(workSoFar: work)
     }
 
     /// Gives the nodes of both sides the same random numbers and aligns their batch timers, so that

@@ -2,9 +2,13 @@
 /// has a new setting and repeats the run that the user watches, and the *baseline*, which has the
 /// old setting.
 ///
-/// Each side keeps a `ValueRecord` for each of its values, oldest first. Once the oldest records
-/// are final on both sides, they are removed and become a `ValueGroup`. If one of them has met a
-/// fault, they are omitted instead.
+/// Each side keeps a `ValueRecord` for each of its values, oldest first. The baseline repeats the
+/// requests of the changed side, so the records at the same index are those of the same value. Once
+/// the oldest records are final on both sides, they are removed and become a `ValueGroup`. If one
+/// of them has met a fault, they are omitted instead.
+///
+/// The first `costForecast.groupCount` groups are the *forecast*, from which the screen predicts
+/// the messages per value.
 ///
 /// Some members that only read are `mutating`, or an unoptimized build would copy the clusters.
 extension PairedRun {
@@ -14,7 +18,8 @@ extension PairedRun {
     struct ValueGroup: Sendable {
         /// The records on each side; never empty, and oldest first.
         let records: Pair<[ValueRecord]>
-        /// The cost of these and all earlier values, except those of the warm-up (`isInWarmUp`).
+        /// The cost of these and all earlier values, except those of the *warm-up*: the first
+        /// groups under a rapid load, while the traffic is still building up.
         let cumulativeCosts: Pair<SpreadingCost>
 
         var start: Instant { records.changed[0].requestedAt }
@@ -27,11 +32,14 @@ extension PairedRun {
 
     /// Takes all groups that have finished by `now`, the end of a slice of simulated time.
     mutating func collectFinishedGroups(at now: Instant) {
+        // A value may never reach all nodes. Make its record final once it has stopped or stalled.
         changed.giveUpIdleValues(at: now)
         baseline.giveUpIdleValues(at: now)
         while !isHalted, takeOldestGroup(at: now) {}
 
-        collectedUntil = changed.recorder.records.first?.requestedAt ?? now
+        // Tell the experiment how far the groups reach, so that it knows when to stop simulating.
+        let oldestUncollected = changed.recorder.records.first?.requestedAt
+        collectedUntil = oldestUncollected ?? now
         costForecast.isComplete = !canForecastGrow
     }
 
@@ -39,7 +47,8 @@ extension PairedRun {
     private mutating func takeOldestGroup(at now: Instant) -> Bool {
         guard let start = changed.recorder.records.first?.requestedAt else { return false }
 
-        // A group has the values that begin within a short span, usually that of one burst.
+        // A group has the values that begin within a short span, usually that of one burst. Under a
+        // heavy load the first span is longer, so that a comparison starts with enough values.
         let end = start + changed.valueGroupSpan(isFirstGroup: valueGroups.isEmpty)
         let count = changed.recorder.records.prefix { $0.requestedAt < end }.count
 
@@ -83,9 +92,9 @@ extension PairedRun {
         isHalted = valueCount >= Self.limit.valueCount
     }
 
-    /// Returns true if the messages of a group that begins at `start` are not typical yet. A
-    /// *stream*, in which values follow each other at a short fixed interval, reaches its steady
-    /// rate of messages only once its first values have finished.
+    /// Returns true if a group that begins at `start` belongs to the warm-up. Only a *stream* has
+    /// one, a load whose values follow each other at a short fixed interval. It lasts until the
+    /// first group has made its last delivery on both sides.
     private mutating func isInWarmUp(_ start: Instant) -> Bool {
         guard changed.recorder.conditions.isStream else { return false }
         guard let first = valueGroups.first else { return true }
@@ -98,24 +107,30 @@ extension PairedRun {
         mutating get {
             let phase = changed.cluster.simulation.phase
 
-            // With requests at random times, the screen may show the messages per operation. The
-            // operations include the reads with which each side ends its run, so wait for both.
+            // With requests at random times, the screen may show the cost per client request. Each
+            // side ends its run with reads of its own, which count as requests of the newest value.
+            // So wait until both sides have finished.
             let awaitsFinalReads =
                 changed.cluster.simulation.currentScenario.workload.sendsAtRandomTimes
             if awaitsFinalReads {
                 return phase != .finished || baseline.cluster.simulation.phase != .finished
             }
 
-            // The baseline copies all other requests from the changed side.
+            // Otherwise, only the clients of the changed side matter.
             return phase == .operating && changed.cluster.simulation.nextOperationTime != nil
         }
     }
 
     // MARK: The forecast
 
-    // The screen predicts the messages per value from the first groups, the *forecast*. It has
-    // *room* for another group until it has enough values, or simulating them has taken more `work`
-    // (events and messages) than it is allowed.
+    /// True if the forecast may take another group. It has no room once it has enough values, or
+    /// once simulating them has used up its allowance of `work` (events and messages).
+    private var hasRoomInForecast: Bool {
+        mutating get {
+            let countedValues = valueGroups.last?.cumulativeCosts.changed.valueCount ?? 0
+            return costForecast.hasRoom(afterValues: countedValues, work: work)
+        }
+    }
 
     /// Includes the group that is about to be appended in the forecast, if there is room.
     private mutating func extendForecastToNextGroup(isWarmUp: Bool) {
@@ -129,13 +144,6 @@ extension PairedRun {
         mutating get {
             let hasUncollectedValues = !changed.recorder.records.isEmpty
             return hasRoomInForecast && (hasUncollectedValues || expectsRequests)
-        }
-    }
-
-    private var hasRoomInForecast: Bool {
-        mutating get {
-            let countedValues = valueGroups.last?.cumulativeCosts.changed.valueCount ?? 0
-            return costForecast.hasRoom(afterValues: countedValues, work: work)
         }
     }
 }

@@ -10,14 +10,13 @@
 ///     ────────┬──────────────┬──────────────┬───────────┬────▶ simulated time
 ///      collectedUntil  baseline's now  changed's now   horizon
 ///
-/// * The `valueGroups` have all values that began before `collectedUntil`, except those that were
-///   omitted. So a result for any moment before it needs no further simulation.
+/// * Each value that began before `collectedUntil` is in `valueGroups`, or was *omitted* because it
+///   met a fault, such as a partition. Its latency would then say little about the setting.
 /// * The baseline never passes the changed side, or it would miss a request.
-/// * Neither side passes `horizon`, so a command after `horizon` leaves the whole pair valid. That
-///   is why a copy of the pair can serve as a checkpoint.
+/// * Neither side passes `horizon`, the end of the present slice.
 ///
-/// A value is *omitted* from the groups if it meets a fault, such as a partition, because its
-/// latency then says little about the setting.
+/// The sides run ahead of the live run, so the user may give a command at a time that they have
+/// already passed. The experiment then resumes a saved copy whose `horizon` is before that time.
 ///
 /// This file advances the two sides. Its extensions apply the commands and collect the groups.
 struct PairedRun: Sendable {
@@ -43,24 +42,24 @@ struct PairedRun: Sendable {
     var valueCount = 0
     /// The start of the first value that was omitted from `valueGroups`; nil if none was.
     var firstOmissionTime: Instant?
-    /// The time before which every value is in a group or omitted. It is the start of the oldest
-    /// value that is neither or, without such a value, the end of the latest slice.
+    /// The start of the oldest value that is not yet in a group or omitted. If there is no such
+    /// value, it is the end of the last finished slice.
     var collectedUntil = Instant.zero
-    /// The extent of the *forecast*: the first groups, over which the messages per value are
-    /// averaged.
+    /// The number of leading `valueGroups` from which the screen predicts the messages per value,
+    /// and whether that number may still grow. The extensions keep it up to date.
     var costForecast = CostForecast()
 
     /// True if the sides will go no further: they have reached the `limit`, or a protocol file (a
     /// protocol that the user has written in Python) has failed.
     var isHalted = false
-    /// The `work` from which the `limit` counts.
+    /// The `work` that was done before the comparison began, and does not count for the `limit`.
     private var workAtChange = 0
 
     /// Prepares both sides at a moment of `history` before the `change`.
     init(of change: SettingChange, in history: RunHistory) {
         self.change = change
         let scenario = history.run.scenario
-        let checkpoint = history.checkpoint(beforeCommand: change.commandIndices.lowerBound)
+        let beforeChange = history.checkpoint(beforeCommand: change.commandIndices.lowerBound)
         let isNewRun = change.commandIndices.isEmpty
         // Copies of a protocol file's node would all share one object in the Python process.
         let canCopyNodes = scenario.broadcastProtocol.traits.file == nil
@@ -72,12 +71,12 @@ struct PairedRun: Sendable {
             baseline = ExperimentSide(change.baselineScenario(for: scenario))
             changed = ExperimentSide(scenario)
             appliedCommandCount = 0
-        } else if canCopyNodes, let watched = checkpoint.run.cluster as? SimulatedCluster {
-            // Both sides continue from the checkpoint. The change will come as a command.
+        } else if canCopyNodes, let watched = beforeChange.run.cluster as? SimulatedCluster {
+            // Both sides continue a saved state of the live run. The change will come as a command.
             let side = ExperimentSide(continuing: watched)
             baseline = side
             changed = side
-            appliedCommandCount = checkpoint.commandCount
+            appliedCommandCount = beforeChange.commandCount
             start = watched.now
         } else {
             // Both sides repeat the run from its start. The change will come as a command.
@@ -87,12 +86,12 @@ struct PairedRun: Sendable {
         }
 
         // Round `start` up to a whole number of slices, at least one. The slices then end at the
-        // same times, whichever checkpoint the sides have started from.
+        // same times, whichever saved state the sides have started from.
         let sliceLength = Self.slice.microseconds
         let sliceCount = max(1, (start.microseconds + sliceLength - 1) / sliceLength)
         horizon = .zero + Self.slice * sliceCount
 
-        // In the other cases, the recording begins once the change has been applied.
+        // A new run has the change from its start. Any other must first reach the change's command.
         if isNewRun { beginRecording() }
     }
 
@@ -142,7 +141,8 @@ struct PairedRun: Sendable {
         }
     }
 
-    /// Starts the comparison. From now on, the baseline gets its requests from the changed side.
+    /// Starts the comparison. From now on, each side records the course of its values, and the
+    /// baseline gets its requests from the changed side.
     mutating func beginRecording() {
         baseline.cluster.stopClientRequests()
         changed.recorder.isRecording = true
@@ -164,7 +164,7 @@ struct PairedRun: Sendable {
         }
         guard changed.recorder.isRecording else { return }
 
-        // The baseline's requests only repeat those of the changed side, so nobody takes them.
+        // Both recorders queue their requests, but only the changed side's are handed over.
         baseline.recorder.requests = []
         collectFinishedGroups(at: now)
     }

@@ -2,8 +2,8 @@
 /// redundant copies, and about each kind of message.
 ///
 /// A row lists its name, unit, title, path in the JSON report, definition for the guide, and
-/// formula. A row that the JSON report lacks has no path, and may name with `of:` the data that it
-/// needs. A *redundant copy*, or duplicate, is a value that arrives at a node which has it already.
+/// formula. A *redundant copy*, or duplicate, is a value that arrives at a node which has it
+/// already.
 extension Metric {
     /// The mean latency per delivery, and its quantiles from the minimum to the maximum.
     static let deliveryMetrics: [Metric] =
@@ -33,13 +33,18 @@ extension Metric {
         path: ["propagation", "duplicates-per-node"],
         "The redundant copies per node and value, without nodes that never ran.",
         .statistics { run in
+            // `nodeCount` already leaves out the nodes that never ran.
             let nodeValuePairCount = run.nodeCount * run.traffic.broadcastCount
             guard nodeValuePairCount != 0 else { return nil }
             return Double(run.traffic.redundantCopies) / Double(nodeValuePairCount)
         })
 
-    /// Like `duplicatesPerNode`, but steady while the user watches values spread one at a time. A
-    /// value that has just begun has caused few duplicates yet, and would pull the mean down.
+    /// Like `duplicatesPerNode`, but over the *settled* values: those that have stopped spreading,
+    /// except the clients' newest, whose last copies may still be in flight. A value that has just
+    /// begun has caused few duplicates yet, and would pull the mean down.
+    ///
+    /// This is for values that begin one at a time. If clients send requests at random times
+    /// (`--rate`), all values count. `of: .valueCosts` makes a run count each value's messages.
     package static let settledDuplicates = Metric(
         "settled-duplicates", .decimal, "duplicates per node", of: .valueCosts,
         "The redundant copies per node and value. Unless requests come at a rate, it leaves out "
@@ -79,8 +84,8 @@ extension Metric {
 }
 
 extension RunStatistics {
-    /// The mean redundant copies of the *settled* values, whose copies are taken to have arrived;
-    /// nil if requests come at a rate, if the clients have stopped, or if no value has settled yet.
+    /// The mean redundant copies of the settled values; nil if clients send requests at random
+    /// times, if they have stopped, or if no value has settled yet.
     fileprivate var duplicatesPerSettledValue: Double? { valueCost?.redundantCopiesPerValue }
 
     /// The mean redundant copies of all values; nil if there is no value.
