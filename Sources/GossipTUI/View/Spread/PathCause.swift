@@ -1,4 +1,3 @@
-import Charts
 import Drawing
 import Engine
 import Text
@@ -16,28 +15,27 @@ import Text
 ///     flight       the message crosses the link
 ///     pause        the message waits for a paused receiver
 ///
-/// The main sentence names the part with the largest sum over the path, and then its cause.
-///
-/// A value is *pushed* if the protocol's usual forwarding brings it. Otherwise a *repair* does,
-/// such as anti-entropy, the periodic gossip between nodes.
+/// The main sentence names the part with the largest sum over the path, and then its cause. A
+/// second sentence may add another part, or a *repair*: a hop on which the value came not by the
+/// protocol's usual forwarding (a *push*), but for example by periodic gossip.
 struct PathCause {
     let path: ValuePath
     let snapshot: ClusterSnapshot
 
-    private var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
+    var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
-    /// True if the nodes forward nothing, so that anti-entropy spreads all values.
-    private var spreadsByGossipAlone: Bool { broadcastProtocol.rule.sendsNothing }
+    /// True if the nodes forward nothing, so that periodic gossip spreads all values.
+    var spreadsByGossipAlone: Bool { broadcastProtocol.rule.sendsNothing }
 
-    private var sendsBatches: Bool { broadcastProtocol.batching != .eager }
+    var sendsBatches: Bool { broadcastProtocol.batching != .eager }
 
     // MARK: The parts to name
 
-    /// The parts that the sentences blame. Flight is unavoidable, so if it is the largest part,
-    /// they also name the *runner-up*: the next largest part, if it takes over a tenth of the time.
+    /// The parts that are to blame for the time. Flight is unavoidable, so if it is the largest
+    /// part, the next largest (the *runner-up*) shares the blame if it is over a tenth of the time.
     private enum Blame {
-        /// The largest part alone: `Queues took 287 of 572 ms…`
-        case largestPart
+        /// The largest part, without a runner-up: `Queues took 287 of 572 ms…`
+        case only(HopTimes.Part)
         /// Flight is under half of the time: `Flight took 120 of 320 ms, and queues 100…`
         case flightAnd(runnerUp: HopTimes.Part)
         /// Flight is at least half of the time: `Flight took 220 of 320 ms… Queues added 100 ms…`
@@ -45,30 +43,24 @@ struct PathCause {
     }
 
     private var blame: Blame {
-        guard path.largestPart == .flight else { return .largestPart }
+        guard path.largestPart == .flight else { return .only(path.largestPart) }
         let times = path.times
         let notableParts = times.parts.filter { $0.part != .flight && $0.span * 10 > times.total }
         guard let runnerUp = notableParts.max(by: { $0.span < $1.span })?.part else {
-            return .largestPart
+            return .only(.flight)
         }
 
         let isMostlyFlight = times[.flight] * 2 >= times.total
         return isMostlyFlight ? .mostlyFlight(runnerUp: runnerUp) : .flightAnd(runnerUp: runnerUp)
     }
 
-    /// The runner-up if there is one, and otherwise the largest part.
-    private var culprit: HopTimes.Part {
-        switch blame {
-        case .largestPart: path.largestPart
-        case .flightAnd(let runnerUp), .mostlyFlight(let runnerUp): runnerUp
-        }
-    }
-
-    /// The index of the hop that the pane highlights: the hop in which the `culprit` took longest,
-    /// if that is a queue, a wait or a pause; otherwise nil.
+    /// The index of the hop that the pane highlights: the one with the longest queue, wait or
+    /// pause, if that part is to blame. The highlight does not depend on the sentences.
     var blamedHopIndex: Int? {
-        let part = culprit
-        return [.queue, .waiting, .pause].contains(part) ? path.worstHop(for: part) : nil
+        switch blame {
+        case .only(let part), .flightAnd(runnerUp: let part), .mostlyFlight(runnerUp: let part):
+            [.queue, .waiting, .pause].contains(part) ? path.worstHop(for: part) : nil
+        }
     }
 
     // MARK: Sentences
@@ -85,24 +77,34 @@ struct PathCause {
             + reason(for: runnerUp)
     }
 
-    /// A sentence on a repair or else on the runner-up; nil if there is nothing to add.
-    var secondSentence: String? { sentenceOnRepair ?? sentenceOnRunnerUp }
+    /// The sentence that follows `mainSentence`; nil if there is nothing to add.
+    var secondSentence: String? {
+        switch blame {
+        case .only(.waiting), .flightAnd(runnerUp: .waiting):
+            // The main sentence has explained a wait, so the wait for a repair is left out.
+            return nil
+        case .only, .flightAnd:
+            return sentenceOnRepair
+        case .mostlyFlight(runnerUp: .waiting):
+            // Here too, the wait that is to blame is the only one to be explained.
+            return sentence(onRunnerUp: .waiting)
+        case .mostlyFlight(let runnerUp):
+            // If there is a repair, it takes the runner-up's place, and the runner-up goes unnamed.
+            return sentenceOnRepair ?? sentence(onRunnerUp: runnerUp)
+        }
+    }
 
-    /// The cause of the wait before the last repair; nil if there is none to explain.
+    /// The cause of the wait before the last repair on the path; nil if there was no repair.
     private var sentenceOnRepair: String? {
-        // At most one wait is explained, and the culprit's goes before the wait for a repair.
-        if culprit == .waiting { return nil }
-        // If gossip spreads all values, a hop without a push is nothing special.
+        // If gossip spreads all values, a hop without a push is normal, and is no repair.
         if spreadsByGossipAlone { return nil }
         guard let repairHop = path.hops.last(where: { !$0.isPushed }) else { return nil }
         return "\(causeOfWait(before: repairHop))."
     }
 
-    /// `Queues added 100 ms…`; nil unless the main sentence leaves out a runner-up.
-    private var sentenceOnRunnerUp: String? {
-        guard case .mostlyFlight(let runnerUp) = blame else { return nil }
-        return "\(subject(of: runnerUp)) added \(millisecondsText(path.times[runnerUp])) ms"
-            + reason(for: runnerUp)
+    /// Returns a sentence such as `Queues added 100 ms…`.
+    private func sentence(onRunnerUp part: HopTimes.Part) -> String {
+        "\(subject(of: part)) added \(millisecondsText(path.times[part])) ms" + reason(for: part)
     }
 
     private func subject(of part: HopTimes.Part) -> String {
@@ -116,7 +118,8 @@ struct PathCause {
         }
     }
 
-    /// Returns the rest of a sentence about `part`, from its punctuation on.
+    /// Returns the text that follows the time of `part`, with the punctuation before it:
+    /// `: 3 links of 100 ms.` or `. At worst, n7 was still sending earlier messages.`
     private func reason(for part: HopTimes.Part) -> String {
         let hop = path.hops[path.worstHop(for: part)]
         // The times of the hops that have this part at all.
@@ -154,67 +157,5 @@ struct PathCause {
             ? span.inMilliseconds.withOneDecimal : span.wholeMilliseconds
     }
 
-    private func name(_ node: NodeID) -> String { snapshot.label(of: node) }
-
-    // MARK: Causes
-
-    /// Returns a clause that says why the message of `hop` stood in a queue.
-    private func causeOfQueue(before hop: ValuePath.Hop) -> String {
-        let source = name(hop.source)
-        // With a bandwidth per node, all messages of a sender share a queue. Otherwise each link
-        // has its own.
-        let hasQueuePerNode = snapshot.scenario.network.nodeBandwidth != nil
-        guard hasQueuePerNode else {
-            return "the link from \(source) to \(name(hop.destination)) was busy"
-        }
-
-        // The sender may have queued copies of the value for other peers just before this message.
-        // They explain the wait only if their uploads take over three quarters of it.
-        let copyCount = hop.earlierCopyCount
-        let timeOfCopies = hop.times[.upload] * Int64(copyCount)
-        let copiesExplainQueue = timeOfCopies * 4 > hop.times[.queue] * 3
-        return copiesExplainQueue
-            ? "\(source) first sent the value to \(copyCount.grouped("other peer"))"
-            : "\(source) was still sending earlier messages"
-    }
-
-    /// Returns a clause that says why the value waited before `hop`: because of a fault, for a
-    /// repair, or for the next round or batch. The first cause that applies is named.
-    private func causeOfWait(before hop: ValuePath.Hop) -> String {
-        let source = name(hop.source)
-        let destination = name(hop.destination)
-
-        if let cause = endedFault(before: hop) { return cause }
-
-        if !hop.isPushed, !spreadsByGossipAlone {
-            let repair = broadcastProtocol.repair?.name ?? "repair"
-            return
-                "\(destination) got no push in time, and \(source) supplied the value (\(repair))"
-        }
-
-        let wait = "\(source) kept the value for \(millisecondsText(hop.times[.waiting])) ms"
-        let sendsInRounds = broadcastProtocol.intervalIfOnlyRounds != nil || spreadsByGossipAlone
-        if sendsInRounds { return "\(wait), until a round of gossip" }
-        return sendsBatches ? "\(wait), until its next batch" : wait
-    }
-
-    /// Returns a clause about the fault that held up `hop`; nil if there was none, or if it is
-    /// still in effect, and so has no end to name.
-    private func endedFault(before hop: ValuePath.Hop) -> String? {
-        guard let fault = hop.fault, fault.period.end != .distantFuture else { return nil }
-        let source = name(hop.source)
-        let destination = name(hop.destination)
-        let until = "until \(fault.period.end.timestamp) s"
-
-        let wasOnlyLinkCut = fault.node == nil
-        if wasOnlyLinkCut { return "\(source) could not reach \(destination) \(until)" }
-
-        // One of the two nodes was crashed, paused or cut off.
-        let state = "was \(fault.period.obstacle.adjective) \(until)"
-        guard fault.node == hop.destination else { return "\(source) \(state)" }
-
-        // In a recovery, the receiver gets a value again that it had before its crash.
-        let loss = fault.isRecovery ? " lost the value in a crash," : ""
-        return "\(destination)\(loss) \(state), and then got it from \(source)"
-    }
+    func name(_ node: NodeID) -> String { snapshot.label(of: node) }
 }

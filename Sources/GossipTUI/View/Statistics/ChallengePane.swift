@@ -14,12 +14,14 @@ import Text
 /// ```
 struct ChallengePane: Pane {
     let snapshot: ClusterSnapshot
-    /// The challenges to judge by: none, one that the user has chosen, or both 3d and 3e.
+    /// The challenges to judge by. A run with the cluster and load that 3d and 3e prescribe gets
+    /// both, unless the user has chosen a challenge without limits. Any other run gets the user's
+    /// choice, if there is one.
     let challenges: [BroadcastChallenge]
 
     let title = "challenge"
 
-    /// The metric that exceeds its limit, and the settings of the run.
+    /// The key of `causesInSettings`: the metric that exceeds its limit, and the run's settings.
     private struct CauseKey: Equatable {
         let metric: Metric
         let scenario: Scenario
@@ -56,7 +58,8 @@ struct ChallengePane: Pane {
 
         // 3d and 3e prescribe the same cluster and load, so the first verdict speaks for both.
         guard let verdict = verdicts.first else { return "" }
-        return textOnGaps(in: verdict) ?? textWhileAllIsWell(verdict)
+        if verdict.gaps.contains(.unmeasured) { return textBeforeFirstMeasurement(verdict) }
+        return textOnGaps(in: verdict) ?? textWhileAllIsWell
     }
 
     /// A sentence for each group of missing values, and advice; nil if none are missing.
@@ -87,23 +90,26 @@ struct ChallengePane: Pane {
     /// Returns why the run exceeds a limit; nil if it exceeds none.
     private func causeOfFirstExcess(in verdict: ChallengeVerdict) -> String? {
         guard let excess = verdict.excesses.first else { return nil }
-        let key = CauseKey(metric: excess.metric, scenario: snapshot.scenario)
-        let causeInSettings = Self.causesInSettings.value(for: key) {
-            excess.cause(in: snapshot.scenario)
+
+        // The settings explain the number of messages. They also explain the latency of flooding
+        // (sending each value to all neighbours): "The farthest nodes are 8 hops of 100 ms apart."
+        let isExplainedBySettings =
+            excess.metric == .messagesPerOperation
+            || snapshot.scenario.broadcastProtocol.rule.floods
+
+        // For the latency of other protocols, it says more to show where values are waiting.
+        if !isExplainedBySettings, let heldBackValues {
+            return "Values are held back: now \(heldBackValues.text)."
         }
 
-        // For flooding (sending each value to all neighbours), that sentence already names the hops
-        // and the waits. For other protocols it is vague, and held-back values say more.
-        let isAboutLatency = excess.metric != .messagesPerOperation
-        let isFlooding = snapshot.scenario.broadcastProtocol.rule.floods
-        guard isAboutLatency, !isFlooding, let heldBackValues else { return causeInSettings }
-        return "Values are held back: now \(heldBackValues.text)."
+        let key = CauseKey(metric: excess.metric, scenario: snapshot.scenario)
+        return Self.causesInSettings.value(for: key) { excess.cause(in: snapshot.scenario) }
     }
 
     /// The largest group of values that are waiting at nodes to be sent later; nil if there are
     /// none. Values in flight, or in validation, count as moving.
     private var heldBackValues: ValueStates.StateCount? {
-        // The counts are ordered highest first.
+        // A value is incomplete while some node lacks it. The largest group comes first.
         snapshot.valueStates.incompleteCountsByState.first {
             $0.state.isUnderWay && !$0.state.isMoving
         }
@@ -111,9 +117,17 @@ struct ChallengePane: Pane {
 
     // MARK: Runs that exceed no limit
 
+    /// Returns the text while a metric that has a limit is still unmeasured.
+    private func textBeforeFirstMeasurement(_ verdict: ChallengeVerdict) -> String {
+        if let largestGroup = snapshot.valueStates.incompleteCountsByState.first {
+            return "No value has reached every node yet; \(largestGroup.text)."
+        }
+        // No value is on its way, but a latency is measured only when clients read the values.
+        return textOnGaps(in: verdict) ?? "Client reads will show how fast values spread."
+    }
+
     /// Returns why the run cannot be judged; nil if no gap is worth naming at present.
     private func textOnGaps(in verdict: ChallengeVerdict) -> String? {
-        if let text = textOnFirstValues(verdict) { return text }
         if verdict.gaps.contains(.faults) { return "The limits are for runs without faults." }
 
         // The remaining gaps are named once the run has ended, or at once if the run lacks the
@@ -124,25 +138,12 @@ struct ChallengePane: Pane {
         return "The run is not judged: \(firstGapText)."
     }
 
-    /// Returns where most values are while the run waits for its first measurement; nil once all
-    /// metrics are measured, or if no value is *incomplete*, that is, still lacking at some node.
-    private func textOnFirstValues(_ verdict: ChallengeVerdict) -> String? {
-        guard verdict.gaps.contains(.unmeasured),
-            let largestGroup = snapshot.valueStates.incompleteCountsByState.first
-        else { return nil }
-        return "No value has reached every node yet; \(largestGroup.text)."
-    }
-
-    /// Returns the text for a run against which nothing speaks so far.
-    private func textWhileAllIsWell(_ verdict: ChallengeVerdict) -> String {
+    /// The text for a run against which nothing speaks so far.
+    private var textWhileAllIsWell: String {
         guard hasLimits else {
             return "This challenge has no limits: every node must have every value in the end."
         }
-        // The challenges measure latency by the clients' reads.
-        let awaitsReads = verdict.gaps.contains(.unmeasured)
-        if awaitsReads { return "Client reads will show how fast values spread." }
-
-        // A run with the cluster and the load for these limits is judged by both 3d and 3e.
+        // `textOnGaps` has dealt with any other setup, so `challenges` holds both 3d and 3e here.
         return "Everything is below the limits of both challenges."
     }
 

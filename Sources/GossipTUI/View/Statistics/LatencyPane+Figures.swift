@@ -7,7 +7,7 @@ import Text
 /// ```
 ///  stable  median 470  max 700 ms            the histogram's own figures
 ///  ╭╮ earlier median 400  max 800 ms         those of the run before the user changed it
-///  2 values are missing                      a warning
+///  2 values are missing                      a warning about missing values
 ///  true    median 500  max 800 ms            those of a second measure
 /// ```
 ///
@@ -19,8 +19,8 @@ extension LatencyPane {
 
     /// Returns the lines, the most important first: the last lines are cut if rows are short.
     func figureLines(width: Int) -> [StyledText] {
-        let warning = warning(within: width)
-        let own = ownLine(width: width, hasWarning: warning != nil)
+        let warning = missingValuesWarning(within: width)
+        let own = ownLine(width: width, warnsOfMissingValues: warning != nil)
         let earlier = earlierLatencies.map { earlierLine(of: $0, width: width) }
         let secondMeasure = secondMeasureLine(width: width)
 
@@ -52,18 +52,19 @@ extension LatencyPane {
 
     /// Returns the histogram's quantiles or, while it is too early for them, a count of the
     /// deliveries that are blocked or pending.
-    private func ownLine(width: Int, hasWarning: Bool) -> StyledText? {
+    private func ownLine(width: Int, warnsOfMissingValues: Bool) -> StyledText? {
         guard measure == .delivery else { return quantilesAndLateCount(width: width) }
-        if let blockedDeliveriesWarning {
-            // The pane shows one warning at most.
-            return hasWarning ? nil : blockedDeliveriesWarning
+        if let blockedDeliveriesLine {
+            // This line also reports values that do not arrive, and one such line is enough.
+            return warnsOfMissingValues ? nil : blockedDeliveriesLine
         }
         return pendingDeliveriesLine ?? quantilesAndLateCount(width: width)
     }
 
     /// Returns the quantiles of the histogram, and the number of deliveries that a fault delayed.
     private func quantilesAndLateCount(width: Int) -> StyledText {
-        // "Median" in a lesson's text means the true median, and that of the deliveries differs.
+        // A lesson's text quotes the median of the true latencies. A median of the deliveries
+        // would put a different number beside it.
         let medianWouldContradictLesson = figureOptions.isInLesson && measure == .delivery
         // `omitsMedian` is set while a median could pass for the answer to a lesson's question.
         let showsOnlyMaximum = figureOptions.omitsMedian || medianWouldContradictLesson
@@ -93,17 +94,19 @@ extension LatencyPane {
     // quantiles would be too low. After that, `progressOfFirstValues` is nil.
 
     /// The line that stands in for the quantiles of the deliveries; nil if there is none.
-    var outstandingDeliveriesLine: StyledText? { blockedDeliveriesWarning ?? pendingDeliveriesLine }
+    var outstandingDeliveriesLine: StyledText? { blockedDeliveriesLine ?? pendingDeliveriesLine }
 
     /// A line such as `5 deliveries blocked`; nil if no delivery of the first values is blocked.
-    private var blockedDeliveriesWarning: StyledText? {
+    private var blockedDeliveriesLine: StyledText? {
         guard let progress = figureOptions.progressOfFirstValues else { return nil }
         let blocked = progress.backlog.blocked
         guard blocked.deliveryCount > 0 else { return nil }
         return StyledText("\(deliveries(in: blocked)) \(progress.blockedDeliveriesWord)", .lagging)
     }
 
-    /// A line such as `12 deliveries pending`; nil if none are, or if enough values have finished.
+    /// A line such as `12 deliveries pending`; nil if no delivery of the first values is pending,
+    /// or if enough of them have finished spreading. A value can finish without reaching every
+    /// node, by dying out.
     private var pendingDeliveriesLine: StyledText? {
         guard let progress = figureOptions.progressOfFirstValues else { return nil }
         let pending = progress.backlog.pending
@@ -144,16 +147,17 @@ extension LatencyPane {
             width: width)
     }
 
-    // MARK: The warning
+    // MARK: Missing values
 
     /// Returns a warning about values that have failed to reach every node, and so have no true
     /// latency; nil if there are none.
-    private func warning(within width: Int) -> StyledText? {
+    private func missingValuesWarning(within width: Int) -> StyledText? {
         let groups = snapshot.missingValues
         guard let largest = groups.first else { return nil }
 
-        // The verdict already counts the lost values, and a second count could differ. So say only
-        // that the line `stable` may include them, whereas the line `true` does not.
+        // A finished test of real programs has a verdict, which counts the lost values already.
+        // Explain instead why the lines `stable` and `true` can be far apart: at the end of a run,
+        // the stable latencies include values that never reached every node.
         if figureOptions.hasVerdict { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }
@@ -161,6 +165,7 @@ extension LatencyPane {
         let isFinal = snapshot.phase == .finished || groups.allSatisfy(\.state.hasStopped)
         let brief =
             "\(count.grouped("value is", plural: "values are")) \(isFinal ? "missing" : "held up")"
+
         // A value that has died out, with no message lost and no link cut, gets the milder style.
         let hasDiedOutByItself = largest.state == .diedOut(isCutOff: false)
         let style: Style = hasDiedOutByItself ? .warning : .fail

@@ -17,29 +17,43 @@ extension ValuePane {
         guard let lastNode = arrivals.arrivals.last?.node else { return [] }
         let validationTime = snapshot.scenario.broadcastProtocol.validationTime
         let hops = arrivals.path(to: lastNode, validationTime: validationTime)
-        guard let last = hops.last, let origin = hops[0].arrival.source,
+        guard let lastHop = hops.last, let origin = hops[0].arrival.source,
             let slowest = hops.max(by: { $0.times.total < $1.times.total })
         else { return [] }
 
         let names = snapshot.names
         let nodes = [origin] + hops.map(\.arrival.node)
         let route = nodes.map { names[$0] }.joined(separator: arrow)
-        let start = StyledText.label("last \(names[last.arrival.node]): ")
-        let routeLine = start + .metric(route.shortened(to: max(0, columns - start.columns)))
+        let label = StyledText.label("last \(names[lastHop.arrival.node]): ")
+        let routeLine = label + .metric(route.shortened(to: max(0, columns - label.columns)))
 
-        // Nominal times omit jitter where possible, so that jitter alone makes no hop the slowest.
-        let time = snapshot.roundedToWholeHops(slowest.times.total)
-        let hasFasterHop = hops.contains { snapshot.roundedToWholeHops($0.times.total) < time }
+        // The slowest hop is worth naming only if another hop would be shown with a shorter time.
+        let slowestTime = shownDuration(of: slowest.times)
+        let hasFasterHop = hops.contains { shownDuration(of: $0.times) < slowestTime }
         guard hasFasterHop else { return [routeLine] }
 
         let link = names[slowest.arrival.source ?? origin] + arrow + names[slowest.arrival.node]
-        let shortHopLine: StyledText =
+        return [
+            routeLine,
+            slowestHopLine(link: link, time: slowestTime, end: slowest.arrival.at, within: columns),
+            sendingLine(of: slowest.arrival, slowest.times, within: columns),
+        ]
+    }
+
+    /// Returns the duration of a hop as the screen shows it. If all links have the same latency,
+    /// such as 100 ms, the network's jitter may be rounded away: 101 ms is then shown as 100 ms.
+    private func shownDuration(of times: HopTimes) -> TimeSpan {
+        snapshot.roundedToWholeHops(times.total)
+    }
+
+    /// Returns `slowest hop: n12→n17, 140 ms`, followed by `, until 0:09.29` if there is room.
+    private func slowestHopLine(
+        link: String, time: TimeSpan, end: Instant, within columns: Int
+    ) -> StyledText {
+        let short: StyledText =
             .label("slowest hop: ") + .metric(link) + .label(", \(time.wholeMilliseconds) ms")
-        let longHopLine: StyledText =
-            shortHopLine + .label(", until ") + .metric(slowest.arrival.at.preciseClockText)
-        let hopLine = longHopLine.columns <= columns ? longHopLine : shortHopLine
-        let sending = sendingLine(of: slowest.arrival, slowest.times, within: columns)
-        return [routeLine, hopLine, sending]
+        let long: StyledText = short + .label(", until ") + .metric(end.preciseClockText)
+        return long.columns <= columns ? long : short
     }
 
     /// Returns when the value left its sender, and how long the sender had held it: `gossiped at
@@ -47,22 +61,25 @@ extension ValuePane {
     private func sendingLine(
         of arrival: ValueArrivals.Arrival, _ times: HopTimes, within columns: Int
     ) -> StyledText {
-        guard let sentAt = arrival.sentAt, let kind = arrival.kind else { return .empty }
+        guard let queuedAt = arrival.sentAt, let kind = arrival.kind else { return .empty }
         let verb = kind == .dissemination ? "forwarded" : repairVerb
 
-        // The sender first checks the value, and may then keep it, for example until a batch.
-        let wait = times[.validation] + times[.waiting] + times[.queue]
-        // A message that has been sent still waits in the queue of its sender's uplink.
-        let departure = sentAt + times[.queue]
-        let start = StyledText.label("\(verb) at ") + .metric(departure.preciseClockText)
-        guard wait >= .milliseconds(1) else { return start + .label(", at once") }
-        let end = StyledText.label(" after ") + .metric("\(wait.wholeMilliseconds) ms")
-        let whole = start + .label(",") + end
-        return whole.columns <= columns ? whole : .label(verb) + end
+        // Sending puts a message into the sender's queue, and it departs when its turn comes.
+        let departure = queuedAt + times[.queue]
+        // From the value's arrival at the sender until `departure`, the sender checks the value,
+        // keeps it (for example until its next batch), and has it in the queue.
+        let timeHeld = times[.validation] + times[.waiting] + times[.queue]
+
+        let departureText = StyledText.label("\(verb) at ") + .metric(departure.preciseClockText)
+        guard timeHeld >= .milliseconds(1) else { return departureText + .label(", at once") }
+        let heldText = StyledText.label(" after ") + .metric("\(timeHeld.wholeMilliseconds) ms")
+        let whole = departureText + .label(",") + heldText
+        return whole.columns <= columns ? whole : .label(verb) + heldText
     }
 
-    /// The verb for sending a value in a repair: "gossiped" if the repair covers all values, as
-    /// anti-entropy does, and "served" if it covers only some, as in GossipSub.
+    /// The verb for a repair, which sends a value that forwarding has not delivered: "gossiped" if
+    /// the repair covers all values, as anti-entropy does, and "served" if only some, as in
+    /// GossipSub.
     private var repairVerb: String {
         let scope = snapshot.scenario.broadcastProtocol.repair?.scope ?? .allValues
         return scope == .allValues ? "gossiped" : "served"
