@@ -3,33 +3,26 @@ import Formats
 
 /// The help texts of `maelstrom-broadcast`, a node for the test harness Maelstrom.
 ///
-/// The node starts from a base protocol, and applies the user's options on top of it. The texts
-/// often name two defaults, one for each of these bases:
+/// The node starts from a base protocol, and applies the user's options on top of it. The options
+/// also choose that base (`NodeOptions` has the exact rule), so a help text may name two defaults:
 ///
-///     base           spreads values       batch interval   anti-entropy (periodic repair)
-///     default node   through one hub      100 ms           vectors
-///     plain flood    along the topology   0 ms             none
+///     command line             base           batch interval   anti-entropy
+///     no options               default node   100 ms           vectors
+///     --gossip-interval 2s     default node   100 ms           vectors, every 2 s
+///     --topology heap          plain flood    0 ms             none
+///     --batch-interval 200ms   plain flood    200 ms           none
+///     --gossip-mode push       plain flood    0 ms             push
+///     --protocol hub           hub alone      0 ms             none
 ///
-/// The options also choose the base. The first row that matches wins:
-///
-///     the options include                                   base
-///     a preset or `--protocol`                              the one that they name
-///     `--gossip-mode vectors`, which a flood cannot use     default node
-///     another `--gossip-mode`, or `--topology`              plain flood
-///     one for spreading or repair that a flood cannot use   default node
-///     one that it can use, such as `--batch-interval`       plain flood
-///     none of these                                         default node
-///
-/// So `--gossip-mode push` gives a flood with anti-entropy added. `--gossip-interval` alone keeps
-/// the default node, because a plain flood has no anti-entropy whose interval it could set.
+/// Anti-entropy is the periodic repair of losses, and `vectors` and `push` are two of its modes.
+/// The default node is a hub with batches and anti-entropy. In a flood, each node forwards new
+/// values to its neighbours. By default, those are all nodes until Maelstrom suggests neighbours in
+/// its `topology` message.
 ///
 /// "The article" is Lakshya Singh's "Efficient Gossip in Distributed Systems", which this project
 /// implements. The challenges 3a to 3e are Fly.io's standard broadcast tests.
 extension MaelstromBroadcast {
     /// The command's name, and the description of how it behaves.
-    ///
-    /// Its paragraph on neighbours matters to a flood, but not to the hub. "Until then" means until
-    /// Maelstrom's `topology` message, which suggests the neighbours, has arrived.
     static let configuration = CommandConfiguration(
         commandName: "maelstrom-broadcast",
         abstract:
@@ -69,8 +62,8 @@ extension MaelstromBroadcast {
     /// The content of `--help`. The node shares its options with the simulator, so `summaries` and
     /// `defaults` hold just the texts that differ for the node.
     ///
-    /// Read "(default: 100ms; 0ms with --topology)" as: 100 ms in the default node, but 0 ms if
-    /// `--topology` has changed the base.
+    /// In a text such as "(default: 100ms; 0ms with --topology)", the first value is that of the
+    /// default node, and the second applies if the option after "with" has changed the base.
     static let shortHelp = ShortHelp(
         examples,
         options: [

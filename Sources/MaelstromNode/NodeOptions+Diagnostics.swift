@@ -12,8 +12,10 @@ import Maelstrom
 /// - *refused*, with an error, as the simulator would refuse it for the chosen protocol; or
 /// - *ignored*, with a warning, such as `--latency`.
 ///
-/// Where it can, a message ends in "Try:" and a whole command. Mostly that is
-/// `faultTolerantAlternative`: similar options with which a partition loses no values.
+/// Where it can, a message ends in "Try:" and a whole command line, which comes from one of these:
+///
+/// - `faultTolerantAlternative`: similar options with which a partition loses no values.
+/// - `correction(for:)`, for refused options: it tries out command lines until one is accepted.
 extension NodeOptions {
     // MARK: Errors
 
@@ -36,8 +38,8 @@ extension NodeOptions {
     /// The error for an option that the chosen protocol has no use for; nil if there is no such
     /// option, or no corrected command to suggest.
     private var refusedOptionError: ValidationError? {
-        // For a protocol written in Python, the original error has its own advice, and
-        // `correction` would start Python for each command line that it tries.
+        // A protocol file is written in Python, and its errors have their own advice. Besides,
+        // each command line that `correction(for:)` tries out would start Python.
         if namesProtocolFile { return nil }
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
 
@@ -46,12 +48,12 @@ extension NodeOptions {
             return nil
         }
 
-        // The summary names the protocol and its gossip mode. Leave out a mode that is itself
-        // refused, as in `--protocol plumtree --gossip-mode vectors`.
+        // `protocolSummary` includes the gossip mode. If that mode is the refused option, as in
+        // `--protocol plumtree --gossip-mode vectors`, give just the protocol's name.
         let isModeRefused = first.name == "gossip-mode"
-        let node = isModeRefused ? scenario.protocolName : scenario.protocolSummary
+        let protocolText = isModeRefused ? scenario.protocolName : scenario.protocolSummary
         return ValidationError(
-            "'\(first.arguments.shellCommand)' has no use in this node (\(node))."
+            "'\(first.arguments.shellCommand)' has no use in this node (\(protocolText))."
                 + suggestion(corrected))
     }
 
@@ -65,7 +67,8 @@ extension NodeOptions {
 
     // MARK: Warnings
 
-    /// Returns the warnings about options that may not do what was meant.
+    /// Returns the warnings about options that may not do what was meant. The caller puts only the
+    /// program's name before each, so any "warning:" is part of the text itself.
     func warnings(in scenario: Scenario) -> [String] {
         var warnings = ignoredOptions(in: scenario).map {
             "'\($0.option)' has no effect here: \($0.reason)"
@@ -80,18 +83,21 @@ extension NodeOptions {
     /// Returns the warnings about times without a unit, such as "'--gossip-interval 50' means 50
     /// ms, where 1 s is usual".
     private func ambiguousTimeWarnings(in scenario: Scenario) -> [String] {
-        // The usual time is looked up in the preset, so the options must name theirs.
-        let options = withDefaultPresetIfImplied.given
-        // An ambiguous topology is left to `topologyWarning`.
-        return options.removing(["topology"]).ambiguities(in: [scenario])
+        // `ambiguities(in:)` takes the usual times from the preset among the options. The node may
+        // run the preset `default-node` without the user typing it, and then it must be added.
+        let optionsWithPreset = withDefaultPresetIfImplied.given
+
+        // `ambiguities(in:)` also reports ambiguous names of topologies. The node has its own text
+        // for those, in `topologyWarning(in:)`.
+        return optionsWithPreset.removing(["topology"]).ambiguities(in: [scenario])
     }
 
-    /// Returns a warning if the topology has no effect, or if its name is also that of a challenge,
-    /// as `3d` is.
+    /// Returns a warning if the user may have meant a challenge by the topology's name, or if the
+    /// topology has no effect.
     private func topologyWarning(in scenario: Scenario) -> String? {
         guard let name = given.text(of: "topology") else { return nil }
 
-        // A user who has also typed `--challenge` has not mistaken the topology for the challenge.
+        // `3d` names both a topology and a challenge. With `--challenge`, the meaning is clear.
         let hasChallengeOption = given.challenge != nil
         let isChallengeName = BroadcastChallenge.named(name) != nil
         if isChallengeName, !hasChallengeOption {

@@ -13,15 +13,8 @@ import Formats
 ///   pushes alone reach every node in time, so they can be added to the user's *design*, which is
 ///   the preset, protocol or topology that the user has named.
 ///
-/// If the user names no design, the other options imply one. No options mean the default node, but
-/// some, such as `--batch-interval` or `--gossip-mode push`, switch to a flood.
-///
-/// For example:
-///
-///     typed                    suggested
-///     --batch-interval 200ms   the default node with these batches
-///     --batch-interval 2s      a flood with these batches, plus the tested push
-///     --topology heap          a flood on the heap, plus the tested push
+/// If the user names no design, the node runs the default node, unless an option such as
+/// `--batch-interval` or `--gossip-mode push` switches it to a flood.
 extension NodeOptions {
     /// The names of the settings of anti-entropy.
     static let repairSettings = Setting.all.filter { $0.group == .repair }.map(\.name)
@@ -46,7 +39,7 @@ extension NodeOptions {
         return withTestedRepair ?? plainDefaultNode
     }
 
-    /// The same design with a tested repair; nil if it cannot have one.
+    /// These options, changed as needed to have a tested repair; nil if they cannot have one.
     private var withTestedRepair: NodeOptions? {
         // These options may be the subject of an error, so skip any that the protocol refuses.
         guard let scenario = try? scenario(skipsRefused: true) else { return nil }
@@ -57,27 +50,21 @@ extension NodeOptions {
             return removing(["topology"]).withTestedRepair
         }
 
-        // First choice: options that have a tested repair already.
-        let withoutPush = preferringDefaultNode
-        if withoutPush.hasTestedRepair { return withoutPush }
+        // First choice: add no push, but move to the default node if no design is named.
+        // `--batch-interval 200ms` becomes `default-node --batch-interval 200ms`.
+        let mayRunUnnamedFlood = !namesPresetProtocolOrTopology && hasSpreadingOrRepairOption
+        let firstChoice = mayRunUnnamedFlood ? withDefaultPreset : self
+        if firstChoice.hasTestedRepair { return firstChoice }
 
-        // Second choice: the protocol that runs now, plus the tested push.
-        guard let withPush = try? addingTestedPush(), withPush.hasTestedRepair else { return nil }
-        return withPush
-    }
-
-    /// These options, applied to the default node if they might otherwise imply a flood. For
-    /// example, `--batch-interval 200ms` becomes `default-node --batch-interval 200ms`.
-    private var preferringDefaultNode: NodeOptions {
-        let namesDesign = namesPresetProtocolOrTopology
-        let mayImplyFlood = !namesDesign && hasSpreadingOrRepairOption
-        return mayImplyFlood ? withDefaultPreset : self
+        // Second choice: keep the protocol that runs now, and add the tested push. So
+        // `--batch-interval 2s`, which is too long for the default node, stays a flood.
+        guard let secondChoice = try? sameProtocolWithTestedPush() else { return nil }
+        return secondChoice.hasTestedRepair ? secondChoice : nil
     }
 
     /// Returns these options with the tested push in place of their own anti-entropy.
-    private func addingTestedPush() throws -> NodeOptions {
-        // If these options run the default node without naming it, name it now. Otherwise the added
-        // `--gossip-mode push` would switch them to a flood.
+    private func sameProtocolWithTestedPush() throws -> NodeOptions {
+        // An unnamed default node would turn into a flood with `--gossip-mode push`, so name it.
         let sameProtocol = withDefaultPresetIfImplied
         return try sameProtocol.removing(Self.repairSettings).adding(Self.pushArguments)
     }
@@ -110,11 +97,12 @@ extension NodeOptions {
 
     // MARK: Correcting refused options
 
-    /// Returns the options to suggest when the chosen protocol has no use for the `refused`
-    /// settings. They are the first of these that works with a tested repair:
+    /// Returns the options to suggest when the node has `refused` some settings with an error,
+    /// because the chosen protocol has no use for them. Tries these in order, each with a tested
+    /// repair:
     ///
-    /// 1. The user's own design. The tested push may replace the refused settings: for
-    ///    `--topology heap --gossip-interval 2s`, the suggestion is the heap with that push.
+    /// 1. The user's own design. `--topology heap --gossip-interval 2s` is refused for its lack of
+    ///    anti-entropy, and becomes the heap with the tested push, which has its own interval.
     /// 2. Each built-in protocol in turn, unless the user has named a protocol.
     /// 3. The options without the `refused` settings.
     ///
@@ -127,16 +115,16 @@ extension NodeOptions {
         for design in designs {
             let withBatches = try? design.adding(["--batch-interval", "50ms"])
             let candidates = [design, withBatches].compactMap { $0?.withTestedRepair }
-            if let options = candidates.first(where: { $0.runsWithoutIgnoring(refused) }) {
+            if let options = candidates.first(where: { $0.drawsNoComplaint(about: refused) }) {
                 return options
             }
         }
         return removing(refused.map(\.name)).faultTolerantAlternative
     }
 
-    /// Returns true if the node accepts these options, and does not warn that one of `settings`
-    /// has no effect.
-    private func runsWithoutIgnoring(_ settings: [GivenSetting]) -> Bool {
+    /// Returns true if these options cause no error, and no warning that the node ignores one of
+    /// `settings`. Each of `settings` is then either in use or no longer among the options.
+    private func drawsNoComplaint(about settings: [GivenSetting]) -> Bool {
         guard let scenario = try? scenario() else { return false }
         let typedWords = settings.flatMap(\.arguments)
         return !ignoredOptions(in: scenario).contains { typedWords.contains($0.option) }
