@@ -1,7 +1,8 @@
-/// A simulation with its nodes: one whole run, which its owner advances with `step` or `run`. The
-/// sequence of its events is the *trace*. The trace is either measured as it happens
-/// (`isTraceMeasured`), or buffered until the owner takes it. If the run `isObserved` by the
-/// dashboard, a measured trace also goes into a `WatchLog`.
+/// A simulation with its nodes: one whole run, which its owner advances with `step` or `run`.
+///
+/// The sequence of its events is the *trace*. The trace is either reduced to statistics as it
+/// happens (`isTraceMeasured`), or buffered until the owner takes it. If the run `isObserved` by
+/// the dashboard, a measured trace also goes into a `WatchLog`.
 ///
 /// The nodes and the simulation are separate values, so that both can be mutated at once: a node
 /// changes its own state while it acts on the simulation, which is its host.
@@ -19,10 +20,11 @@ struct SimulatedCluster: Sendable {
     var scriptProgress = ScriptResult()
     /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
     var nextCommandTime = Instant.distantFuture
-    /// The state of the search for the coming events of a protocol file.
-    private var lookahead = CombinedLookahead()
+    /// The state of the predictions by which a protocol file has events computed in advance.
+    var lookahead = CombinedLookahead()
 
-    /// Creates a cluster at time zero, with all nodes started and nothing sent yet.
+    /// Creates a cluster at time zero, and starts all nodes. A run that spreads a single value may
+    /// broadcast it right away.
     init(_ scenario: Scenario, isTraceMeasured: Bool, isObserved: Bool = false) {
         simulation = Simulation(scenario, isTraceMeasured: isTraceMeasured, isObserved: isObserved)
         nodes = SimulatedNodes(scenario)
@@ -37,8 +39,8 @@ struct SimulatedCluster: Sendable {
         let nodeCount = simulation.initialScenario.nodeCount
         simulation.measurements.lateDeliveryLog = LateDeliveryLog(nodeCount: nodeCount)
 
-        // From now on, each new value also gets a buffer for the latencies of its timely
-        // deliveries. A value that `init` has already broadcast needs one too.
+        // Each value needs a buffer for the latencies of its timely (not late) deliveries. Future
+        // values get theirs as they begin. This loop covers a value that `init` has broadcast.
         for spread in simulation.measurements.ledger.incompleteSpreads() {
             simulation.measurements.timelyLatencyBuffer.begin(spread.value, nodeCount: nodeCount)
         }
@@ -83,78 +85,6 @@ struct SimulatedCluster: Sendable {
         return min(nextCommandTime, simulation.nextInstant ?? nextCommandTime)
     }
 
-    // MARK: Running
-
-    /// Handles the next event or scripted command if it is due at `limit` or before. Returns false
-    /// if there is none.
-    ///
-    /// At one instant, the simulation's events come first, then the commands, and then the
-    /// monitor's sample. A sample is taken on the way, and does not count as a step.
-    mutating func step(until limit: Instant) -> Bool {
-        guard simulation.phase != .finished else { return false }
-
-        while true {
-            let nextSample = simulation.convergence.nextSampleTime
-            if simulation.step(until: min(limit, min(nextCommandTime, nextSample)), &nodes) {
-                break
-            }
-
-            let isCommandDue =
-                nextCommandTime < .distantFuture && nextCommandTime <= min(limit, nextSample)
-            if isCommandDue {
-                followScript()
-                break
-            }
-
-            // Only a sample can still be due. One at `limit` itself is left for a later call,
-            // because the caller may yet give a command at that instant, and commands come first.
-            guard nextSample < limit else { return false }
-            // With neither a limit nor another event, the samples would go on for ever.
-            guard limit < .distantFuture || nextInstant != nil else { return false }
-            simulation.takeMonitorSample(of: nodes)
-        }
-
-        if simulation.phase == .finished { stopNodes() }
-        return true
-    }
-
-    /// Handles all events that are due at `instant` or before, and moves the clock there.
-    mutating func run(until instant: Instant) {
-        // An observed run does not look ahead, because the user may give a command at any time.
-        if !simulation.isObserved,
-            let runner = simulation.currentScenario.broadcastProtocol.traits.file?.runner
-        {
-            runWithLookahead(by: runner, until: instant)
-        } else {
-            runWithoutLookahead(until: instant)
-        }
-
-        if simulation.phase == .finished { stopNodes() }
-        moveClock(to: instant)
-    }
-
-    private mutating func runWithoutLookahead(until instant: Instant) {
-        // Use the cluster's own `step` as long as there are samples to take or a script to follow.
-        while true {
-            let isSampleDue = simulation.convergence.nextSampleTime < instant
-            let isScriptUnfinished = nextCommandTime < .distantFuture
-            guard isSampleDue || isScriptUnfinished, step(until: instant) else { break }
-        }
-
-        // The simulation handles any remaining events alone. That is faster: it may deliver many
-        // messages of a flood in a single step.
-        while simulation.phase != .finished {
-            guard simulation.step(until: instant, allowsFastFlood: true, &nodes) else { break }
-        }
-    }
-
-    /// Runs to a point within an instant. Unlike `run(until:)`, it stops once the run has had
-    /// `eventCount` events, even if more are due. It then moves the clock to `instant`.
-    mutating func run(to instant: Instant, eventCount: Int) {
-        while self.eventCount < eventCount, step(until: instant) {}
-        moveClock(to: instant)
-    }
-
     /// Moves the clock to a later `instant`, unless the run is finished.
     mutating func moveClock(to instant: Instant) {
         if simulation.phase != .finished && instant < .distantFuture {
@@ -181,33 +111,5 @@ struct SimulatedCluster: Sendable {
     mutating func run(until instant: Instant, _ receiver: (RunEvent, Instant) -> Void) {
         repeat { drainTrace(to: receiver) } while step(until: instant)
         moveClock(to: instant)
-    }
-
-    // MARK: Protocol files
-
-    /// Handles the events of a protocol file. A round trip to Python is slow, so between the steps
-    /// `lookahead` predicts coming events: those of single nodes in `update`, and those of the
-    /// whole cluster in `prefetch`. The `runner` computes several of them in one trip, and keeps
-    /// the results until the events happen.
-    private mutating func runWithLookahead(by runner: any ProtocolRunner, until instant: Instant) {
-        let allowsNodeLookahead = simulation.allowsNodeLookahead
-        while step(until: instant) {
-            let advice = lookahead.update(
-                &simulation, &nodes, nextCommandTime: nextCommandTime,
-                allowsNodeLookahead: allowsNodeLookahead)
-            if advice == .prefetchNow {
-                let beforeNextCommand = nextCommandTime - .microseconds(1)
-                lookahead.prefetch(for: self, by: runner, until: beforeNextCommand)
-            }
-        }
-    }
-
-    /// Tells the nodes of a protocol file that the run is over. A second call does nothing.
-    mutating func stopNodes() {
-        guard simulation.currentScenario.broadcastProtocol.traits.file != nil else { return }
-        for index in nodes.all.indices where simulation.outages.states[index] != .down {
-            simulation.actingNode = NodeID(index)
-            nodes.stop(NodeID(index), on: &simulation)
-        }
     }
 }

@@ -6,8 +6,11 @@
 ///     idle ──post──▶ takes the message that is due first ──▶ sleeps ──wake──▶ delivers it
 ///       ▲                      │               ▲                                  │
 ///       └── the inbox is empty ┘               └──────────────────────────────────┘
+///
+/// The thread holds one message at a time, the inbox's `taken`, and is idle while that is nil.
+/// `Inbox.take()` replaces it with the next message, or with nil if the inbox is empty.
 extension Simulation {
-    /// Puts a message or a request into the inbox of its receiver.
+    /// Puts a message or a request into the inbox of its receiver, and wakes an idle thread.
     @inline(__always)
     mutating func postToInbox(_ message: QueuedMessage, due: Instant) {
         let receiver = message.destination
@@ -18,8 +21,8 @@ extension Simulation {
     /// Wakes the idle thread of `node`, so that it takes a message.
     @inline(never)
     mutating func wakeDeliveryThread(_ node: NodeID) {
-        guard let instant = takeNext(for: node, wasIdle: true) else { return }
-        scheduleDelivery(to: node, at: instant)
+        guard let deliveryTime = takeNext(for: node, wasIdle: true) else { return }
+        scheduleDelivery(to: node, at: deliveryTime)
     }
 
     @inline(__always)
@@ -30,17 +33,21 @@ extension Simulation {
 
     /// Delivers the message that the thread of `node` has taken, and all others that are due.
     mutating func deliverFromInbox(_ node: NodeID, of nodes: inout some ClusterNodes) {
-        // The message counts as taken until it is delivered, so that messages from the node to
-        // itself wait in the queue.
         while let message = inboxes[node.index].taken?.message {
+            // `taken` stays set during the delivery, so the thread is not idle. If the node sends
+            // itself a message, `postToInbox` therefore does not wake the thread a second time.
             if message.isRequest {
                 serve(requests.remove(message.content.slot), &nodes)
             } else {
                 deliver(message, to: &nodes)
             }
 
-            guard let next = takeNext(for: node) else { return }
-            if next > now { return scheduleDelivery(to: node, at: next) }
+            // Replace `taken` with the next message. Sleep until its time, unless that is now.
+            guard let deliveryTime = takeNext(for: node, wasIdle: false) else { return }
+            if deliveryTime > now {
+                scheduleDelivery(to: node, at: deliveryTime)
+                return
+            }
         }
     }
 
@@ -50,9 +57,9 @@ extension Simulation {
     ///
     /// `wasIdle` is true if the thread had no message, and false if it has just delivered one.
     @inline(__always)
-    private mutating func takeNext(for node: NodeID, wasIdle: Bool = false) -> Instant? {
+    private mutating func takeNext(for node: NodeID, wasIdle: Bool) -> Instant? {
         while let entry = inboxes[node.index].take() {
-            // Cuts do not affect the requests of clients.
+            // A *cut*, such as a partition, blocks links between nodes, but not clients' requests.
             let mayBeCut = network.hasFaults && !entry.message.isRequest
             if mayBeCut, dropIfCut(entry.message) { continue }
             return drawDeliveryTime(of: entry, wasIdle: wasIdle)
@@ -63,11 +70,12 @@ extension Simulation {
     /// Returns the time at which a node gets the message that its thread takes now.
     ///
     /// The thread sleeps for the largest whole number of milliseconds that is less than the time
-    /// until the message is due: 99 ms for 100 ms. Then random delays are added:
+    /// until the message is due: 99 ms for 100 ms, and not at all for 1 ms or less. Then random
+    /// delays are added, according to the first row that fits:
     ///
-    /// - After a sleep: the thread's wake-up delay and the node's processing time.
-    /// - Without a sleep, for a message to a thread that `wasIdle`: the node's processing time.
-    /// - Otherwise, and for a client's request without a sleep: none.
+    ///     the thread sleeps                     its wake-up delay and the node's processing time
+    ///     it `wasIdle`, and takes no request    the node's processing time
+    ///     otherwise                             none
     private mutating func drawDeliveryTime(of entry: Inbox.Entry, wasIdle: Bool) -> Instant {
         let sleepMilliseconds = ((entry.due - now).microseconds - 1) / 1_000
         if sleepMilliseconds > 0 {

@@ -10,13 +10,19 @@ extension Simulation {
             hasRealNodes ? nil : currentScenario.broadcastProtocol.traits.reporting.monitor
         convergence.monitor?.restart(at: now)
 
-        // Take samples only if someone may read them. The dashboard does (`isObserved`). So may the
-        // reader of the trace, the run's list of events, unless the trace is only measured here.
-        let isTraceReadElsewhere = !isTraceMeasured
-        let recordsQuantities = currentScenario.broadcastProtocol.declaresRecordedQuantities
-        let needsSamples = isObserved || (isTraceReadElsewhere && recordsQuantities)
-        let firstSampleTime = needsSamples ? convergence.monitor?.nextSample : nil
+        let firstSampleTime = needsMonitorSamples ? convergence.monitor?.nextSample : nil
         convergence.nextSampleTime = firstSampleTime ?? .distantFuture
+    }
+
+    /// True if someone may read the monitor's samples.
+    private var needsMonitorSamples: Bool {
+        // The dashboard, which observes the run, shows them.
+        if isObserved { return true }
+
+        // A run either reduces its events to statistics (`isTraceMeasured`) or hands them to its
+        // caller. Such a caller may also want the quantities that the protocol records in samples.
+        let handsEventsToCaller = !isTraceMeasured
+        return handsEventsToCaller && currentScenario.broadcastProtocol.declaresRecordedQuantities
     }
 
     /// Gives the monitor the sample that is due. All events up to its time must be over.
@@ -53,10 +59,10 @@ extension Simulation {
 
     /// Returns the cluster as a monitor sees it.
     func monitoredCluster(_ nodes: some ClusterNodes) -> MonitoredCluster {
-        // A restarted node is *dormant*: its code waits for a first input. Leave out *durable*
-        // nodes, which have values on disk to send, and soon start by themselves.
+        // A restarted node is *dormant* until a first input starts its code. *Durable* nodes keep
+        // their values on disk and soon start by themselves, so none is reported as dormant.
         let areNodesDurable = !durableStores.isEmpty
-        let nodesAwaitingInput = areNodesDurable ? NodeSet() : dormantNodes
+        let reportedDormantNodes = areNodesDurable ? NodeSet() : dormantNodes
 
         // A protocol may run without any broadcasts. Its monitor then shows nothing about values.
         let hasValues = currentScenario.hasClients || measurements.traffic.broadcastCount > 0
@@ -67,14 +73,14 @@ extension Simulation {
             messagesInFlight: { messagesInFlight().messages.map(\.message) },
             // With `--legacy-convergence`, the results include the nodes that are down.
             countsDownNodes: initialScenario.workload.hasLegacyConvergence,
-            dormantNodes: nodesAwaitingInput,
+            dormantNodes: reportedDormantNodes,
             // A component is a group of live nodes that can reach each other. The groups are
             // permanent once no fault is due to end.
             permanentComponents: { areFaultsPermanent ? liveComponents() : nil },
             hasValues: hasValues,
             inFlightCount: max(0, measurements.traffic.inFlightCount),
             hasTimeLimit: initialScenario.workload.timeLimit != nil,
-            nodesRestartedForFinalReads: convergence.nodesDownUntilFinalReads
+            nodesDownUntilFinalReads: convergence.nodesDownUntilFinalReads
         )
     }
 }

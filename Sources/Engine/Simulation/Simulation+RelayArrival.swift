@@ -1,10 +1,12 @@
 /// The arrival of a flood's messages, one by one or in bulk.
 ///
-/// A `Relay` stands for all messages by which one node forwards one value to its neighbours. A
-/// `RelayBatch` holds many relays that arrive at the same instant.
+/// A `Relay` stands for all messages by which its `sender` forwards one value to its neighbours,
+/// except to the `excludedNode`, from which the value came. A `RelayBatch` holds many relays that
+/// arrive at the same instant.
 ///
 /// Both ways of delivery leave the same `measurements`, and the same `digest`: the running hash of
-/// the run's events, which shows whether a run has been repeated exactly.
+/// the run's events, which shows whether a run has been repeated exactly. The digest *adds*
+/// deliveries, in any order, and *folds* in other events, whose order matters.
 extension Simulation {
     /// Delivers the next message of the relay batch that arrives now.
     mutating func deliverNextInBatch(to nodes: inout some ClusterNodes) {
@@ -15,12 +17,12 @@ extension Simulation {
 
     /// True if `deliverBatchInBulk` may deliver the arriving batch.
     var canDeliverBatchInBulk: Bool {
-        // Single messages are needed by a trace that is buffered instead of measured, by the
-        // dashboard, and by a pacer, which follows the spread of the latest value.
+        // Three readers need to see each message: a trace (the list of events) that is kept instead
+        // of only measured, the dashboard, and a pacer, which follows the latest value's spread.
         let needsSingleMessages = !isTraceMeasured || isObserved || pacer != nil
         if needsSingleMessages { return false }
 
-        // A dormant node has yet to start after a restart.
+        // Every node must be running, started (not dormant) and on the present settings.
         let areAllNodesReady =
             !outages.areAnyPausedOrDown && dormantNodes.isEmpty && nodesAwaitingSettings.isEmpty
         guard areAllNodesReady else { return false }
@@ -58,27 +60,31 @@ extension Simulation {
 
             for index in linkIndices {
                 let receiver = batchLinks[index]
-                if receiver == relay.source { continue }
+                if receiver == relay.excludedNode { continue }
 
-                // 1. The message arrives, as in `deliver`. The digest *adds* deliveries, in any
-                //    order, and *folds* other events, whose order matters.
-                digest.addDelivery(arrivingNumber, from: relay.node, to: receiver, at: now)
+                // 1. The message arrives, as in `deliver`.
+                digest.addDelivery(arrivingNumber, from: relay.sender, to: receiver, at: now)
                 arrivingNumber &+= 1
                 counts.arrivedCount &+= 1
 
                 // 2. The receiver learns the value if it is new, as in `learn`.
                 guard holdings.insert(row, at: receiver) else { continue }
                 counts.usefulCount &+= 1
-                digest.foldLearning(of: relay.value, by: receiver, from: relay.node, at: now)
+                digest.foldLearning(of: relay.value, by: receiver, from: relay.sender, at: now)
                 measurements.recordRelayLearning(of: relay.value, at: receiver, instant: now)
 
-                // 3. The receiver forwards the value, as in `relay`.
-                let (count, digitCount) = links.countLinks(of: receiver, excluding: relay.node)
+                // 3. The receiver forwards the value, as in `relay(_:excluding:)`. A message names
+                //    its destination in decimal, so those digits count towards its size in bytes.
+                let (count, digitCount) = links.countLinks(of: receiver, excluding: relay.sender)
                 if count == 0 { continue }
                 counts.sentCount &+= count
-                counts.digitCount &+= digitCount  // For the size of the messages in bytes.
-                digest.foldRelay(of: relay.value, by: receiver, messageCount, at: now)
-                addToBatch(Relay(relay.value, by: receiver, excluding: relay.node), count, due: due)
+                counts.digitCount &+= digitCount
+
+                // The new messages are numbered from `messageCount`, which `addToBatch` advances.
+                digest.foldRelay(
+                    of: relay.value, by: receiver, firstMessageNumber: messageCount, at: now)
+                let onwardRelay = Relay(relay.value, by: receiver, excluding: relay.sender)
+                addToBatch(onwardRelay, count, due: due)
             }
         }
 

@@ -17,7 +17,7 @@ extension Simulation {
     /// Sends `value` from the acting node to all its neighbours except `source`.
     mutating func relay(_ value: ValueID, excluding source: NodeID?) {
         let relay = Relay(value, by: actingNode, excluding: source)
-        let (count, digitCount) = links.countLinks(of: relay.node, excluding: relay.source)
+        let (count, digitCount) = links.countLinks(of: relay.sender, excluding: relay.excludedNode)
         if count == 0 { return }
 
         // The run's events, its *trace*, are either measured as they happen or buffered for the
@@ -29,8 +29,7 @@ extension Simulation {
         }
 
         // Mix the relay into `digest`, the running hash of the trace.
-        let firstMessageNumber = messageCount
-        digest.foldRelay(of: value, by: relay.node, firstMessageNumber, at: now)
+        digest.foldRelay(of: value, by: relay.sender, firstMessageNumber: messageCount, at: now)
 
         guard let latency = network.unimpairedConstantLatency else {
             return sendSeparately(relay, count)
@@ -58,9 +57,9 @@ extension Simulation {
         of relay: Relay, _ body: (inout Simulation, QueuedMessage) -> Void
     ) {
         var number = messageCount
-        for index in links.indices(of: relay.node) where links[index] != relay.source {
+        for index in links.indices(of: relay.sender) where links[index] != relay.excludedNode {
             let message = QueuedMessage(
-                number: number, sentAt: now, source: relay.node, destination: links[index],
+                number: number, sentAt: now, source: relay.sender, destination: links[index],
                 content: .one(relay.value))
             body(&self, message)
             number += 1
@@ -93,7 +92,7 @@ extension Simulation {
 
     /// Wakes the simulated thread that delivers from each receiver's inbox, unless it is busy.
     private mutating func wakeReceivers(of relay: Relay) {
-        for index in links.indices(of: relay.node) where links[index] != relay.source {
+        for index in links.indices(of: relay.sender) where links[index] != relay.excludedNode {
             if !inboxes[links[index].index].isBusy { wakeDeliveryThread(links[index]) }
         }
     }
@@ -112,14 +111,9 @@ extension Simulation {
     /// Begins a new batch with `relay`, and queues the event for its arrival.
     @inline(never)
     private mutating func beginRelayBatch(_ relay: Relay, _ count: Int, due: Instant) {
-        // Count the batch's own event, which is queued below.
-        let insertionCount = queue.insertionCount + 1
-        let slot = relayBatches.begin(
-            sentAt: now, due: due, number: messageCount, links: links,
-            insertionCount: insertionCount)
-        queue.insert(.relayBatch(slot), at: due)
+        relayBatches.begin(sentAt: now, due: due, number: messageCount, links: links, queue: &queue)
         // This cannot fail, because the batch was begun for this relay.
         _ = relayBatches.append(
-            relay, messageCount: count, due: due, insertionCount: insertionCount)
+            relay, messageCount: count, due: due, insertionCount: queue.insertionCount)
     }
 }

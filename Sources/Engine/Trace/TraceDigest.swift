@@ -65,7 +65,7 @@ struct TraceDigest: Hashable, Sendable {
     /// consecutively, and the topology determines their receivers.
     @inline(__always)
     mutating func foldRelay(
-        of value: ValueID, by node: NodeID, _ firstMessageNumber: Int, at instant: Instant
+        of value: ValueID, by node: NodeID, firstMessageNumber: Int, at instant: Instant
     ) {
         foldFrequent(.relay, instant, firstMessageNumber, Self.pack(node.rawValue, value.rawValue))
     }

@@ -48,7 +48,7 @@ struct MonitoredCluster {
     let hasTimeLimit: Bool
     /// The nodes that were down until the end of the run, and have restarted only so that clients
     /// can read their values.
-    let nodesRestartedForFinalReads: NodeSet
+    let nodesDownUntilFinalReads: NodeSet
 
     // MARK: For a report
 

@@ -66,7 +66,7 @@ struct NodeCensus: Sendable {
         for (id, node) in cluster.liveNodes(running: FileNode.self) {
             // Leave out a node that was down until the end of the run, and was restarted only so
             // that clients could read its values.
-            if cluster.nodesRestartedForFinalReads.contains(id) { continue }
+            if cluster.nodesDownUntilFinalReads.contains(id) { continue }
 
             for (name, number) in node.records { add(number, named: name) }
             if let symbol = node.mark { addNode(marked: symbol) }

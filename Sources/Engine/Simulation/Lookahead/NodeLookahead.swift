@@ -28,8 +28,8 @@ struct NodeLookahead: Sendable {
     private(set) var latestAnnouncedTime = Instant.zero
     /// Entry i is the time of the latest event that was predicted for node i.
     private var predictedTimes: [Instant] = []
-    /// The time of the next command or other event that may change any node, such as a fault. Only
-    /// earlier events are announced. It is renewed once the clock has passed it.
+    /// The time of the next *disturbance*: a command, a fault or another event that may change any
+    /// node. Only earlier events are announced.
     private var horizon = Instant.zero
     /// The simulation's `eventCount` at which the next *sweep* examines all nodes.
     private var nextSweepEventCount = 0
@@ -42,8 +42,8 @@ struct NodeLookahead: Sendable {
         // The run is about to end with its last reply, so further events may never happen.
         guard !simulation.awaitsLastReplies else { return }
 
-        // Only events before the horizon are announced. At the horizon none is left, and beyond it
-        // a new horizon is needed.
+        // While the clock stands at the horizon, the disturbance there may still be pending. Wait
+        // until the clock has passed it, and then look for the next one.
         if simulation.now == horizon { return }
         if simulation.now > horizon { horizon = min(nextCommandTime, simulation.nextDisturbance) }
 
@@ -53,18 +53,18 @@ struct NodeLookahead: Sendable {
 
         let earliestNewInput = Self.earliestNewInput(in: &simulation)
         for index in nodesToExamine(in: &simulation) {
-            // Predict only one event ahead for each node.
-            let isPredictionOutstanding = predictedTimes[index] > simulation.now
-            if isPredictionOutstanding { continue }
+            // Stay only one event ahead: skip a node whose predicted event lies in the future.
+            let lastPredictedTime = predictedTimes[index]
+            if lastPredictedTime > simulation.now { continue }
 
             let node = NodeID(index)
             guard let next = Self.nextEvent(of: node, in: &simulation, earliestNewInput),
                 next.instant < horizon
             else { continue }
 
-            // The node's last prediction may be for this very instant, and not have happened yet.
-            let isRepeat = next.instant == predictedTimes[index]
-            if isRepeat { continue }
+            // An event that was predicted for exactly `now` passes the first check, although it may
+            // still be pending. `nextEvent` then finds it again, so do not announce it twice.
+            if next.instant == lastPredictedTime { continue }
 
             predictedTimes[index] = next.instant
             latestAnnouncedTime = max(latestAnnouncedTime, next.instant)
@@ -96,8 +96,8 @@ struct NodeLookahead: Sendable {
     /// client's next request, or a message that has yet to be sent.
     @inline(__always)
     private static func earliestNewInput(in simulation: inout Simulation) -> Instant {
-        // Take a varying latency to be zero, and allow for this network's delivering up to 1 ms
-        // early. The bound may thus lie in the past, which only makes it more cautious.
+        // A varying latency has no known minimum here, so assume zero. Maelstrom's network may also
+        // deliver up to 1 ms early. A bound that lies in the past only prevents predictions.
         let leastLatency = simulation.network.constantLatency ?? .zero
         let shortestTrip = leastLatency - .milliseconds(1)
         return min(simulation.now + shortestTrip, simulation.nextOperationTime ?? .distantFuture)
@@ -121,8 +121,8 @@ extension Simulation {
     var allowsNodeLookahead: Bool {
         guard let file = currentScenario.broadcastProtocol.traits.file else { return false }
 
-        // Announced events are computed out of order, which a handler with side effects would
-        // notice. With `hasLegacyCopying`, a handler may have one: it may change a global variable.
+        // Announced events are computed out of order, which is unsafe if handlers have side
+        // effects. A file with `hasLegacyCopying` is unsafe too: its handlers may change globals.
         let mayHaveSideEffects = file.declarations?.hasSideEffects ?? true
         let needsOrder = mayHaveSideEffects || file.hasLegacyCopying
 
@@ -154,20 +154,8 @@ extension Simulation {
 
         var message: Message?
         if prediction.kind == .delivery {
-            guard let queued = inboxes[node.index].taken?.message, !queued.isRequest else { return }
-
-            // A queued message has a handle to its content: a single value, or a slot in the store.
-            let handle = queued.content
-            let content = messageStore.content(handle)
-            if let singleValue = handle.value {
-                // A value that the node already holds calls no handler.
-                if holdings.contains(singleValue, at: node) { return }
-            } else {
-                // A message of the protocol's own, such as a request, is handled in one call. The
-                // values of any other message, such as a batch, are handled one by one.
-                guard content.controlMessage != nil else { return }
-            }
-            message = Message(queued, content)
+            guard let taken = announceableMessage(for: node) else { return }
+            message = taken
         }
 
         // The node ignores the forecast if it has not yet seen the latest change of links or node
@@ -178,5 +166,27 @@ extension Simulation {
 
         // `strategy?.base` is the node's protocol object, which passes the event to the runner.
         nodes.all[node.index].strategy?.base.expect(forecast)
+    }
+
+    /// Returns the message that the inbox of `node` has taken, if delivering it makes exactly one
+    /// call of a Python handler; nil otherwise, and for a client's request.
+    ///
+    ///     the message is                            handler calls    announced
+    ///     a single value that the node lacks        one              yes
+    ///     a single value that the node holds        none             no
+    ///     a control message (the protocol's own)    one              yes
+    ///     anything else, such as a batch            value by value   no
+    @inline(__always)
+    private mutating func announceableMessage(for node: NodeID) -> Message? {
+        guard let queued = inboxes[node.index].taken?.message, !queued.isRequest else { return nil }
+        let fullContent = messageStore.content(queued.content)
+
+        let makesOneCall =
+            if let singleValue = queued.content.value {
+                !holdings.contains(singleValue, at: node)
+            } else {
+                fullContent.controlMessage != nil
+            }
+        return makesOneCall ? Message(queued, fullContent) : nil
     }
 }

@@ -1,0 +1,54 @@
+/// The *undisturbed* values among those that were broadcast in a `RunPeriod`, a stretch of a run.
+/// A value is undisturbed if both of these hold:
+///
+/// - All its deliveries so far are *timely*: no fault has delayed its arrival at any node.
+/// - It has not been spreading during a change of settings.
+package struct UndisturbedValues: Hashable, Sendable {
+    /// The number of these values, including those that some live node still lacks.
+    package fileprivate(set) var count: Int
+    /// The latencies of their deliveries so far.
+    package fileprivate(set) var deliveries: LatencyHistogram
+    /// Their deliveries that have not happened. A value can die out without any fault.
+    package fileprivate(set) var backlog = Backlog()
+}
+
+extension WatchedRun {
+    /// Returns the undisturbed values of `period`. `snapshot` must be that of this moment.
+    /// O(deliveries of incomplete values).
+    package func undisturbedValues(of period: RunPeriod, in snapshot: ClusterSnapshot)
+        -> UndisturbedValues
+    {
+        // Begin with the *complete* values, which every live node holds.
+        var undisturbed = period.completeUndisturbedValues
+
+        // Add the incomplete values, but only those since the latest change of settings. An older
+        // one that is still incomplete was spreading during that change.
+        let valuesSinceChange = cluster.measurements.periods.firstValueOfSettings..<Int.max
+        let candidates = period.values.clamped(to: valuesSinceChange)
+        let timelyLatencyBuffer = cluster.measurements.timelyLatencyBuffer
+
+        for value in incompleteValues(among: candidates, in: snapshot) {
+            // Skip the value if a fault delays one of its outstanding deliveries.
+            guard value.delayedNodes.isEmpty else { continue }
+            // The buffer has the latencies of its past deliveries only if all of them were timely.
+            guard let latencies = timelyLatencyBuffer[value.entry.value] else { continue }
+
+            undisturbed.count += 1
+            for latency in latencies { undisturbed.deliveries.record(latency, count: 1) }
+            undisturbed.backlog.add(
+                lackingCount: value.lackingCount, delayedCount: 0, detourCount: 0,
+                hasStopped: value.hasStopped)
+        }
+        return undisturbed
+    }
+}
+
+extension RunPeriod {
+    /// The undisturbed values that every live node holds.
+    fileprivate var completeUndisturbedValues: UndisturbedValues {
+        // This histogram has one sample for each such value: its time to reach all live nodes.
+        let timesToAllNodes = timely.propagation
+        return UndisturbedValues(
+            count: timesToAllNodes.count, deliveries: timely.deliveriesOfUndisturbedValues)
+    }
+}
