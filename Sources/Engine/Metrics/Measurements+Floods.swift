@@ -31,7 +31,7 @@ extension Measurements {
         guard relays.usefulCount > 0 else { return }
 
         if crashCount == 0 {
-            let latency = deliveryLatencies.latency(of: value, at: instant)
+            let latency = deliveryStopwatch.latency(of: value, at: instant)
             periods.recordDeliveries(relays.usefulCount, of: value, after: latency)
         }
 

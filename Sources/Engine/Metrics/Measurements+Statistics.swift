@@ -6,21 +6,12 @@
 /// The `ledger` records the *holders* of each value: the nodes that have it. For speed, a
 /// simulation that nobody observes has a ledger that records only how many they are.
 extension Measurements {
-    /// The results that the test harness Maelstrom would now report for the broadcast workload.
-    /// They are valid only if the ledger knows the holders; otherwise use `workload(in:)`.
-    /// O(values x nodes).
-    public var workload: SetFullResults { checker.results(holders: ledger.holders) }
+    // MARK: One period
 
-    /// Returns the same results, but takes the holders from the simulation's own table, `holdings`.
-    func workload(in holdings: Holdings) -> SetFullResults {
-        checker.results(holders: holdings.holders)
-    }
-
-    /// Returns the statistics of the current period at `now`. This works with either kind of
-    /// ledger.
+    /// Returns the statistics of the current period at `now`.
     package func statistics(at now: Instant) -> RunFigures {
         var statistics = valueStatistics(
-            of: periods.current, completeBelow: firstPossiblyIncompleteInPeriod, at: now)
+            of: periods.current, searchingFrom: firstPossiblyIncompleteInPeriod, at: now)
 
         // The traffic of the current period is that of the whole run without the ended periods.
         statistics.traffic = traffic.since(periods.endedTraffic)
@@ -30,12 +21,11 @@ extension Measurements {
         return statistics
     }
 
-    /// Returns `statistics(at:)`, but for a finished run with a single period, takes the stable
-    /// latencies from Maelstrom's results. The ledger must know the holders.
+    /// Returns `statistics(at:)`, adjusted so that a finished run with a single period shows the
+    /// same stable latencies as the test harness Maelstrom. The ledger must know the holders.
     ///
-    /// A value's *stable latency* lasts until the last client read that lacked it. A period records
-    /// it only for complete values. Maelstrom reports it for any value that the last read showed,
-    /// even if another node never got that value.
+    /// A value's *stable latency* lasts until the last client read that lacked it. The period has
+    /// these latencies only for complete values, whereas Maelstrom can include incomplete ones.
     func statistics(at now: Instant, in phase: RunPhase) -> RunFigures {
         var statistics = statistics(at: now)
         let coversWholeRun = statistics.since == .zero
@@ -46,9 +36,8 @@ extension Measurements {
 
     /// Returns the statistics at `now` of an earlier period.
     func statistics(of ended: PeriodLog.EndedPeriod, at now: Instant) -> RunFigures {
-        // Only the current period tracks its first incomplete value, so use that of the whole run.
         var statistics = valueStatistics(
-            of: ended.period, completeBelow: ledger.firstPossiblyIncomplete, at: now)
+            of: ended.period, searchingFrom: ledger.firstPossiblyIncomplete, at: now)
         statistics.traffic = ended.traffic
         statistics.sentPerQuarterSecond = ended.sentPerQuarterSecond
         return statistics
@@ -56,11 +45,11 @@ extension Measurements {
 
     /// Returns the statistics of the values of `period`, without its traffic.
     ///
-    /// The period's values with numbers below `bound` must be complete; the search for incomplete
-    /// values skips them.
-    private func valueStatistics(of period: RunPeriod, completeBelow bound: Int, at now: Instant)
-        -> RunFigures
-    {
+    /// To save time, the search for the period's incomplete values begins at the value numbered
+    /// `searchStart`. The period must have no incomplete value before it.
+    private func valueStatistics(
+        of period: RunPeriod, searchingFrom searchStart: Int, at now: Instant
+    ) -> RunFigures {
         var statistics = RunFigures(
             since: period.start, propagation: period.propagation, stable: period.stable)
         statistics.deliveryLatencies = period.deliveries
@@ -70,7 +59,7 @@ extension Measurements {
         statistics.missingAtDownNodesCount = ledger.countMissingAtDownNodes(among: period.values)
 
         // Add the incomplete values.
-        let candidates = period.values.clamped(to: bound..<Int.max)
+        let candidates = period.values.clamped(to: searchStart..<Int.max)
         guard let oldest = ledger.firstIncomplete(among: candidates) else { return statistics }
         let age = now - oldest.acceptedAt
         statistics.oldestIncompleteAge = age
@@ -80,6 +69,17 @@ extension Measurements {
         let longestLatency = period.slowest?.latency ?? .zero
         if age > longestLatency { statistics.slowestValue = oldest.value }
         return statistics
+    }
+
+    // MARK: The whole run
+
+    /// The results that Maelstrom would now report for the broadcast workload. They are valid only
+    /// if the ledger knows the holders; otherwise use `workload(in:)`. O(values x nodes).
+    public var workload: SetFullResults { checker.results(holders: ledger.holders) }
+
+    /// Returns the same results, but takes the holders from the simulation's own table, `holdings`.
+    func workload(in holdings: Holdings) -> SetFullResults {
+        checker.results(holders: holdings.holders)
     }
 
     /// The number of nodes, without those that have been down since before the first value.
@@ -92,21 +92,28 @@ extension Measurements {
         return ledger.nodeCount - absentCount
     }
 
-    /// The share of the due deliveries that have taken place; nil if none was due. A *delivery* is
-    /// the arrival of a value at one node.
+    /// The share of the whole run's due deliveries that have taken place; nil if none was due.
+    ///
+    /// A *delivery* is the first arrival of a value at a node other than the one that accepted it.
+    /// It is *due* unless the receiver was down when the value was accepted.
     var deliveredShare: Double? {
-        // Each value is due at all nodes but its origin and those that were down at its acceptance.
-        var dueCount = ledger.acceptedCount * (ledger.nodeCount - 1)
-        if crashCount > 0 {
-            let acceptanceTimes = ledger.acceptanceTimes
-            for downtime in faults.crashes {
-                dueCount -= acceptanceTimes.count { downtime.start <= $0 && $0 < downtime.end }
-            }
-        }
+        let dueCount = countDueDeliveries()
 
-        // A node that was down at the acceptance may *catch up* after its restart. Such a delivery
-        // was not due, so it is subtracted.
-        let deliveredCount = periods.deliveryCount - deliveryLatencies.catchUpDeliveryCount
+        // A node that was down may *catch up* after its restart. Those deliveries were not due.
+        let countInAllPeriods = periods.deliveryCount
+        let deliveredCount = countInAllPeriods - deliveryStopwatch.catchUpDeliveryCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
+    }
+
+    private func countDueDeliveries() -> Int {
+        var dueCount = ledger.acceptedCount * (ledger.nodeCount - 1)
+        guard crashCount > 0 else { return dueCount }
+
+        // Subtract one for each value that was accepted during a node's downtime.
+        let acceptanceTimes = ledger.acceptanceTimes
+        for downtime in faults.crashes {
+            dueCount -= acceptanceTimes.count { downtime.start <= $0 && $0 < downtime.end }
+        }
+        return dueCount
     }
 }

@@ -4,8 +4,14 @@
 /// arrival at any other node, and is *late* if a fault has held it up. A value is *complete* while
 /// every live node holds it.
 ///
-/// The `ledger` tracks the holders of each value, the `checker` judges the clients' reads, and the
-/// `periods` collect the latencies between one change of settings and the next.
+/// These methods update the following parts of the measurements:
+///
+///     ledger                the holders of each value
+///     checker               the judge of the clients' reads
+///     deliveryStopwatch     times each delivery from the acceptance of its value
+///     periods               the latencies, collected between one change of settings and the next
+///     lateDeliveryLog       the late deliveries; only in a watched run, as on the dashboard
+///     timelyLatencyBuffer   the delivery latencies of a spreading value, while none is late
 extension Measurements {
     /// Records that `node` has learned `value`: from the message that arrived last or, if `source`
     /// is nil, from a client.
@@ -21,28 +27,26 @@ extension Measurements {
         checker.learn(value, at: node)
         recordDelivery(of: value, to: node, at: instant)
 
-        // Lateness is judged by the holders before this learning, so the ledger is updated last.
+        // Update `lateDeliveryLog` and `timelyLatencyBuffer`. This needs the holders from before
+        // `node` learned the value, so the ledger comes last.
         if lateDeliveryLog != nil {
             trackLateness(of: value, at: node, from: source, instant: instant)
         }
-        if let latency = ledger.learn(value, at: node, instant: instant) {
-            recordFirstCompletion(value, after: latency, at: instant)
+        if let firstCompletionLatency = ledger.learn(value, at: node, instant: instant) {
+            recordFirstCompletion(value, after: firstCompletionLatency, at: instant)
         }
     }
 
     /// Records the latency of `value` at `node`, unless the node accepted it or has held it before.
     mutating func recordDelivery(of value: ValueID, to node: NodeID, at instant: Instant) {
-        guard let latency = deliveryLatencies.learn(value, at: node, instant: instant, faults)
-        else {
-            return
-        }
-        periods.recordDeliveries(1, of: value, after: latency)
+        let deliveryLatency = deliveryStopwatch.learn(value, at: node, instant: instant, faults)
+        if let deliveryLatency { periods.recordDeliveries(1, of: value, after: deliveryLatency) }
     }
 
     /// Records a crash. A value that only the crashed nodes lacked is now complete.
     ///
-    /// If the ledger only counts the holders of values, pass the simulation's `holdings`, which
-    /// tell which nodes they are.
+    /// For speed, the ledger of an unobserved simulation counts the holders without naming them.
+    /// The simulation must then pass `holdings`, its own table of which node holds which value.
     mutating func crash(_ nodes: NodeSet, at instant: Instant, _ holdings: Holdings? = nil) {
         crashCount += 1
         faults.record(.nodes(nodes, .killed), at: instant)
@@ -50,12 +54,13 @@ extension Measurements {
 
         // These steps need the values that the nodes held, which `ledger.crash` then removes.
         for node in nodes {
-            deliveryLatencies.crash(
+            deliveryStopwatch.crash(
                 node, holding: holdings?.values(at: node) ?? ledger.values(at: node))
         }
         checker.crash(nodes, holders: holdings?.holders ?? ledger.holders)
 
-        for (value, latency) in ledger.crash(nodes, at: instant, holdings) {
+        let firstCompletions = ledger.crash(nodes, at: instant, holdings)
+        for (value, latency) in firstCompletions {
             recordFirstCompletion(value, after: latency, at: instant, isByCrash: true)
         }
         lateDeliveryLog?.record(.nodes(nodes, .killed), at: instant, ledger)
@@ -66,12 +71,7 @@ extension Measurements {
     mutating func recordFirstCompletion(
         _ value: ValueID, after latency: TimeSpan, at instant: Instant, isByCrash: Bool = false
     ) {
-        // Move the bound past the values that are complete now.
-        while firstPossiblyIncompleteInPeriod < ledger.valueCount,
-            ledger.isComplete(ValueID(firstPossiblyIncompleteInPeriod))
-        {
-            firstPossiblyIncompleteInPeriod += 1
-        }
+        advanceFirstPossiblyIncomplete()
 
         // The *stable latency* lasts until the last client read that lacked the value.
         let stable = checker.stableLatency(ofComplete: value)
@@ -81,17 +81,28 @@ extension Measurements {
         let hasNoLateNodes = lateDeliveryLog?.lateNodes(of: value).isEmpty ?? false
         let isTimely = hasNoLateNodes && !isByCrash
 
-        // The value's collected latencies are removed in any case, but only used if it is timely.
-        let latencies = timelyLatencyBuffer.take(value) ?? []
+        // The value leaves the buffer in any case, but its latencies count only if it is timely.
+        let deliveryLatencies = timelyLatencyBuffer.take(value) ?? []
         periods.record(
             RunPeriod.Completion(value: value, latency: latency), stableLatency: stable,
-            timelyLatencies: isTimely ? latencies : nil, at: instant)
+            timelyLatencies: isTimely ? deliveryLatencies : nil, at: instant)
 
-        // Timely values show how long a value usually takes. A value of an earlier period began
-        // under other settings, so it is left out.
-        if isTimely, value.index >= periods.firstValue {
+        // From timely values, the log learns how long a value takes under the present settings.
+        let isOfCurrentPeriod = value.index >= periods.firstValue
+        if isTimely, isOfCurrentPeriod {
             lateDeliveryLog?.recordCompletion(
                 value, after: latency, over: periods.current.scenario.network)
+        }
+    }
+
+    /// Moves `firstPossiblyIncompleteInPeriod` past the values that are complete now. The
+    /// statistics begin their search for incomplete values there, and so skip these.
+    @inline(__always)
+    private mutating func advanceFirstPossiblyIncomplete() {
+        while firstPossiblyIncompleteInPeriod < ledger.valueCount,
+            ledger.isComplete(ValueID(firstPossiblyIncompleteInPeriod))
+        {
+            firstPossiblyIncompleteInPeriod += 1
         }
     }
 }

@@ -1,47 +1,49 @@
 /// All measurements of a run, computed from its events.
 ///
-/// A *delivery* is the first arrival of a value at a node other than its origin. A value is
-/// *complete* if every live node holds it. A *period* is the part of a run between two changes of
-/// settings. `fold` takes the events in order, and passes each to the parts that it concerns:
+/// A *delivery* is the first arrival of a value at a node other than its origin, and is *late* if a
+/// fault has held it up. A value is *complete* if every live node holds it. A *period* is the part
+/// of a run between two changes of settings.
+///
+/// `fold` takes the events in order, and passes each to the parts that it concerns:
 ///
 ///     traffic             the counts of messages and operations
 ///     ledger              which nodes hold each value, and when it became complete
 ///     checker             the verdict of the test harness Maelstrom on the clients' reads
 ///     periods             the latencies and the traffic of the current and the ended periods
 ///     faults              the cuts, outages and dropped messages
-///     lateDeliveryLog     which deliveries a fault has made late
+///     lateDeliveryLog     which deliveries are late
 ///
 /// This file has the state, and records faults, changes and the clients' operations. Extensions
 /// record the messages and the values, and compute the statistics.
 public struct Measurements: Sendable {
     /// The values that each node holds, and the time that each value took to spread.
     public internal(set) var ledger: SpreadLedger
-    /// The counts of messages and operations since the start. Its *server* counts are those of
-    /// messages between nodes.
+    /// The counts of messages and operations since the start.
     public internal(set) var traffic = TrafficCounts()
 
     /// The kinds of changes and faults that have occurred in the run as a whole.
     package internal(set) var disturbances = Disturbances()
 
     var faults = FaultLog()
-    /// For each message that the network has duplicated: the number of its copies in flight, and
-    /// the outcome that its earlier copies have given it.
+    /// The duplicated messages that have a copy in flight. They are tracked so that each counts
+    /// once, for example as useful or as redundant, however many of its copies arrive.
     var duplicated = DuplicatedMessages()
     var periods: PeriodLog
     /// The record of late deliveries; nil unless the run is watched, as on the dashboard.
     var lateDeliveryLog: LateDeliveryLog?
-    /// The delivery latencies of each recent incomplete value that has had no late delivery so far;
-    /// empty without a `lateDeliveryLog`.
+    /// The latencies of the values that are still spreading. If a value completes without a late
+    /// delivery, they join the periods' sample of fault-free latencies. Empty unless the run is
+    /// watched.
     var timelyLatencyBuffer = TimelyLatencyBuffer()
 
     /// The payload size of a value in bytes, in addition to its number.
     let valueSize: Int
-    /// The start time of each value, from which the latency of a delivery is computed.
-    var deliveryLatencies = DeliveryLatencies()
+    /// The stopwatch that times each delivery from the start of its value.
+    var deliveryStopwatch = DeliveryStopwatch()
     var checker: SetFullChecker
     /// The numbers of messages sent in recent quarters of a second.
     var sendRate = SendRate()
-    /// The message that arrived last. The events that follow it show whether it was useful.
+    /// The message that arrived last. It is *useful* if a `learned` event follows it.
     var latestArrival: MessageArrival?
     /// The number of the current period's first value that may be incomplete. The statistics begin
     /// their search for incomplete values there.
@@ -52,8 +54,8 @@ public struct Measurements: Sendable {
     /// Creates measurements for a cluster of `nodeCount` nodes.
     public init(nodeCount: Int) { self.init(nodeCount: nodeCount, keepsHolders: true) }
 
-    /// Creates measurements. If `keepsHolders` is false, the ledger only counts holders, and the
-    /// owner must track which nodes they are. The periods then keep less detail too.
+    /// Creates measurements. If `keepsHolders` is false, they save work: the ledger records how
+    /// many nodes hold a value but not which, and the periods keep less detail.
     init(nodeCount: Int, keepsHolders: Bool, valueSize: Int = 0) {
         self.valueSize = valueSize
         periods = PeriodLog(keepsDetail: keepsHolders)
@@ -86,6 +88,7 @@ public struct Measurements: Sendable {
     /// Records any event other than `sent`, `delivered` and `learned`.
     private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
         if case .nodes(let nodes, .killed) = event {
+            // `crash` updates all the parts itself, including `disturbances` and `faults`.
             crash(nodes, at: instant)
             return
         }
@@ -130,8 +133,8 @@ public struct Measurements: Sendable {
             traffic.replyCount += 1
             checker.recordReply(operation, at: instant)
         case .timedOut:
-            // The checker numbers the clients' events. It skips the number of one without a result.
             traffic.timeOutCount += 1
+            // The checker numbers all the clients' events, even those without a result to check.
             checker.skipHistoryEvent()
         case .failed:
             traffic.replyCount += 1
@@ -139,12 +142,14 @@ public struct Measurements: Sendable {
         case .changed(let change):
             periods.record(change, at: instant, totals: (ledger.valueCount, traffic, sendRate))
 
-            // The change may have begun a new period.
+            // If the change has begun a new period, move up to its first value.
             firstPossiblyIncompleteInPeriod = max(
                 firstPossiblyIncompleteInPeriod, periods.firstValue)
         case .cut(let links):
             let spreadingValues = ledger.firstPossiblyIncomplete..<ledger.valueCount
-            periods.recordCut(of: links, at: instant, spreadingValues: spreadingValues)
+            periods.recordCut(
+                of: links, at: instant, valueCount: ledger.valueCount,
+                spreadingValues: spreadingValues)
         case .nodes(let nodes, .restarted):
             ledger.restart(nodes)
 
@@ -180,7 +185,6 @@ public struct Measurements: Sendable {
         return min(ledger.valueCount, newestValueCount)
     }
 
-    /// The bytes of the checker that count for each copy of the measurements. They exclude the
-    /// checker's records of values, which copies share.
+    /// The bytes of the checker that one copy of the measurements does not share with the others.
     var checkerBytes: Int { checker.unsharedBytes }
 }

@@ -1,32 +1,20 @@
-/// The periods of a run between its changes of settings: the `ended` ones and the `current` one.
-/// `Measurements` keeps this log, so that statistics start again at a change.
+/// The periods of a run: the `ended` ones and the `current` one. Each has its own statistics.
+///
+/// A new period begins when the *settings* change (the topology, the protocol or the network), or
+/// when the *load* does (the rate or the schedule of the clients' requests):
 ///
 ///     start        new topology        new rate          now
 ///       ├─ ended[0] ────┼──── ended[1] ────┼─── current ───▶
 ///        values 0..<40     values 40..<90    values 90...
 ///
-/// A value counts in the period of its broadcast, because a late repair would otherwise be blamed
-/// on the next setting. An ended period therefore still gains latencies and messages.
+/// A value counts in the period of its broadcast, so that a slow value is not blamed on the next
+/// settings. An ended period therefore still gains latencies and messages.
 ///
-/// A change of the *load*, the rate or the schedule of the clients' requests, also begins a period.
-/// `joinedPeriod` joins such periods again.
+/// A network partition begins no period in this sequence. Instead, `latestPartition` counts the
+/// values a second time, divided into those before the partition and those since.
 ///
-/// A partition does not end a period. To show what it has cost, `latestPartition` keeps two periods
-/// of its own, which count the same values a second time:
-///
-///                               partition begins                now
-///                        ├─ baseline ──┼── since the partition ──▶
-///
-/// The period since the partition never ends, even at a change of settings.
-///
-/// A *delivery* is the arrival of a value at a node, and is *late* if a fault has held it up.
+/// This file begins and ends the periods. Extensions assign latencies and messages to them.
 struct PeriodLog: Sendable {
-    /// A reference to one of the log's periods.
-    enum PeriodID: Sendable {
-        case current
-        case ended(index: Int)
-    }
-
     /// A period that a change has ended.
     struct EndedPeriod: Sendable {
         var period: RunPeriod
@@ -46,11 +34,11 @@ struct PeriodLog: Sendable {
     /// The ended periods, oldest first.
     private(set) var ended: [EndedPeriod] = []
     private(set) var current: RunPeriod
-    /// The latest partition; nil if there was none, or without `keepsDetail`.
+    /// The record of the latest partition; nil if there was none, or without `keepsDetail`.
     @Indirect private(set) var latestPartition: PartitionRecovery?
 
-    /// The number of the first value under the present settings. It equals `firstValue`, except
-    /// that a change of the load does not move it.
+    /// The number of the first value under the present settings: 40 in the diagram, because the new
+    /// rate changes only the load.
     private(set) var firstValueOfSettings = 0
 
     /// True if partitions are recorded, and if the periods get exact histograms of latencies.
@@ -67,16 +55,8 @@ struct PeriodLog: Sendable {
     /// Sets the scenario with which the run begins.
     mutating func begin(_ scenario: Scenario) { current.scenario = scenario }
 
-    /// The number of the first value of the current period.
+    /// The number of the first value of the current period: 90 in the diagram.
     var firstValue: Int { current.values.lowerBound }
-
-    /// The latencies of the whole run's deliveries.
-    var deliveryLatencies: LatencyHistogram {
-        ended.reduce(current.deliveries) { sum, earlier in earlier.period.deliveries.adding(sum) }
-    }
-
-    /// The number of the whole run's deliveries.
-    var deliveryCount: Int { deliveryLatencies.count }
 
     /// Returns the period at `index`, joined with the periods before it that differ only in their
     /// load. The current period has the index `ended.count`.
@@ -113,133 +93,50 @@ struct PeriodLog: Sendable {
                 hasExactQuantiles: keepsDetail)
         }
 
-        // Even a change that begins no period applies to the periods that are still running.
+        // The change takes effect whether or not it has begun a period.
         change.apply(to: &current.scenario)
+
+        // The record of a partition runs on through changes, so it needs the new scenario too.
         let scenario = current.scenario
         latestPartition?.recordSettings(scenario)
     }
 
-    /// Records that exactly `links` are blocked now, which may begin or end a partition.
-    /// `spreadingValues` run from the first value that may be incomplete to the newest value.
+    /// Records that exactly `links` are blocked now, which may begin or end a partition. The run
+    /// has `valueCount` values, of which `spreadingValues` may not have reached every live node.
     mutating func recordCut(
-        of links: BlockedLinks, at instant: Instant, spreadingValues: Range<Int>
+        of links: BlockedLinks, at instant: Instant, valueCount: Int, spreadingValues: Range<Int>
     ) {
         guard keepsDetail else { return }
         let wasPartitioned = latestPartition?.isStillPartitioned ?? false
         let isPartitioned = !links.isEmpty
         if wasPartitioned && !isPartitioned {
-            latestPartition?.heal(valueCount: spreadingValues.upperBound)
+            latestPartition?.heal(valueCount: valueCount)
         } else if !wasPartitioned && isPartitioned {
+            let periodOfPresentSettings = joinedPeriod(at: ended.count)
             latestPartition = PartitionRecovery(
-                dividing: joinedPeriod(at: ended.count), at: instant, openValues: spreadingValues)
+                dividing: periodOfPresentSettings, at: instant, spreadingValues: spreadingValues)
         }
     }
 
-    // MARK: Values
+    // MARK: Updating in place
 
-    /// Applies `update` up to twice: to the period of `value` in this log, and to its period in
-    /// `latestPartition`.
+    /// Applies `update` to the period in which `value` was broadcast.
     @inline(__always)
-    private mutating func updateOwnAndPartitionPeriods(
-        of value: ValueID, _ update: (inout RunPeriod) -> Void
-    ) {
+    mutating func updatePeriod(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
         if value.index >= firstValue {
             update(&current)
         } else if let index = ended.index(of: value) {
             update(&ended[index].period)
         }
-        updateLatestPartition { $0?.updatePeriod(of: value, update) }
     }
 
     /// Changes `latestPartition` in place, which is faster than going through its property wrapper.
     @inline(__always)
-    private mutating func updateLatestPartition(_ update: (inout PartitionRecovery?) -> Void) {
+    mutating func updateLatestPartition(_ update: (inout PartitionRecovery?) -> Void) {
         if keepsDetail { _latestPartition.update(update) }
     }
 
-    /// Records that `count` nodes got `value`.
-    @inline(__always)
-    mutating func recordDeliveries(_ count: Int, of value: ValueID, after latency: TimeSpan) {
-        updateOwnAndPartitionPeriods(of: value) { $0.recordDeliveries(count, after: latency) }
-    }
-
-    /// Records whether a delivery of `value` was late.
-    mutating func recordLateness(of value: ValueID, after latency: TimeSpan, isLate: Bool) {
-        updateOwnAndPartitionPeriods(of: value) {
-            $0.recordLateness(after: latency, isLate: isLate)
-        }
-        if isLate { updateLatestPartition { $0?.recordLateDelivery(of: value, after: latency) } }
-    }
-
-    /// Records that a value has reached every live node at `instant`.
-    ///
-    /// - Parameters:
-    ///   - completion: The value, and the time that it took.
-    ///   - stableLatency: The time until the last client read that lacked the value.
-    ///   - timelyLatencies: The latencies of its deliveries if it is *timely*, which means known to
-    ///     be unaffected by faults; otherwise nil. A period keeps these apart, as a sample of how
-    ///     its settings perform without faults.
-    ///   - instant: The time of the completion.
-    mutating func record(
-        _ completion: RunPeriod.Completion, stableLatency: TimeSpan,
-        timelyLatencies: [TimeSpan]?, at instant: Instant
-    ) {
-        // A value that was broadcast on a grid and completed on a tree is no fair sample for a
-        // period that ended on the grid.
-        let haveSettingsChanged = completion.value.index < firstValueOfSettings
-        updateOwnAndPartitionPeriods(of: completion.value) { period in
-            let isUnfairSample = haveSettingsChanged && period.hasEnded
-            period.record(
-                completion, stableLatency: stableLatency,
-                timelyLatencies: isUnfairSample ? nil : timelyLatencies)
-        }
-
-        let isTimely = timelyLatencies != nil
-        updateLatestPartition { partition in
-            if !isTimely {
-                partition?.addToCostIfSpreadingAtCut(completion, stableLatency: stableLatency)
-            }
-            partition?.recordProgressSinceHealing(completion, at: instant)
-        }
-    }
-
-    // MARK: Traffic
-
-    // The two `periodID` methods change nothing. They are marked `mutating` so that the compiler
-    // does not copy the log for each message.
-
-    /// Returns the period in which `value` was broadcast.
-    @inline(__always)
-    mutating func periodID(of value: ValueID) -> PeriodID {
-        guard value.index < firstValue, let index = ended.index(of: value) else { return .current }
-        return .ended(index: index)
-    }
-
-    /// Returns the period to which a message belongs.
-    ///
-    /// A message with one value or a batch of values belongs to the period of its newest value,
-    /// even if it is sent as a repair. Any other message, including an empty batch, belongs to the
-    /// period in which it was sent.
-    @inline(__always)
-    mutating func periodID(ofMessage number: Int, with content: Message.Content) -> PeriodID {
-        guard let lastIndex = ended.indices.last else { return .current }
-        let newest: ValueID? =
-            switch content.payload {
-            case .one(let value): value
-            case .batch(let values): values.max()
-            case .all, .difference, .digest: nil
-            }
-        if let newest { return periodID(of: newest) }
-
-        let wasSentInEndedPeriod = number < ended[lastIndex].nextMessageNumber
-        guard wasSentInEndedPeriod,
-            let index = ended.firstIndex(where: { number < $0.nextMessageNumber })
-        else { return .current }
-        return .ended(index: index)
-    }
-
-    /// Applies `count` to the traffic of the ended period at `index`. The caller also counts in the
-    /// whole run, so the traffic of the current period, which is the difference, stays the same.
+    /// Applies `count` to the traffic of the ended period at `index`, and to `endedTraffic`.
     @inline(__always)
     mutating func countTraffic(inEndedPeriod index: Int, _ count: (inout TrafficCounts) -> Void) {
         count(&ended[index].traffic)
@@ -250,16 +147,15 @@ struct PeriodLog: Sendable {
 extension LiveChange {
     /// Returns true if the statistics start again when a run of `scenario` gets this change.
     ///
-    /// They do for a new setting or load, because an average over two configurations describes
+    /// They do for new settings or a new load, because an average over two configurations describes
     /// neither. They do not for a change of the random faults (the *nemesis*), or when anti-entropy
-    /// is added to repair a fault. The latencies from before the fault then stay in the statistics,
-    /// where they show by comparison what the fault has cost.
+    /// is added to repair a fault, so that the latencies before the fault remain for comparison.
     package func restartsStatistics(in scenario: Scenario) -> Bool {
         switch self {
         case .nemesis: return false
         case .overlay, .network, .rate, .pace: return true
         case .broadcastProtocol(let newProtocol):
-            // Without dissemination, anti-entropy is the protocol itself, and not a repair.
+            // If the rule sends nothing, anti-entropy is the protocol itself, and not a repair.
             if newProtocol.rule.sendsNothing { return true }
 
             var changed = scenario
@@ -270,8 +166,9 @@ extension LiveChange {
 }
 
 extension [PeriodLog.EndedPeriod] {
+    /// Returns the index of the period in which `value` was broadcast; nil if it is not here.
     @inline(never)
-    fileprivate func index(of value: ValueID) -> Int? {
+    func index(of value: ValueID) -> Int? {
         lastIndex { $0.period.values.contains(value.index) }
     }
 }

@@ -1,32 +1,35 @@
-/// Keeping track of the active faults, the `obstacles`, so that the log can tell which deliveries
-/// are *late*: delayed by a fault. A delivery is the arrival of a value at a node.
+/// Keeping track of the active faults, the `obstacles`, so that the log can tell when a value
+/// arrives at a node *late*: delayed by a fault. This file marks such delays in two ways.
 ///
-/// A fault *blocks* a node if it leaves a value no route to that node. The blocked nodes are worked
-/// out when a value begins, and again whenever the faults change. Each time costs one search of the
-/// graph for each value concerned.
+/// **Blocked nodes.** A fault *blocks* a node if it leaves a value no route to that node. The log
+/// searches the graph for a value's blocked nodes when the value begins, and again whenever the
+/// faults change.
 ///
-/// With a failure detector, a fault outlasts its end: nodes keep avoiding the peers that they have
-/// declared dead. The log assumes that this *recovery* lasts until the values that existed at its
-/// start are *complete*, which means that every live node holds them.
+/// **A deadline.** Nodes with a failure detector keep avoiding the peers that they have declared
+/// dead, even after the fault has ended. During this *recovery*, a value can be slow although no
+/// node is blocked. So each new value gets an *overall deadline*, one for all nodes: its arrivals
+/// are late if they take longer than values usually do.
 extension LateDeliveryLog {
+    // MARK: New values
+
     /// Records that a node has accepted a new value from a client.
     mutating func recordAcceptance(_ spread: ValueSpread, _ ledger: SpreadLedger) {
         markBlockedNodes(of: spread, at: spread.acceptedAt)
-
-        // During a recovery, a value can be slow although no node is blocked. The deadline makes
-        // its deliveries late if they take longer than values usually do.
         if isRecovering(ledger) { setOverallDeadline(of: spread) }
     }
 
-    /// Returns true if a value from before the latest recovery may still be incomplete.
+    /// Returns true during a recovery. The log assumes that a recovery lasts until the values that
+    /// existed at its start are *complete*: held by every live node.
     private func isRecovering(_ ledger: SpreadLedger) -> Bool {
-        // Values are numbered from 0, in order.
-        let valuesBeforeRecovery = 0..<valueCountAtRecoveryStart
-        return valuesBeforeRecovery.contains(ledger.firstPossiblyIncomplete)
+        // Values are numbered from 0. If 40 existed at the start, the recovery waits for 0...39.
+        let oldestIncompleteValue = ledger.firstPossiblyIncomplete
+        return oldestIncompleteValue < valueCountAtRecoveryStart
     }
 
-    /// Records the start or the end of a fault, which `ledger` must already include. Other events
-    /// are ignored, including the `delay` command for a single message.
+    // MARK: Changes of the faults
+
+    /// Records the start or the end of a cut, a clog (a lasting delay on links) or a node's outage,
+    /// and ignores other events. For a crash or a restart, update `ledger` first.
     mutating func record(_ event: RunEvent, at instant: Instant, _ ledger: SpreadLedger) {
         let previousObstacles = obstacles
         switch event {
@@ -36,21 +39,22 @@ extension LateDeliveryLog {
         default: return
         }
 
-        // Any change while a fault was active starts the recovery anew, even the start of a second
-        // fault. The last such change is the end of the last fault.
-        let wasFaultActive = !previousObstacles.isEmpty
-        if routes.nodesDetectFailures, wasFaultActive {
+        // If a fault was active, this event may have ended it. The log assumes so without checking:
+        // if the fault goes on, its real end will overwrite the start of the recovery.
+        let mayHaveEndedFault = !previousObstacles.isEmpty
+        if routes.nodesDetectFailures, mayHaveEndedFault {
             valueCountAtRecoveryStart = ledger.valueCount
         }
 
+        // Replace the blocked nodes of each incomplete value. A released node that has lost time by
+        // its block is still expected to get the value late.
         for spread in ledger.incompleteSpreads() {
-            // End the old blocks, and record which of their nodes have lost time and will be late.
             releaseBlockedNodes(of: spread, blockedBy: previousObstacles, at: instant)
             markBlockedNodes(of: spread, at: instant)
         }
     }
 
-    /// Returns the links on which `faults` hold messages back.
+    /// Returns the links that the clogs among `faults` delay.
     private func cloggedLinks(by faults: [Fault]) -> BlockedLinks {
         .union(
             of: faults.compactMap { fault in
@@ -59,17 +63,20 @@ extension LateDeliveryLog {
             })
     }
 
-    /// Updates the `downNodes`, which were killed, and the `stoppedNodes`: those down or paused.
+    /// Records that `nodes` were killed, paused, resumed or restarted. A killed node is *down*, and
+    /// a node is *stopped* if it is down or paused.
     private mutating func record(_ change: NodeChange, of nodes: NodeSet, at instant: Instant) {
-        let stops = change == .killed || change == .paused
-        let stopped = obstacles.stoppedNodes
-        obstacles.stoppedNodes = stops ? stopped.union(nodes) : stopped.subtracting(nodes)
+        switch change {
+        case .killed, .paused: obstacles.stoppedNodes = obstacles.stoppedNodes.union(nodes)
+        case .resumed, .restarted:
+            obstacles.stoppedNodes = obstacles.stoppedNodes.subtracting(nodes)
+        }
         downNodes = change == .killed ? downNodes.union(nodes) : downNodes.subtracting(nodes)
         if change == .restarted { recordRestart(of: nodes, at: instant) }
     }
 
-    /// Replaces any earlier restart of `nodes`. A node may have missed the values that began before
-    /// its latest restart.
+    /// Records a restart of `nodes`, which may have missed the values that began before it. Only a
+    /// node's latest restart matters for that, so `nodes` are removed from the earlier ones.
     private mutating func recordRestart(of nodes: NodeSet, at instant: Instant) {
         restarts = restarts.map { Restart(nodes: $0.nodes.subtracting(nodes), at: $0.at) }
             .filter { !$0.nodes.isEmpty }

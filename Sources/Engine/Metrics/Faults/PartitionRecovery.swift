@@ -31,7 +31,7 @@ package struct PartitionRecovery: Hashable, Sendable {
 
     /// Creates the record of a partition that begins at `instant`, with `period` as its baseline.
     /// `spreadingValues` run from the first value that may still be spreading to the newest value.
-    init(dividing period: RunPeriod, at instant: Instant, openValues spreadingValues: Range<Int>) {
+    init(dividing period: RunPeriod, at instant: Instant, spreadingValues: Range<Int>) {
         let firstValueOfPartition = spreadingValues.upperBound
         let sincePartition = RunPeriod(
             of: period.scenario, start: instant, firstValue: firstValueOfPartition,

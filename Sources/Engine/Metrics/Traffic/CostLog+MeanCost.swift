@@ -1,4 +1,4 @@
-/// The mean number of messages per value.
+/// The mean number of messages per value, over the whole run or since the last change of settings.
 ///
 /// A value that is still spreading has caused only some of its messages, and would lower the mean.
 /// So such values are taken out, with the messages that are *charged* (attributed) to them:
@@ -6,24 +6,27 @@
 ///     (all messages - messages of spreading values) / (all values - spreading values)
 ///
 /// To find the spreading values, a search goes back from the newest value until it has met 100
-/// finished ones; older values are assumed to have finished. The finished values that it meets form
-/// the *sample*. The sample also serves for the figures on *useful* messages, which are those that
-/// bring their receiver a new value.
+/// finished ones, which form the *sample*. Older values are assumed to have finished.
+///
+/// The cost also has figures on *useful* messages: those that bring their receiver a new value.
 extension CostLog {
     /// The part that a value plays in the mean.
     enum ValueRole {
-        /// The value counts.
+        /// The value has finished spreading, and counts.
         case finished
         /// The value and its messages are taken out of the totals.
         case spreading
-        /// The value does not belong to the measured traffic.
+        /// The value was accepted before the measured time, or not at all. The search skips it, and
+        /// subtracts nothing for it.
         case excluded
     }
 
-    /// The sums over some entries.
+    /// The counts of several values, added up. The log has one `Entry` of counts for each value.
     private struct Sums {
         var valueCount = 0
+        /// The messages that are charged to the values.
         var chargedCount = 0
+        /// The useful messages that brought the values.
         var usefulCount = 0
         /// The new values that the useful messages brought.
         var newValueCount = 0
@@ -42,8 +45,9 @@ extension CostLog {
     /// Returns the cost per value of `traffic`; nil if no value has finished spreading.
     ///
     /// - Parameters:
-    ///   - traffic: The counts since the last change of settings if `isSinceChange`, or else those
-    ///     of the whole run.
+    ///   - traffic: The counts of the measured time.
+    ///   - isSinceChange: True if that time begins at the last change of settings, and false if it
+    ///     is the whole run.
     ///   - isOver: True if the run has ended. Spreading values then count as finished.
     ///   - role: Returns the part that a value plays.
     func meanCost(
@@ -64,14 +68,16 @@ extension CostLog {
 
         let messagesPerValue = perFinishedValue(traffic.serverSendCount - spreading.chargedCount)
 
-        let usefulPerValue: Double
-        if sample.valueCount >= Self.sampleSize {
-            usefulPerValue = perFinishedValue(traffic.outcomes[.useful] - spreading.usefulCount)
-        } else {
-            // Just after a change, `traffic` also includes useful messages for earlier values.
-            // Among so few values they would distort the mean, so take the mean of the sample.
-            usefulPerValue = Double(sample.usefulCount) / Double(sample.valueCount)
-        }
+        // The sample is short while few values have finished in the measured time. After a change,
+        // `traffic` also has useful messages for earlier values, which would distort a mean over so
+        // few. The sample has only the counts of its own values, so a short one is used instead.
+        let isSampleShort = sample.valueCount < Self.sampleSize
+        let usefulPerValue =
+            if isSampleShort {
+                Double(sample.usefulCount) / Double(sample.valueCount)
+            } else {
+                perFinishedValue(traffic.outcomes[.useful] - spreading.usefulCount)
+            }
 
         var cost = ValueCost(messageCount: messagesPerValue, usefulCount: usefulPerValue)
         if sample.usefulCount > 0 {

@@ -22,12 +22,19 @@ extension ValueJourney {
         }
         carriers.countSent(carrier)
         nodes[carrier.destination.index].underWayCount += 1
-        if let index = nodes[carrier.source.index].latestLearningIndex {
-            learnings[index].sentCount += 1
-        }
+        creditSender(of: carrier)
     }
 
-    /// Counts a message in the curve of the value's spread, if it is *charged* to this value.
+    /// Counts `carrier` in its sender's latest *learning*: the event in which that node got the
+    /// value. A node has several learnings if it loses the value in a crash and gets it again.
+    @inline(__always)
+    private mutating func creditSender(of carrier: Carrier) {
+        guard let index = nodes[carrier.source.index].latestLearningIndex else { return }
+        learnings[index].sentCount += 1
+    }
+
+    /// Counts a message in `curve`, the value's holders and cost over time, if the message is
+    /// *charged* to this value.
     ///
     /// Each message is charged to one value. A message that disseminates a list of values is
     /// charged to the first in the list, and any other message to the newest value.
@@ -48,20 +55,29 @@ extension ValueJourney {
     /// Records that a message has arrived.
     mutating func recordDelivery(of message: Message) {
         deliveryCount += 1
-        let node = message.destination.index
-        let isFirstAtThisInstant = nodes[node].latestReceipt?.at != now
-        if isFirstAtThisInstant {
-            nodes[node].latestReceipt = Receipt(
-                at: now, firstNumber: message.number, firstSource: message.source)
-        }
+        recordIfFirstAtThisInstant(message)
 
         guard message.content.carries(value) else { return }
         carriers.deliveredCount += 1
-        nodes[node].underWayCount -= 1
+        nodes[message.destination.index].underWayCount -= 1
         latestCarrier = endFlight(of: message)
     }
 
-    /// Records that a message will not arrive.
+    /// Remembers `message` if it is the first to reach its receiver at this instant.
+    ///
+    /// A slow message can hold up those behind it in the receiver's queue, and they then arrive
+    /// together. If the value is among them, this *forerunner* may explain its delay.
+    @inline(__always)
+    private mutating func recordIfFirstAtThisInstant(_ message: Message) {
+        let receiver = message.destination.index
+        let isFirst = nodes[receiver].possibleForerunner?.at != now
+        guard isFirst else { return }
+        nodes[receiver].possibleForerunner = MessageArrival(
+            at: now, number: message.number, source: message.source)
+    }
+
+    /// Records that a message will not arrive. That is a *mishap* if it was a carrier for a node
+    /// that lacks the value.
     mutating func recordDrop(of message: Message, _ reason: DropReason) {
         guard message.content.carries(value) else { return }
         let carrier = endFlight(of: message)

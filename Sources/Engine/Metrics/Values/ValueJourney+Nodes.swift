@@ -13,15 +13,16 @@ extension ValueJourney {
         var latestLearningIndex: Int?
         /// The number of carriers in flight to the node, duplicates included.
         var underWayCount = 0
-        /// The latest receipt of messages, with or without the value; nil before the first.
-        var latestReceipt: Receipt?
+        /// The first message, with or without the value, of the latest instant at which messages
+        /// reached the node; nil before any has. See `forerunner(of:at:)`.
+        var possibleForerunner: MessageArrival?
     }
 
-    /// An instant at which messages reached a node, and the first of those messages.
-    struct Receipt: Sendable {
+    /// The arrival of a message at a node.
+    struct MessageArrival: Sendable {
         let at: Instant
-        let firstNumber: Int
-        let firstSource: NodeID
+        let number: Int
+        let source: NodeID
     }
 
     // MARK: Learning the value
@@ -68,12 +69,12 @@ extension ValueJourney {
     /// messages and requests behind it, and they all arrive at one instant. So the suspect is the
     /// first message that reached `node` at this instant, unless that is the carrier itself.
     private func forerunner(of carrier: Carrier?, at node: NodeID) -> Forerunner? {
-        guard let receipt = nodes[node.index].latestReceipt, receipt.at == now else { return nil }
-        if let carrier, carrier.number == receipt.firstNumber { return nil }
+        guard let first = nodes[node.index].possibleForerunner, first.at == now else { return nil }
+        if let carrier, carrier.number == first.number { return nil }
 
         // A clog is a fault that adds a delay to a link.
-        let delay = clogs.delay(ofMessage: receipt.firstNumber, from: receipt.firstSource, to: node)
-        return Forerunner(source: receipt.firstSource, delay: delay)
+        let delay = clogs.delay(ofMessage: first.number, from: first.source, to: node)
+        return Forerunner(source: first.source, delay: delay)
     }
 
     // MARK: Outages

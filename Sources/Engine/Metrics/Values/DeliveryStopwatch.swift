@@ -3,7 +3,7 @@
 ///
 /// Only the first arrival at a node is a delivery. If the node loses the value in a crash and then
 /// learns it again, the second arrival does not count.
-struct DeliveryLatencies: Sendable {
+struct DeliveryStopwatch: Sendable {
     /// Entry i is the time at which value i was accepted; nil before.
     private var acceptanceTimes = ValueTable<Instant?>()
     /// The number of deliveries to nodes that were down when the value was accepted.
