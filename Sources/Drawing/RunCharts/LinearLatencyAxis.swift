@@ -5,8 +5,8 @@ import Text
 /// apart: 1, 2, 5, 10, 20 and so on.
 ///
 /// The *span* of a bar is the time that it covers. Bars are centred on the multiples of their span.
-/// So if a hop, the way of a message over one link, takes as long as a span, the deliveries lie in
-/// the middles of the bars, and not on their edges:
+/// If every *hop* (the way of a message over one link) takes 100 ms, and the span is 100 ms too,
+/// the deliveries lie in the middles of the bars, and not on their edges:
 ///
 /// ```
 ///  │ bar 0 │ bar 1 │ bar 2 │
@@ -36,34 +36,26 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         narrowestBar: Int = 2
     ) {
         self.hop = hop
-        let hasConstantHop = hop > .zero
 
-        // 1. The span. Ideally, there is a bar for each hop, or else for each millisecond.
-        let idealSpan = hasConstantHop ? Self.roundedDown(hop) : 1
-        let roundSpan = Self.roundSpanThatFits(
-            maxBarCount: max(1, columns / narrowestBar), upTo: maximum, from: idealSpan)
-        let hopsShareBars = hasConstantHop && roundSpan > idealSpan
-        if hopsShareBars {
-            barMilliseconds = Self.spanThatFillsAxis(
-                columns: columns, upTo: maximum, multipleOf: idealSpan, near: roundSpan)
-        } else {
-            barMilliseconds = roundSpan
-        }
+        // 1. The span.
+        let span = SpanChooser(maximum: maximum, columns: columns, narrowestBar: narrowestBar)
+            .choose(hop: hop)
+        barMilliseconds = span.milliseconds
 
         // 2. The bars. Empty ones take the columns that the latencies do not need.
         let neededCount = Self.barCount(upTo: maximum, span: barMilliseconds)
         barColumns = Self.barColumns(count: neededCount, in: columns)
         let fittingCount = max(1, columns / barColumns)
+        let hasConstantHop = hop > .zero
         barCount =
             hasConstantHop ? min(fittingCount, Self.maxHopBars(needed: neededCount)) : fittingCount
 
-        // 3. The ticks, with room for any label and two blank columns. As multiples of the
-        // round span, they lie in the middles of its bars. If step 1 chose another span, they stay
-        // round, and may be off-centre.
+        // 3. The ticks, far enough apart for the longest label and two blank columns.
         let longestLabel = (barMilliseconds * (barCount - 1)).grouped
         let minTickColumns = longestLabel.columns + 2
-        let minTickMilliseconds = (minTickColumns * barMilliseconds + barColumns - 1) / barColumns
-        tickMilliseconds = Self.roundNumber(atLeast: minTickMilliseconds, multipleOf: roundSpan)
+        let minTickMilliseconds = (minTickColumns * barMilliseconds).dividedRoundingUp(
+            by: barColumns)
+        tickMilliseconds = Self.roundNumber(atLeast: minTickMilliseconds, multipleOf: span.tickUnit)
     }
 
     var ticks: [Int] {
@@ -82,45 +74,6 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
         return bar < barCount ? bar : nil
     }
 
-    // MARK: Choosing the span
-
-    /// Returns the least round span, from `idealSpan` on, that needs at most `maxBarCount` bars.
-    private static func roundSpanThatFits(
-        maxBarCount: Int, upTo maximum: TimeSpan, from idealSpan: Int
-    ) -> Int {
-        var span = idealSpan
-        while barCount(upTo: maximum, span: span) > maxBarCount { span = roundNumber(after: span) }
-        return span
-    }
-
-    /// Searches the multiples of `idealSpan`, smallest first, for a span whose bars fill the axis.
-    /// It need not be round, and its bars may be just one column wide. Returns `roundSpan` if the
-    /// search finds none.
-    private static func spanThatFillsAxis(
-        columns: Int, upTo maximum: TimeSpan, multipleOf idealSpan: Int, near roundSpan: Int
-    ) -> Int {
-        // At worst, the axis becomes half as fine as with the round span.
-        let coarsestSpan = 2 * roundSpan
-
-        // There can be thousands of multiples, so a long search tries only every n-th.
-        let multipleCount = coarsestSpan / idealSpan
-        let sufficientTryCount = 20
-        let step = idealSpan * max(1, multipleCount / sufficientTryCount)
-
-        let candidates = stride(from: step, through: coarsestSpan, by: step)
-        return candidates.first { fills(columns, upTo: maximum, span: $0) } ?? roundSpan
-    }
-
-    /// Returns true if bars of `span` milliseconds fit into `columns`, and take at least three
-    /// quarters of them. Each bar has the same whole number of columns, so in 80 columns, 27 bars
-    /// take only 27 × 2 = 54, but 18 bars take 18 × 4 = 72.
-    private static func fills(_ columns: Int, upTo maximum: TimeSpan, span: Int) -> Bool {
-        let count = barCount(upTo: maximum, span: span)
-        guard count <= columns else { return false }
-        let usedColumns = count * barColumns(count: count, in: columns)
-        return 4 * usedColumns >= 3 * columns
-    }
-
     // MARK: Bars
 
     /// Returns the most bars, empty ones included, that an axis with a constant hop may have. More
@@ -132,17 +85,18 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     }
 
     /// Returns the width of each of `count` bars that share `columns`.
-    private static func barColumns(count: Int, in columns: Int) -> Int {
+    static func barColumns(count: Int, in columns: Int) -> Int {
         max(1, min(maxBarColumns, columns / count))
     }
 
     /// Returns the number of bars that latencies from zero to `maximum` need.
-    private static func barCount(upTo maximum: TimeSpan, span: Int) -> Int {
+    static func barCount(upTo maximum: TimeSpan, span: Int) -> Int {
         nearestBar(to: maximum, span: span) + 1
     }
 
     /// Divides `latency` by `span` milliseconds, and rounds to the nearest whole number.
     private static func nearestBar(to latency: TimeSpan, span: Int) -> Int {
+        // Bar 0 ends after one half span, bar 1 after three, and so on.
         let halfSpanMicroseconds = span * 500
         let halfSpans = Int(latency.microseconds) / halfSpanMicroseconds
         return (halfSpans + 1) / 2
@@ -150,26 +104,18 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
 
     // MARK: Round numbers
 
-    /// Returns the largest round number of milliseconds that does not exceed `hop`, or else 1.
-    private static func roundedDown(_ hop: TimeSpan) -> Int {
-        var span = 1
-        while Double(roundNumber(after: span)) <= hop.inMilliseconds {
-            span = roundNumber(after: span)
-        }
-        return span
-    }
-
-    /// Returns the least round number from `minimum` on that is a multiple of `roundSpan`. From 30
-    /// on, the first round multiple of 20 is 100.
-    private static func roundNumber(atLeast minimum: Int, multipleOf roundSpan: Int) -> Int {
-        var number = roundSpan
-        while number < minimum || !number.isMultiple(of: roundSpan) {
+    /// Returns the least round number from `minimum` on that is a multiple of `divisor`, which
+    /// must be round itself. From 30 on, the first round multiple of 20 is 100.
+    private static func roundNumber(atLeast minimum: Int, multipleOf divisor: Int) -> Int {
+        var number = divisor
+        while number < minimum || !number.isMultiple(of: divisor) {
             number = roundNumber(after: number)
         }
         return number
     }
 
-    private static func roundNumber(after number: Int) -> Int {
+    /// Returns the least round number above `number`.
+    static func roundNumber(after number: Int) -> Int {
         Int(Int64.roundNumbers.first { $0 > number } ?? .max)
     }
 }

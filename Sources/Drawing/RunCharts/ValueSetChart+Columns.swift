@@ -22,7 +22,7 @@ extension ValueSetChart {
     /// Draws all bands, and returns the places of the entries in each.
     func drawColumns(bandCount: Int, on canvas: inout Canvas) -> [EntryPlace] {
         let height = area.rows / bandCount
-        let nodesOfBands = nodeRanges(atMost: bandCount, multipleOf: Self.groupSize)
+        let nodesOfBands = nodeChunks(atMost: bandCount, multipleOf: Self.groupSize)
 
         var places: [EntryPlace] = []
         for (number, nodes) in nodesOfBands.enumerated() {

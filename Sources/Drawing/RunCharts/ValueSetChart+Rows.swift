@@ -10,15 +10,18 @@ import Text
 ///  n1  ■    ·  ·    n3  ■    ·  ■
 /// ```
 ///
-/// During a partition, an entry can instead gather the values of one side. If there are gaps
-/// between these values, it is named in words. The headings then have one of three layouts:
+/// During a partition, an entry can instead gather values by who holds them. If their numbers are
+/// not consecutive (3, 5, 8), its heading names the holders: `all nodes`, or `left only` for the
+/// left side of the partition. Such headings have three layouts:
 ///
 /// ```
-///  two lines           one line                       short
+///  two lines           one line                     short
 ///      all    left
-///      nodes  only     value all nodes  left only         all left
-///  n0    ■      ■      n0        ■          ■         n0   ■    ■
+///      nodes  only         all nodes  left only         all left
+///  n0    ■      ■      n0      ■          ■         n0   ■    ■
 /// ```
+///
+/// If there is room above the names, the top left corner of a block shows the word `value`.
 extension ValueSetChart {
     /// The least gap between headings with words, such as `left only`. With a single blank, they
     /// would read as one phrase.
@@ -44,8 +47,8 @@ extension ValueSetChart {
             return entries.reduce(0) { $0 + $1.shortHeading.columns } + gapCount
         }
 
-        // Start as if each heading were one digit and a gap. Then ask for ever fewer entries,
-        // until the headings fit.
+        // An entry takes at least two columns: a digit and a gap. Start with as many as could fit,
+        // and merge them into ever fewer until the headings do fit.
         var entries = sets.entries(atMost: room / 2)
         while width(of: entries) > room { entries = sets.entries(atMost: entries.count - 1) }
         return entries
@@ -57,14 +60,14 @@ extension ValueSetChart {
         return area.columns / blockCount - gap
     }
 
-    /// Draws all blocks, and returns the places of the entries in each.
+    /// Draws all blocks, and returns the area that each entry takes in each block.
     func drawRows(blockCount: Int, on canvas: inout Canvas) -> [EntryPlace] {
-        let distance = area.columns / blockCount
+        let blockDistance = area.columns / blockCount
         let width = blockColumns(blockCount: blockCount)
 
         var places: [EntryPlace] = []
-        for (number, nodes) in nodeRanges(atMost: blockCount).enumerated() {
-            let block = area.droppingColumns(number * distance).leftColumns(width)
+        for (number, nodes) in nodeChunks(atMost: blockCount).enumerated() {
+            let block = area.droppingColumns(number * blockDistance).leftColumns(width)
             places += drawBlock(of: nodes, on: &canvas, in: block)
         }
         return places
@@ -113,11 +116,11 @@ extension ValueSetChart {
     }
 
     /// Returns the headings of `entries` in the first layout that fits: two lines, one line, or
-    /// short. If all entries are named by their numbers, the layout is the short one.
+    /// short. Headings that are all numbers, such as `0-30`, get the short layout.
     private func headings(of entries: [ValueSets.Entry], in block: Rect) -> Headings {
         let short = Headings(lines: entries.map { [$0.shortHeading] }, indent: nameColumns)
-        let needsWords = entries.contains(where: \.hasGaps)
-        guard needsWords else { return short }
+        let namesHolders = entries.contains(where: \.isNonConsecutive)
+        guard namesHolders else { return short }
 
         // Two lines are used only if all nodes of the cluster would fit below them.
         let hasRoomForTwoLines = block.rows >= states.count + 2

@@ -12,19 +12,8 @@ import Text
 /// ```
 ///
 /// `ValueSets` divides the values into as many *entries*, such as `0-30` and `31`, as there is room
-/// for. An entry merges one or more *ranges*: runs of consecutive values with the same holders.
-///
-/// The form depends only on the area and the nodes, so it stays while values come and go.
+/// for. This file has the parts that the forms share; each form is drawn in an extension.
 package struct ValueSetChart {
-    private enum Form: Equatable {
-        /// A row for each node. Rows that do not fit continue in further *blocks* to the right.
-        case rowPerNode(blockCount: Int)
-        /// A column for each node. Columns that do not fit continue in further *bands* below.
-        case columnPerNode(bandCount: Int)
-        /// A line for each entry, with a bar and the names or the number of its holders.
-        case list
-    }
-
     /// The area in which an entry was drawn, and the newest value of that entry.
     typealias EntryPlace = (place: Rect, value: ValueID)
 
@@ -44,7 +33,7 @@ package struct ValueSetChart {
     static let columnsAfterName = 2
     /// The least width of the entries' labels in `columnPerNode`.
     static let minLabelColumns = 5
-    /// The number of nodes in a *group* of `columnPerNode`, of which only the first is named.
+    /// The number of nodes from one name to the next in `columnPerNode`: n0, n5, n10.
     static let groupSize = 5
     /// The heading in the top left corner of a matrix.
     static let cornerHeading = "value "
@@ -64,59 +53,6 @@ package struct ValueSetChart {
         names = shortNames.names
         nameColumns = shortNames.columns + Self.columnsAfterName
         form = bestForm(for: shortNames)
-    }
-
-    // MARK: Choosing the form
-
-    /// The width that is assumed for an entry in `rowPerNode`: three digits and a gap.
-    private static let assumedEntryColumns = 4
-    /// The width that is assumed to stay free in each block of `rowPerNode`.
-    private static let assumedMarginColumns = 2
-    /// The fewest entries for which `rowPerNode` is used.
-    private static let minEntryCount = 2
-    /// The number of entries with which `rowPerNode` wins even if `columnPerNode` would show more.
-    private static let ampleEntryCount = 6
-
-    /// Returns the first form with room for enough entries: `rowPerNode`, `columnPerNode`, `list`.
-    private func bestForm(for shortNames: ShortNames) -> Form {
-        guard let blockCount = neededBlockCount, let bandCount = neededBandCount else {
-            return .list
-        }
-
-        // The number of entries that `rowPerNode` would show.
-        let roomInBlock = area.columns / blockCount - nameColumns - Self.assumedMarginColumns
-        let entriesInBlock = roomInBlock / Self.assumedEntryColumns
-
-        // The same for `columnPerNode`, which names only the first node of a group. That name must
-        // be narrower than the group, and the reader must be able to count on from it.
-        let canNameGroups = shortNames.areConsecutive && shortNames.columns < Self.groupSize
-        let entriesInBand = canNameGroups ? entriesPerBand(bandCount: bandCount) : 0
-
-        let areBlocksPreferred =
-            entriesInBlock >= entriesInBand || entriesInBlock >= Self.ampleEntryCount
-        if areBlocksPreferred, entriesInBlock >= Self.minEntryCount {
-            return .rowPerNode(blockCount: blockCount)
-        }
-
-        let minEntriesInBand = bandCount == 1 ? 1 : 2
-        if entriesInBand >= minEntriesInBand { return .columnPerNode(bandCount: bandCount) }
-        return .list
-    }
-
-    /// The number of blocks that `rowPerNode` needs; nil if no node fits below the headings.
-    private var neededBlockCount: Int? {
-        let nodesPerBlock = area.rows - 1
-        guard nodesPerBlock > 0 else { return nil }
-        return (states.count + nodesPerBlock - 1) / nodesPerBlock
-    }
-
-    /// The number of bands that `columnPerNode` needs; nil if the area is too narrow for it.
-    private var neededBandCount: Int? {
-        // If the nodes need several bands, a band holds only whole groups.
-        var nodesPerBand = area.columns - Self.minLabelColumns
-        if states.count > nodesPerBand { nodesPerBand -= nodesPerBand % Self.groupSize }
-        guard nodesPerBand > 0 else { return nil }
-        return (states.count + nodesPerBand - 1) / nodesPerBand
     }
 
     /// True if the chart has a symbol for each node and value.
@@ -148,12 +84,13 @@ package struct ValueSetChart {
         }
     }
 
-    /// Divides the indices of the nodes into at most `count` ranges. All but the last have the same
-    /// size, a multiple of `unit`.
-    func nodeRanges(atMost count: Int, multipleOf unit: Int = 1) -> [Range<Int>] {
+    /// Divides the indices of the nodes into at most `count` chunks, for a matrix that does not fit
+    /// in one piece. All but the last have the same size, a multiple of `unit`. With a `count` of 2
+    /// and a `unit` of 5, 23 nodes become `0..<15` and `15..<23`.
+    func nodeChunks(atMost count: Int, multipleOf unit: Int = 1) -> [Range<Int>] {
         let nodeCount = states.count
-        let unitsPerRange = (nodeCount + count * unit - 1) / (count * unit)
-        let size = unitsPerRange * unit
+        let unitsPerChunk = nodeCount.dividedRoundingUp(by: count * unit)
+        let size = unitsPerChunk * unit
         return stride(from: 0, to: nodeCount, by: size).map { $0..<min($0 + size, nodeCount) }
     }
 
@@ -162,6 +99,7 @@ package struct ValueSetChart {
     func cell(of entry: ValueSets.Entry, at index: Int, style: Style) -> Cell {
         guard states[index] != .down else { return Cell(glyph: "─", style: .crashed) }
 
+        // An entry consists of ranges: runs of consecutive values with the same holders.
         let node = NodeID(index)
         let heldRangeCount = entry.ranges.count { $0.holders.contains(node) }
         if heldRangeCount == 0 { return Cell(glyph: clusterGlyphs.missingValue, style: .faint) }

@@ -35,7 +35,7 @@ extension ValueSets {
         /// The description of the holders of a gathered entry; nil for any other entry.
         private var holderLabels: HolderLabels?
         /// True if the entry was gathered, and lacks some of the numbers in `values`.
-        private(set) var hasGaps = false
+        private(set) var isNonConsecutive = false
 
         /// Creates an entry of at least one range.
         init(_ ranges: ArraySlice<HeldRange>) {
@@ -52,7 +52,7 @@ extension ValueSets {
             self.holderLabels = holderLabels
 
             let gatheredCount = ranges.reduce(0) { $0 + $1.values.count }
-            hasGaps = gatheredCount < values.count
+            isNonConsecutive = gatheredCount < values.count
         }
 
         /// The newest of the values.
@@ -67,14 +67,14 @@ extension ValueSets {
         /// True if some node holds only a part of the values.
         var isMixed: Bool { ranges.contains { $0.holders != ranges[ranges.startIndex].holders } }
 
-        /// The heading of a narrow column: `0-30` or, if the entry has gaps, `left`.
+        /// The heading of a narrow column: `0-30` or, if the values are not consecutive, `left`.
         var shortHeading: String {
-            if hasGaps, let holderLabels { return holderLabels.short }
+            if isNonConsecutive, let holderLabels { return holderLabels.short }
             return label()
         }
 
         /// The heading of a column in two lines: `value` above `0-30` or, for any gathered entry,
-        /// with or without gaps, `left` above `only`.
+        /// consecutive or not, `left` above `only`.
         var twoLineHeading: [String] {
             guard let holderLabels else { return ["value", label()] }
             let words = holderLabels.long.split(separator: " ")
@@ -86,7 +86,7 @@ extension ValueSets {
         /// Returns the longest label that fits into `columns`, or else the shortest label, which
         /// may be too wide. The short form of the numbers `100-130` is `…130`.
         func label(within columns: Int = .max) -> String {
-            if hasGaps, let holderLabels { return holderLabels.label(within: columns) }
+            if isNonConsecutive, let holderLabels { return holderLabels.label(within: columns) }
 
             let numbers = values.setNotation
             let canShorten = values.count > 1

@@ -54,6 +54,7 @@ package struct ValueSets {
         shown = shown.separating(newest)
         shown.removeAll { $0.values.lowerBound > newest }
 
+        // The newest value, which is split off already, has age 0.
         for age in 1..<Self.maxSplitOff {
             guard shown.count < maxEntries else { break }
             shown = shown.separating(newest - age)
@@ -76,35 +77,45 @@ package struct ValueSets {
 
     /// Merges adjacent ranges until they fit into `maxEntries`, which must be at least 2.
     ///
-    /// A few ranges stay *separate*, each in an entry of its own. So does the first range if it is
-    /// complete: the *complete prefix*. With ten ranges a to j, of which a is complete:
+    /// Normally the newest ranges stay *separate*, each in an entry of its own, and the older ones
+    /// are merged. The first range stays separate too if it is complete: the *complete prefix*.
+    /// Ten ranges a to j, of which a is complete, give these five entries:
     ///
-    ///     case                   maxEntries  highlighted  entries
-    ///     newest separate        5           none         a   b-g   h   i   j
-    ///     from the highlighted   5           d            a   b-c   d   e   f-j
-    ///     highlighted alone      3           d            a-c       d       e-j
+    ///     a   b-g   h   i   j
     private func entriesByAge(of shown: [HeldRange], atMost maxEntries: Int) -> [Entry] {
-        let completePrefixCount = isComplete(shown[0]) ? 1 : 0
-        let entriesAfterPrefix = maxEntries - completePrefixCount
-
-        // Newest separate: the older ranges share one entry. This case applies unless it hides the
-        // highlighted value among them and there are the three entries needed to show that value.
-        let newestCount = entriesAfterPrefix - 1
+        let prefixCount = isComplete(shown[0]) ? 1 : 0
+        // The prefix and the merged ranges take their entries first.
+        let newestCount = maxEntries - prefixCount - 1
         let newest = (shown.count - newestCount)..<shown.count
-        let older = completePrefixCount..<newest.lowerBound
-        let highlighted = shown.firstIndex { $0.values.lowerBound == highlightedValueNumber }
-        guard let highlighted, older.contains(highlighted), maxEntries >= 3 else {
-            return entries(of: shown, prefixCount: completePrefixCount, separate: newest)
-        }
+        let older = prefixCount..<newest.lowerBound
 
-        // From the highlighted: two entries are shared, one on each side of the separate ranges.
-        let separateCount = entriesAfterPrefix - 2
+        // The highlighted value should not vanish among the older ranges. Showing it takes three
+        // entries: its own, and one on each side.
+        let highlighted = shown.firstIndex { $0.values.lowerBound == highlightedValueNumber }
+        let hasRoomToShowHighlighted = maxEntries >= 3
+        if let highlighted, older.contains(highlighted), hasRoomToShowHighlighted {
+            return entries(
+                of: shown, around: highlighted, prefixCount: prefixCount, atMost: maxEntries)
+        }
+        return entries(of: shown, prefixCount: prefixCount, separate: newest)
+    }
+
+    /// Keeps the range at index `highlighted` separate, and as many of the next ranges as fit. The
+    /// ranges before and after them are merged. If d is highlighted among a to j:
+    ///
+    ///     5 entries    a   b-c   d   e   f-j
+    ///     3 entries    a-c       d   e-j
+    private func entries(
+        of shown: [HeldRange], around highlighted: Int, prefixCount: Int, atMost maxEntries: Int
+    ) -> [Entry] {
+        let mergedEntryCount = 2
+        let separateCount = maxEntries - prefixCount - mergedEntryCount
         if separateCount > 0 {
             let separate = highlighted..<(highlighted + separateCount)
-            return entries(of: shown, prefixCount: completePrefixCount, separate: separate)
+            return entries(of: shown, prefixCount: prefixCount, separate: separate)
         }
 
-        // Highlighted alone: the complete prefix gives up its entry to the highlighted value.
+        // No entry is left for the highlighted range, so the complete prefix gives up its own.
         return entries(of: shown, prefixCount: 0, separate: highlighted..<(highlighted + 1))
     }
 
@@ -117,6 +128,7 @@ package struct ValueSets {
         return parts.filter { !$0.isEmpty }.map { Entry(shown[$0]) }
     }
 
+    /// Returns true if `range` has at least as many holders as there are live nodes.
     func isComplete(_ range: HeldRange) -> Bool { range.holders.count >= liveCount }
 
     // MARK: Styles

@@ -179,5 +179,6 @@ struct GroupLayout: Hashable {
 }
 
 extension Int {
-    fileprivate func dividedRoundingUp(by divisor: Int) -> Int { (self + divisor - 1) / divisor }
+    /// Divides by a positive `divisor`, and rounds up. The number must not be negative.
+    func dividedRoundingUp(by divisor: Int) -> Int { (self + divisor - 1) / divisor }
 }

@@ -13,8 +13,7 @@ import Text
 /// ```
 struct MarkedNodeName {
     private let fullName: String
-    /// The node's number, such as 12 for n12: the index that the node would have if no nodes had
-    /// been removed from the cluster.
+    /// The node's number, such as 12 for n12. Unlike its index, it stays when nodes are removed.
     private let number: Int
 
     /// The least room for a name that is cut short. In less room, a node shows its number instead.
@@ -25,34 +24,47 @@ struct MarkedNodeName {
         number = pane.snapshot.overlay.editNumber(of: node)
     }
 
-    /// Writes the name into `row` of the box `area`, and leaves room for `symbol`, if there is one.
+    /// Writes the name, centred, into `row` of the box `area`. `symbol` is nil if the box has none.
     func draw(
         on canvas: inout Canvas, in area: Rect, row: Int, style: Style,
         leavingRoomFor symbol: Unicode.Scalar?
     ) {
-        // In a box of one or two rows, the name is in the top row, whose last cell has the symbol.
-        let sharesRowWithSymbol = symbol != nil && area.rows <= 2
-        let room = area.columns - (sharesRowWithSymbol ? 1 : 0)
-
-        let text: String
-        if let symbol, area.rows == 1 {
-            text = fittedName(beforeSymbol: symbol, within: room).shortened(to: room)
-        } else {
-            // A taller box chooses between name and number by its full width, with or without a
-            // symbol. With two rows, the symbol may then cost the name its last column.
-            text = fittedName(within: area.columns).shortened(to: room)
+        func write(_ text: String, centredIn room: Int) {
+            let column = area.column + (room - text.columns) / 2
+            canvas.write(text, column: column, row: row, style: style)
         }
-        canvas.write(text, column: area.column + (room - text.columns) / 2, row: row, style: style)
+
+        let isNameInTopRow = area.rows <= 2
+        guard let symbol, isNameInTopRow else {
+            write(fittedName(within: area.columns), centredIn: area.columns)
+            return
+        }
+
+        // The symbol takes the last cell of the name's row.
+        let room = area.columns - 1
+        if area.rows == 1 {
+            write(oneRowName(before: symbol, within: room), centredIn: room)
+        } else {
+            write(twoRowName(boxColumns: area.columns), centredIn: room)
+        }
     }
 
-    /// Returns the name for a box of one row, where `symbol` directly follows `room`.
-    private func fittedName(beforeSymbol symbol: Unicode.Scalar, within room: Int) -> String {
+    /// Returns the name for a box of one row, fitted into the `room` to the left of `symbol`.
+    private func oneRowName(before symbol: Unicode.Scalar, within room: Int) -> String {
         guard GlyphSet.digits.contains(symbol) else { return fittedName(within: room) }
 
         // A symbol that is a digit would look like a part of the name, so a colon comes between
         // them: `n1:5`, and not `n15`.
         let name = fittedName(within: room - 1)
         return name.isEmpty ? name : (name + ":").rightAligned(to: room)
+    }
+
+    /// Returns the name for a box of two rows with a symbol. It is the same as without a symbol,
+    /// and gets no colon, but is cut short if it reaches the symbol's cell. In five columns, `RAND`
+    /// stays whole, and `TEXAS` becomes `TEX…`.
+    private func twoRowName(boxColumns: Int) -> String {
+        let nameWithoutSymbol = fittedName(within: boxColumns)
+        return nameWithoutSymbol.shortened(to: boxColumns - 1)
     }
 
     /// Returns the name in at most `room` columns. The first rule that applies:
@@ -64,12 +76,11 @@ struct MarkedNodeName {
     private func fittedName(within room: Int) -> String {
         guard fullName.columns > room else { return fullName }
 
-        var name = fullName
         let digits = "\(number)"
         let hasDefaultName = fullName == "n\(digits)"
         if hasDefaultName || room < Self.minColumnsForCutName {
-            name = digits.columns <= room ? digits : ""
+            return digits.columns <= room ? digits : ""
         }
-        return name.shortened(to: room)
+        return fullName.shortened(to: room)
     }
 }

@@ -2,18 +2,19 @@ import Engine
 
 /// The colours and symbols with which `ClusterPicture` draws one node.
 ///
-/// A node is drawn as a *tile*, which is a box with its name, or as a *dot* of one cell. It is
-/// *filled* if it holds the value in focus, which is the value that the picture follows.
+/// A node is drawn as a *tile*, which is a box with its name, or as a *dot* of one cell. It is a
+/// *holder* if it has the value in focus (the value that the picture follows) or, if no value is in
+/// focus, is up to date. A holder without an outage is *filled* with colour.
 ///
 /// Four facts affect its look, and each takes priority over those before it:
 ///
-/// 1. the time at which the value arrived, which gives the colour;
-/// 2. a mistake that the node has made, if it is a real program;
+/// 1. the arrival of the value: its time gives the colour, and a *repair* (a late delivery, as by
+///    anti-entropy) may add a sign;
+/// 2. a mistake that the node has made, if it is a real program under test;
 /// 3. isolation from most other nodes by a partition;
 /// 4. an outage, that is, a crash or a pause.
 struct NodeAppearance {
-    /// True if the node has no outage, and holds the value in focus or, without a focus, is up to
-    /// date.
+    /// True if the node is a holder and has no outage.
     let isFilled: Bool
     /// True if a real node seems to hold the value, to judge by the observed messages, although
     /// none of its replies to clients has shown the value yet.
@@ -25,12 +26,11 @@ struct NodeAppearance {
     var arrivalDigit: Unicode.Scalar?
     /// The colour of a node that holds the value: the background of a filled tile.
     var fillStyle = Style.holder
-    /// The style of a glyph on the picture's own background, such as a `sign` beside a tile.
+    /// The style of a glyph on the picture's own background, such as a dot or a `sign`.
     var glyphStyle: Style
     /// The style of the name in a tile that is not filled.
     var textStyle = Style.label
-    /// The symbol for an outage, a mistake, isolation or a *repair*, which is a delivery by
-    /// anti-entropy; nil for none.
+    /// The symbol that the node carries for a repair, a mistake, isolation or an outage; or nil.
     var sign: Unicode.Scalar?
     /// True if the tile has a plain grey background while it is not filled. That takes a terminal
     /// with all colours, and a node without the sign of a mistake, isolation or an outage.
@@ -45,8 +45,10 @@ struct NodeAppearance {
     /// True if the arrival time is known, but the terminal has too few colours to show it.
     var needsArrivalAsText: Bool { arrivalDigit != nil }
 
-    /// The least width at which a node in a group, such as a data centre, shows a repair's sign.
+    /// The least width of a tile that has room for the sign of a repair.
     private static let minColumnsForRepairSign = 4
+    /// The fill of the sender and the receiver of a repair whose line could not be drawn.
+    private static let unroutedRepairFill = Style.crossingEnd
 
     init(of node: NodeID, in picture: ClusterPicture) {
         let isHolder = picture.isHolder(node)
@@ -74,23 +76,25 @@ struct NodeAppearance {
         if !picture.hasAllColors {
             arrivalDigit = picture.pane.arrivalMap?.digit(at: node.index, colorIndex: colorIndex)
         }
-        showRepair(at: node, in: picture)
+
+        // The picture draws a notable repair as a line from sender to receiver. If it has found no
+        // route for the line, the colour of these two nodes shows the repair instead.
+        if picture.endsOfUnroutedRepair.contains(node) { fillStyle = Self.unroutedRepairFill }
+
+        let isRepaired = picture.pane.arrivalMap?.repairedNodes.contains(node) ?? false
+        if isRepaired, Self.nodesCarryRepairSign(in: picture.layout) {
+            sign = picture.glyphs.repair
+        }
     }
 
-    /// Marks a repair on the node itself, where the picture has no room to draw it outside.
-    private mutating func showRepair(at node: NodeID, in picture: ClusterPicture) {
-        // If no line fits between the sender and the receiver, both get a colour of their own.
-        let styleOfRepairEnds = Style.crossingEnd
-        if picture.endsOfUnroutedRepair.contains(node) { fillStyle = styleOfRepairEnds }
-
-        // There is no room for a symbol beside a dot, or beside a node in a group.
-        let layout = picture.layout
-        let showsRepairAsSign =
-            layout.nodeSize == .dot
-            || (layout.isGrouped && layout.nodeSize.columns >= Self.minColumnsForRepairSign)
-        guard showsRepairAsSign else { return }
-        let isRepaired = picture.pane.arrivalMap?.repairedNodes.contains(node) ?? false
-        if isRepaired { sign = picture.glyphs.repair }
+    /// Returns true if a repaired node carries the `◆` of the repair as its own `sign`.
+    private static func nodesCarryRepairSign(in layout: ClusterLayout) -> Bool {
+        // A dot turns into the `◆`.
+        if layout.nodeSize == .dot { return true }
+        // A tile in a group, such as a data centre, carries it if the tile is wide enough.
+        if layout.isGrouped { return layout.nodeSize.columns >= minColumnsForRepairSign }
+        // Any other tile has room around it, where the picture draws the `◆` separately.
+        return false
     }
 
     /// Gives the node the sign of a mistake, and a mistake's colour in place of the arrival time's.
@@ -100,10 +104,10 @@ struct NodeAppearance {
         markFault(with: picture.glyphs.mistake, style: .fail)
     }
 
+    /// Gives the node the sign of isolation, except that a dot outside a group only changes colour.
     private mutating func showIsolation(in picture: ClusterPicture) {
         if picture.layout.nodeSize == .dot, !picture.layout.isGrouped {
             // The sign of isolation, a cross, would replace the dot, and the node would look dead.
-            // So only the colour changes.
             fillStyle = .cut
             glyphStyle = .cut
         } else {

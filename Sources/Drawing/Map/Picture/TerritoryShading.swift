@@ -12,15 +12,20 @@ import Engine
 /// 2. Some node that is not down lacks the value: a half block, `▀` or `▄`.
 /// 3. All nodes are holders or down: the latest arrival time of the holders, or else `█`.
 ///
-/// A cell of a tree may span several levels. For a value in focus, the rules count only the nodes
-/// of its lowest level, so that the few nodes above do not hide how far the value has spread.
+/// The nodes are laid out as a grid or as a tree. A cell of a tree may span several levels. For a
+/// value in focus, the rules count only its lowest level, so that the few nodes above do not hide
+/// how far the value has spread.
 struct TerritoryShading {
+    /// The indices of the nodes that lie side by side in a cell: a piece of one row of the grid, or
+    /// of one level of the tree. A cell has a list of strips, from top to bottom.
+    typealias Strip = Range<Int>
+
     private let glyphs: ClusterGlyphs
     /// True if the picture shows the levels of a tree (`TreeLevels`), and false for a `TileGrid`.
     private let isTree: Bool
     /// True if the picture shows which nodes are up to date, instead of one value.
     private let isAboutAllValues: Bool
-    /// The cell for nodes without the value.
+    /// The *empty* cell, for nodes without the value.
     private let lackingFill: Cell
     private let holders: NodeSet
     private let states: [NodeState]
@@ -52,64 +57,61 @@ struct TerritoryShading {
         }
     }
 
-    /// Fills the whole canvas. `nodesByCell` has the nodes in each cell, as ranges of indices.
-    func draw(_ nodesByCell: CellMap<[Range<Int>]>, on canvas: inout Canvas) {
+    /// Fills the whole canvas.
+    func draw(_ stripsByCell: CellMap<[Strip]>, on canvas: inout Canvas) {
         // Neighbouring cells often have the same nodes, and then the previous result is reused.
-        var previous: [Range<Int>] = []
+        var previous: [Strip] = []
         var cell = Cell.blank
         for row in 0..<canvas.rows {
             for column in 0..<canvas.columns {
-                let nodes = nodesByCell[column, row]
-                if nodes != previous { cell = nodes.isEmpty ? .blank : self.cell(for: nodes) }
+                let strips = stripsByCell[column, row]
+                if strips != previous { cell = strips.isEmpty ? .blank : self.cell(for: strips) }
                 canvas[column, row] = cell
-                previous = nodes
+                previous = strips
             }
         }
     }
 
-    /// Returns the cell for some nodes. `nodeRows` has a range of nodes for each row of the grid,
-    /// or each level of the tree, that lies in the cell; the upper ones come first.
-    private func cell(for nodeRows: [Range<Int>]) -> Cell {
+    /// Returns the cell that shows the nodes in `strips`.
+    private func cell(for strips: [Strip]) -> Cell {
         let countsOnlyLowestLevel = isTree && !isAboutAllValues
-        let countedRows = countsOnlyLowestLevel ? nodeRows.suffix(1) : nodeRows[...]
-        let tally = tally(of: countedRows)
+        let countedStrips = countsOnlyLowestLevel ? strips.suffix(1) : strips[...]
+        let tally = tally(of: countedStrips)
 
         // Rule 1: fewer than half of the nodes are holders.
         if 2 * tally.holderCount < tally.nodeCount {
-            return mostlyEmptyCell(for: nodeRows, tally)
+            return mostlyEmptyCell(for: strips, tally)
         }
 
         // Rule 2: at least half are holders, but some node still lacks the value.
-        if let firstLackingRow = tally.firstLackingRow {
-            // If only the lowest level counts, a cell of one level gets `▄`, and any other `▀`.
-            let topRowOfCell = nodeRows.first
-            return halfBlock(lacksInTopRow: firstLackingRow == topRowOfCell)
+        if let lackingStrip = tally.firstLackingStrip {
+            return halfBlock(lacksAtTop: lackingStrip == strips.first)
         }
 
         // Rule 3: all nodes are holders, or down.
-        return arrivalMap?.cell(forLatestOf: countedRows, among: holders, arrivalDisplay)
+        return arrivalMap?.cell(forLatestOf: countedStrips, among: holders, arrivalDisplay)
             ?? TerritoryPicture.filledCell
     }
 
-    /// The facts about the counted rows of a cell.
+    /// The facts about the counted strips of a cell.
     private struct Tally {
         var nodeCount = 0
         var holderCount = 0
         /// True if a message in flight is about to deliver the value to one of the nodes.
         var isValueArriving = false
-        /// The uppermost row with a node that is neither a holder nor down.
-        var firstLackingRow: Range<Int>?
+        /// The uppermost of these strips with a node that is neither a holder nor down.
+        var firstLackingStrip: Strip?
     }
 
-    private func tally(of rows: ArraySlice<Range<Int>>) -> Tally {
+    private func tally(of strips: ArraySlice<Strip>) -> Tally {
         var tally = Tally()
-        for row in rows {
-            tally.nodeCount += row.count
-            for index in row {
+        for strip in strips {
+            tally.nodeCount += strip.count
+            for index in strip {
                 if holders.contains(NodeID(index)) {
                     tally.holderCount += 1
                 } else if states[index] != .down {
-                    tally.firstLackingRow = tally.firstLackingRow ?? row
+                    tally.firstLackingStrip = tally.firstLackingStrip ?? strip
                 }
                 if isArriving[index] { tally.isValueArriving = true }
             }
@@ -117,29 +119,29 @@ struct TerritoryShading {
         return tally
     }
 
-    /// Returns the cell for nodes of which fewer than half are holders: a dot for the first holders
-    /// in a tree, `░` if a message is bringing the value, and otherwise `lackingFill`.
-    private func mostlyEmptyCell(for nodeRows: [Range<Int>], _ tally: Tally) -> Cell {
+    /// Returns the cell for nodes of which fewer than half are holders: a dot if the cell is in a
+    /// tree and has a holder, else `░` if a message is bringing the value, else `lackingFill`.
+    private func mostlyEmptyCell(for strips: [Strip], _ tally: Tally) -> Cell {
         // In a tree, a dot or `░` takes the colours of the empty cells around it. In a grid, it is
         // plain grey.
         let style = isTree ? lackingFill.style : .frame
 
         // The first hops in a tree reach single nodes, far apart, and would fill no cell. So a dot
         // shows any holder, even one in the upper levels, which the tally may have left out.
-        if isTree, tally.holderCount > 0 || nodeRows.dropLast().contains(where: hasHolder) {
+        if isTree, tally.holderCount > 0 || strips.dropLast().contains(where: hasHolder) {
             return Cell(glyph: glyphs.boldDot, style: style)
         }
         return tally.isValueArriving ? Cell(glyph: "░", style: style) : lackingFill
     }
 
-    /// Returns the cell for nodes of which some, but not all, are holders. Its empty half hints at
-    /// where the value is lacking: in the top row of nodes (`▄`), or further down (`▀`).
-    private func halfBlock(lacksInTopRow: Bool) -> Cell {
+    /// Returns the cell for nodes of which some, but not all, are holders. Its empty half is where
+    /// the value is lacking: in the cell's top strip (`▄`), or further down (`▀`).
+    private func halfBlock(lacksAtTop: Bool) -> Cell {
         let style = isAboutAllValues ? TerritoryPicture.filledCell.style : .bar
-        return Cell(glyph: lacksInTopRow ? "▄" : "▀", style: style)
+        return Cell(glyph: lacksAtTop ? "▄" : "▀", style: style)
     }
 
-    private func hasHolder(_ nodes: Range<Int>) -> Bool {
-        nodes.contains { holders.contains(NodeID($0)) }
+    private func hasHolder(_ strip: Strip) -> Bool {
+        strip.contains { holders.contains(NodeID($0)) }
     }
 }
