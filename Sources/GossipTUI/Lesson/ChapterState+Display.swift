@@ -19,7 +19,7 @@ extension ChapterState {
     /// The quantity that the chapter's curves plot: the nodes that a value has reached, or those
     /// that still miss it. The view `missing` switches to the latter once no question is open.
     var curveMeasure: CurveChart.Measure {
-        if let chosenMeasure { return chosenMeasure }
+        if let chosenCurveMeasure { return chosenCurveMeasure }
         let showsMissingNodes = chapter.view == .missing && !hasOpenQuestion
         return showsMissingNodes ? .missing : .reached
     }

@@ -2,27 +2,31 @@
 /// as `Esc [ A` for the up arrow, and these may arrive in pieces. So may mouse reports and pastes.
 ///
 /// The difficulty is that Esc is a key, the prefix of Alt keys, and the start of escape sequences.
-/// Only the timing tells them apart:
-///
-///     input                             keys
-///     Esc q, together                   Alt-q
-///     Esc, and later q                  Esc, q
-///     Esc, and 75 ms later [A           Up
-///     Esc, and 400 ms later [A          Esc, Up
-///     Esc, and 400 ms later [           Esc, [
-///     Esc, [ and q, each 75 ms apart    Esc, [, q
-///     Esc [, and 75 ms later q          q
+/// Only the timing tells them apart. In a sequence, Esc is followed by an *opener*: `[` or `O`.
 ///
 /// A lone Esc is *held* for `holdTime`, because a slow connection may bring the rest of a sequence
 /// later. Then it is *released*: reported as a key. If the rest still arrives in one piece within
 /// `maxGap`, it is read as the sequence's key, and not as letters that would run commands.
 ///
-/// An *opener* is the `[` or `O` that follows Esc in a sequence. A person can type those too, so an
-/// opener that arrives alone after a held Esc is held with it.
+///     input (pauses in ms)    keys       why
+///     Esc q                   Alt-q      they arrive together
+///     Esc (75) q              Esc q      q is no opener
+///     Esc (75) [ A            Up         the rest arrives while Esc is held
+///     Esc (400) [ A           Esc Up     the rest arrives after Esc was released
+///     Esc (400) [             Esc [      a lone opener after the release was typed
+///     Esc (75) [ (75) q       Esc [ q    they arrive one by one, and form no usual sequence
+///     Esc [ (75) q            q          `Esc [` began a sequence, which broke off and is dropped
 struct KeyReader {
     typealias Inputs = ArraySlice<CursesScreen.Input>
 
-    /// The kinds of input that may wait in `unfinished` for more.
+    /// The kinds of input that may wait in `unfinished` for more. A held state changes like this:
+    ///
+    ///     heldEscape ──holdTime passes──▶ releasedEscape
+    ///         │ a lone opener arrives
+    ///         ▼
+    ///     heldOpener ──holdTime passes──▶ empty
+    ///
+    /// After any other input, the complete keys are decoded, and `classify` names what is left.
     private enum State {
         case empty
         /// Esc, which has not been reported yet.
@@ -48,27 +52,14 @@ struct KeyReader {
 
     /// The inputs of an incomplete key or mouse report.
     private var unfinished: [CursesScreen.Input] = []
+    /// The kind of input in `unfinished`.
+    private var state = State.empty
     /// The time at which curses handed over the latest input.
     private var lastArrival: ContinuousClock.Instant?
-    /// True while `unfinished` is held. Nothing is held during a paste.
-    private var isHolding = false
-    /// The text so far while a paste is in progress; otherwise nil.
-    private var pasted: String.UnicodeScalarView?
+    /// The text so far while a paste is in progress; otherwise nil. See `KeyReader+Pastes.swift`.
+    var pasted: String.UnicodeScalarView?
 
-    private var isPasting: Bool { pasted != nil }
-
-    private var state: State {
-        if unfinished.isEmpty { return .empty }
-        if unfinished == [.escape] {
-            if isPasting { return .pastedEscape }
-            return isHolding ? .heldEscape : .releasedEscape
-        }
-
-        // After Esc, any input but an opener would have completed a key.
-        let isEscapeAndOpener = unfinished.count == 2 && unfinished.first == .escape
-        if isEscapeAndOpener { return isHolding ? .heldOpener : .terminalOpener }
-        return .sequence
-    }
+    private var isHolding: Bool { state == .heldEscape || state == .heldOpener }
 
     /// The time at which `keys(in:at:)` must be called even without input; nil if no key is held.
     var deadline: ContinuousClock.Instant? {
@@ -86,9 +77,10 @@ struct KeyReader {
         lastArrival = now
         let continuesKey = isContinued(by: inputs, after: pause)
 
-        // A lone opener joins a held Esc, and both stay held.
+        // A person can type an opener too, so a lone one is held together with Esc.
         if continuesKey, state == .heldEscape, Self.isLoneOpener(inputs) {
             unfinished += inputs
+            state = .heldOpener
             return []
         }
 
@@ -104,8 +96,18 @@ struct KeyReader {
         if isPasteAbandoned(before: rest, after: pause) { keys += endPaste() }
         keys += takeKeys(from: &rest)
         unfinished = Array(rest)
-        isHolding = unfinished == [.escape] && !isPasting
+        state = classify(unfinished)
         return keys
+    }
+
+    /// Returns the state for the inputs that are left over after the complete keys.
+    private func classify(_ leftover: [CursesScreen.Input]) -> State {
+        if leftover.isEmpty { return .empty }
+        if leftover == [.escape] { return isPasting ? .pastedEscape : .heldEscape }
+
+        // After Esc, any input but an opener would have completed a key.
+        let isEscapeAndOpener = leftover.count == 2 && leftover.first == .escape
+        return isEscapeAndOpener ? .terminalOpener : .sequence
     }
 
     // MARK: Held keys
@@ -116,10 +118,15 @@ struct KeyReader {
     private mutating func releaseHeldKeys(ifDueAt now: ContinuousClock.Instant) -> [Key] {
         guard let deadline, now >= deadline else { return [] }
 
-        // A lone Esc stays in `unfinished`, because the rest of its sequence may still arrive.
         let released = heldKeys
-        if state == .heldOpener { unfinished = [] }
-        isHolding = false
+        if state == .heldEscape {
+            // Esc stays in `unfinished`, because the rest of its sequence may still arrive.
+            state = .releasedEscape
+        } else {
+            // Esc and the opener count as two typed keys, so nothing is left to wait for.
+            unfinished = []
+            state = .empty
+        }
         return released
     }
 
@@ -132,65 +139,21 @@ struct KeyReader {
         switch state {
         case .empty, .sequence: return true
         case .heldEscape, .pastedEscape:
-            return inputs.count == 1 ? inputs[0].opensSequence : looksLikeSequence(with: inputs)
-        case .releasedEscape:
-            // A single input is just the next typed key, even if it is an opener.
-            return inputs.count > 1 && looksLikeSequence(with: inputs)
-        case .heldOpener: return looksLikeSequence(with: inputs)
+            return Self.isLoneOpener(inputs) || looksLikeSequence(with: inputs)
+        case .releasedEscape, .heldOpener: return looksLikeSequence(with: inputs)
         case .terminalOpener: return pause <= Self.maxBurstGap || looksLikeSequence(with: inputs)
         }
     }
 
-    /// Returns true if the unfinished key and `inputs`, together at least three inputs, begin as a
-    /// terminal's sequences do. `Esc [ A` and `Esc [ 1` do, but `Esc [ q` is taken for typing.
+    /// Returns true if the unfinished key and `inputs` together begin as a terminal's sequences do.
+    /// `Esc [ A` and `Esc [ 1` do. `Esc [ q` is taken for typing, and `Esc [` is too short to tell.
     private func looksLikeSequence(with inputs: [CursesScreen.Input]) -> Bool {
         let afterEscape = Array((unfinished + inputs).dropFirst())
+        guard afterEscape.count >= 2 else { return false }
         return Key.isUsualSequence(opener: afterEscape[0], next: afterEscape[1])
     }
 
     private static func isLoneOpener(_ inputs: [CursesScreen.Input]) -> Bool {
         inputs.count == 1 && inputs[0].opensSequence
-    }
-
-    // MARK: Complete keys and pastes
-
-    /// Removes the complete keys from the start of `inputs`, and returns them. Between the markers
-    /// of a paste, they are added to its text instead.
-    private mutating func takeKeys(from inputs: inout Inputs) -> [Key] {
-        var keys: [Key] = []
-        while let length = Self.lengthOfFirstKey(in: inputs, isPasted: isPasting) {
-            let first = inputs.prefix(length)
-            inputs = inputs.dropFirst(length)
-
-            if first.elementsEqual(Paste.startMarker) {
-                if !isPasting { pasted = String.UnicodeScalarView() }
-            } else if first.elementsEqual(Paste.endMarker) {
-                keys += endPaste()
-            } else if isPasting {
-                pasted?.append(contentsOf: first.compactMap(\.scalar))
-            } else if let key = Key.decode(first) {
-                keys.append(key)
-            }
-        }
-        return keys
-    }
-
-    /// Returns true if a paste is in progress whose end marker seems to be lost, because `inputs`,
-    /// which follow a `pause`, look typed. Without this test, that paste would swallow all keys.
-    private func isPasteAbandoned(before inputs: Inputs, after pause: Duration) -> Bool {
-        guard isPasting else { return false }
-        if pause > Paste.maxGap { return true }
-        guard pause > Paste.typingGap else { return false }
-
-        // Pasted text arrives in large chunks, so a single key after a pause was typed, unless it
-        // is the end marker itself.
-        let isSingleKey = inputs.count == 1 || Self.lengthOfFirstKey(in: inputs) == inputs.count
-        return isSingleKey && !inputs.elementsEqual(Paste.endMarker)
-    }
-
-    /// Ends the paste in progress, if there is one, and returns its text as a single key.
-    private mutating func endPaste() -> [Key] {
-        defer { pasted = nil }
-        return pasted.map { [.paste(String($0))] } ?? []
     }
 }

@@ -22,6 +22,12 @@ struct Comparison: Hashable {
     /// before a rewind. That run had other values, so it is the less fair baseline.
     var isShownInsteadOfEarlierRun: Bool { measuredSides != nil && !change.isCutOrHealing }
 
+    /// The values from before the cut, if the change is a cut or a healing; nil if not measured.
+    var valuesBeforeCut: ComparedValues? { measuredSides?.baseline }
+
+    /// The values since the cut, if the change is a cut or a healing; nil if not measured.
+    var valuesSinceCut: ComparedValues? { measuredSides?.changed }
+
     /// True if there is a control run, and it has yet to catch up with the moment shown.
     var awaitsControl: Bool { controlRunResult?.isStillSimulating == true }
 }

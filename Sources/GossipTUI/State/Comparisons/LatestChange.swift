@@ -38,6 +38,15 @@ struct LatestChange: Hashable {
         let exampleValue: ValueID?
         /// The arrival with which `exampleValue` got across the healed cut; nil if there is none.
         let arrivalAcrossCut: ValueArrivals.Arrival?
+
+        /// True while some node lacks a value from before the healing.
+        var isOngoing: Bool { !unrepairedValues.incomplete.isEmpty }
+
+        /// Returns true if `value`, which is from before the healing, has reached every live node.
+        func hasRepaired(_ value: ValueID) -> Bool {
+            // `state(of:)` gives `.complete` for a value that is not listed.
+            unrepairedValues.state(of: value) == .complete
+        }
     }
 
     /// The identity of the change: its time, and its position among the user's commands.
@@ -53,6 +62,9 @@ struct LatestChange: Hashable {
     /// values; zero if none has. Values from before this time cannot be compared with later ones,
     /// because the effect of anti-entropy would be mistaken for that of the change.
     var antiEntropyStart = Instant.zero
+
+    /// The time at which the change was made.
+    var time: Instant { id.start }
 
     /// True if links were cut or healed; false if settings were changed.
     var isCutOrHealing: Bool {

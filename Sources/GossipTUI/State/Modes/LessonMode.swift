@@ -5,20 +5,19 @@ import Lessons
 
 /// The dashboard's mode while a lesson is open.
 ///
-/// A lesson is a sequence of *steps*. A step is a chapter, or the puzzle that follows a chapter. In
-/// a puzzle, the user's actions on the cluster are *moves*, which are graded.
+/// A lesson is a sequence of chapters. A chapter plays a prepared run of one or more clusters. The
+/// run may stop for a question, and then plays on to reveal the answer. Some chapters end with a
+/// *puzzle*, in which the user's actions on the cluster are *moves*, and are graded.
 ///
-/// A chapter plays a prepared run of one or more clusters. The run may stop for a question, and
-/// then plays on to reveal the answer. `LessonMode+Navigation.swift` moves between such stops and
-/// between steps, and leaves the lesson.
+/// The mode is a value that is stored in `state.run.mode`, so its methods do not mutate `self`.
+/// They call `updateChapter`, which stores a changed copy there.
 ///
-/// `self` is a copy of `state.run.mode`. To change the chapter, `updateChapter` stores a new mode
-/// there.
+/// `LessonMode+Navigation.swift` has the actions that go forward and back, and leave the lesson.
 struct LessonMode: ModeBehavior, Hashable {
     /// The chapter on the screen, and the user's progress in it.
     @Indirect var chapterState: ChapterState
 
-    /// True if the step on the screen is a puzzle.
+    /// True if the chapter's puzzle is on the screen.
     var isPuzzle: Bool { chapterState.puzzle != nil }
 
     /// True if the chapter shows one cluster. Each of its `scenes` is a cluster with a name.
@@ -59,7 +58,7 @@ struct LessonMode: ModeBehavior, Hashable {
         case .display(.nextLatencyScale):
             // A lesson reuses this key to switch what its curves count: the nodes that have the
             // value, or those that lack it.
-            updateChapter(in: &state) { $0.chosenMeasure = chapterState.curveMeasure.other }
+            updateChapter(in: &state) { $0.chosenCurveMeasure = $0.curveMeasure.other }
             return .done
         case .view(.toggleSpread) where state.run.views.showsSpread:
             // Leaving the spread, a value's broadcast tree, returns to the chapter's own view.
@@ -72,12 +71,16 @@ struct LessonMode: ModeBehavior, Hashable {
             updateChapter(in: &state) { $0.hasSelectedByKey = true }
             return nil
         case .input(.runLine) where isTypingSeveralMoves(in: state):
-            return .perform(.puzzle(.add(state.input.takeCommand())))
+            // The puzzle parses a list of moves itself. A single move needs no case here: it runs
+            // as an ordinary command, and in a puzzle such commands count as moves.
+            let moves = state.input.takeCommand()
+            return .perform(.puzzle(.add(moves)))
         case .menu(.change) where needsTypedValue(state.run.views.menuRow, in: state):
             return state.apply(.menu(.typeValue))
         case .run(.reset) where isPuzzle: return .perform(.puzzle(.reset))
-        case .run(.shrink) where isPuzzle: return leaveAndShrink(in: &state)
         case .run(.shrink):
+            // To shrink a run is to search for a smaller run with the same failure.
+            if isPuzzle { return leaveAndShrink(in: &state) }
             return .notice("a lesson cannot be shrunk; L leaves it, and keeps its cluster")
         case .quit, .close, .mouse, .help, .menu, .input, .display, .view, .selection, .message,
             .time, .cluster, .run, .puzzle, .pareto, .output:
@@ -112,7 +115,7 @@ struct LessonMode: ModeBehavior, Hashable {
 
     // MARK: The menu, undo and the clock
 
-    /// Returns the settings that a puzzle lets the user change; none in any other chapter.
+    /// Returns the settings that a puzzle lets the user change; none outside a puzzle.
     func parameters(in state: DashboardState) -> [Parameter] {
         let allowedChanges = chapterState.puzzle?.changes ?? []
         return allowedChanges.compactMap { Setting.named($0.name) }.map(Parameter.init)
@@ -124,7 +127,7 @@ struct LessonMode: ModeBehavior, Hashable {
         if case .openLesson = effect { false } else { true }
     }
 
-    /// Returns true at the chapter's stops, and while the contents, the list of lessons, are open.
+    /// Returns true while the run has stopped for the user, or the table of contents is open.
     func holdsClock(at now: Instant) -> Bool {
         let showsContents = chapterState.contentsSelection != nil
         return showsContents || chapterState.stage(at: now).holdsClock

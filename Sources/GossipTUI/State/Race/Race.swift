@@ -22,8 +22,8 @@ struct Race: Hashable {
     var latestValueRequestTime: Instant?
     /// The time that the slowest cluster is expected to need for a value.
     var expectedTime = TimeSpan.zero
-    /// The lap count of `course`, as noted whenever a value is due to start. If the count has grown
-    /// by the next time, a lap has just ended, and the race pauses on its result.
+    /// The number of laps that were finished when the previous value was due to start. If `course`
+    /// has finished more by now, a lap has just ended.
     var lapCountAtLastValue = 0
     /// The time at which the race has paused on the result of a lap; nil if it has not.
     var lapPauseTime: Instant?
@@ -44,8 +44,8 @@ struct Race: Hashable {
         return spreading.rule.sendsNothing ? spreading.antiEntropy?.mode : nil
     }
 
-    /// True if the screen has a chart of the value's progress, where it fits. With gossip, the maps
-    /// explain little. With three clusters, the chart takes the place of a fourth map.
+    /// True if the screen charts the value's progress, given enough room. The chart helps with
+    /// gossip, where the maps explain little. With three clusters, it fills a fourth map's place.
     var hasChart: Bool { hasGossip || names.count == 3 }
 
     /// The word for all clusters together: `both` or `all`.
@@ -88,20 +88,24 @@ struct Race: Hashable {
         return areDistinct && !short.contains("") ? short : placeholders(count: short.count)
     }
 
-    /// Returns the phrases that describe each scenario. These are its `briefPhrases`, if those tell
-    /// all scenarios apart. But some settings have no phrase, and then the options are used.
+    /// Returns the phrases that describe each scenario: its `briefPhrases`, or its `optionPhrases`
+    /// if the brief phrases of two scenarios are the same.
     private static func describingPhrases(of scenarios: [Scenario]) -> [[String]] {
         let brief = scenarios.map(briefPhrases)
         let areDistinct = Set(brief).count == brief.count
         return areDistinct ? brief : scenarios.map(optionPhrases)
     }
 
-    /// Returns the settings of `scenario` in a few words each.
+    /// Returns the settings of `scenario` in a few words each, such as `grid` and `flood`.
+    ///
+    /// A repair of lost values that is built into the protocol is described as `no anti-entropy`.
+    /// If GossipSub, which has such a repair, races a flood without anti-entropy, both then
+    /// share that phrase. It stays out of the names, which need only tell the protocols apart.
     private static func briefPhrases(of scenario: Scenario) -> [String] {
-        scenario.phrases(isBrief: true).map { phrase in
-            // A protocol's own way to repair lost values is implied by the protocol's name. So it
-            // gets the phrase of a cluster without repair, and does not set the two apart.
-            phrase.topic == .ownRepair ? ScenarioPhrase.noRepair.text : phrase.text
+        let noAntiEntropy = ScenarioPhrase.noRepair.text
+        return scenario.phrases(isBrief: true).map { phrase in
+            let isBuiltInRepair = phrase.topic == .ownRepair
+            return isBuiltInRepair ? noAntiEntropy : phrase.text
         }
     }
 

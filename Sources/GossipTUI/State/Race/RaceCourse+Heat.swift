@@ -6,13 +6,9 @@ extension RaceCourse {
     /// The value has one `Run` in each cluster. A run has *finished* if all live nodes have the
     /// value. It has *stopped* if some lack the value, and it is no longer on its way to them.
     ///
-    /// A fault *interrupts* a heat if it changes the conditions while the value is spreading. The
-    /// heat then does not count, and its origin gets another turn.
-    ///
-    ///     the heat                           ├──────────────┤
-    ///     a new fault, which begins in it           ├──────────────┤    interrupts at its start
-    ///     an old fault that ends in it    ├─────────┤                   interrupts at its end
-    ///     an old fault that outlasts it   ├────────────────────────┤    does not interrupt
+    /// Once every run has finished or stopped, the heat is *scored*: it counts in the results. But
+    /// a fault that changes the conditions during the heat *interrupts* it. The heat then does not
+    /// count, and its origin gets another turn. `interruptionTime` has the rules.
     struct Heat: Hashable {
         let value: ValueID
         let origin: NodeID
@@ -95,36 +91,49 @@ extension RaceCourse.Heat {
         }
     }
 
+    // MARK: Interruptions
+
+    /// Returns the time at which `fault` interrupts the heat; nil if it does not.
+    ///
+    ///     the heat                           ├──────────────┤
+    ///     an old fault that ends in it    ├─────────┤                   interrupts at its end
+    ///     an old fault that outlasts it   ├────────────────────────┤    does not interrupt
+    ///     a new fault, which begins in it           ├──────────────┤    interrupts at its start,
+    ///                                                                   unless there was a result
+    ///
+    /// - Parameter wasScored: True if an earlier update has scored the heat.
+    private func interruptionTime(by fault: FaultLog.Period, _ later: LaterEvents, wasScored: Bool)
+        -> Instant?
+    {
+        let isOldFault = fault.start <= start
+        if isOldFault {
+            // This applies even to a scored heat: the end of the fault may let a stopped value go
+            // on, so that the score no longer holds.
+            return isDuringHeat(fault.end, later) ? fault.end : nil
+        }
+
+        // A new fault cannot have influenced a result that was there before it.
+        let hadResult = wasScored || hadRaceMovedOn(by: fault.start, later)
+        if hadResult { return nil }
+        return isDuringHeat(fault.start, later) ? fault.start : nil
+    }
+
     /// Returns true if `time` lies in the heat.
     ///
     /// If all runs have finished, the heat ends with the latest arrival. Otherwise it lasts to the
-    /// end of its lap, because even a stopped value may go on when a fault ends.
+    /// end of its lap, because even a stopped value may go on.
     private func isDuringHeat(_ time: Instant, _ later: LaterEvents) -> Bool {
         guard start < time, time < later.lapEnd else { return false }
         if isFinishedInAllClusters { return time <= latestArrivalTime }
         return true
     }
 
-    /// Returns the time at which `fault` interrupts the heat; nil if it does not.
+    /// Returns true if, by `time`, the value had made its last arrival and the next heat had begun.
     ///
-    /// - Parameter wasScored: True if an earlier update has scored the heat.
-    private func interruptionTime(by fault: FaultLog.Period, _ later: LaterEvents, wasScored: Bool)
-        -> Instant?
-    {
-        // An old fault interrupts by ending, even if the heat has been scored.
-        let isOldFault = fault.start <= start
-        if isOldFault { return isDuringHeat(fault.end, later) ? fault.end : nil }
-
-        // A new fault interrupts by beginning, but it cannot take a result away.
-        if wasScored { return nil }
-
-        // A jump in time can skip the update that would have scored the heat. The result then
-        // stands if the value had come to rest, and the next heat had started, before the fault.
-        let hadComeToRest = latestArrivalTime <= fault.start
-        let hadNextHeatStarted = later.nextHeatStart <= fault.start
-        if hadComeToRest && hadNextHeatStarted { return nil }
-
-        return isDuringHeat(fault.start, later) ? fault.start : nil
+    /// The race waits for a value to finish or stop before it begins the next heat. So this heat
+    /// had a result by then, even if the user has skipped ahead and no update has scored it.
+    private func hadRaceMovedOn(by time: Instant, _ later: LaterEvents) -> Bool {
+        latestArrivalTime <= time && later.nextHeatStart <= time
     }
 }
 

@@ -11,16 +11,15 @@ import Text
 /// healing. Each `[String]` is one text in several lengths, longest first. *Gossip* is the screen's
 /// word for anti-entropy, the periodic repair of lost values.
 extension ChangeSummary {
-    /// Shows how the repair goes, and what the cut has cost. The `comparison` has the healing as
-    /// its `change`, but its measurements are divided at the earlier moment of the cut.
+    /// Shows how the repair goes, and what the cut has cost. `comparison.change` is the healing.
     mutating func explain(
         _ healing: LatestChange.Healing, of comparison: Comparison,
         in context: ActionContext
     ) {
         let snapshot = context.cluster.snapshot
-        let healedAt = comparison.change.id.start
+        let healedAt = comparison.change.time
 
-        if !healing.unrepairedValues.incomplete.isEmpty {
+        if healing.isOngoing {
             explainOngoingRepair(of: healing, after: snapshot.now - healedAt, in: context)
         } else if let agreedAt = healing.latestCompletion {
             explainFinishedRepair(of: healing, taking: agreedAt - healedAt, in: snapshot)
@@ -87,15 +86,16 @@ extension ChangeSummary {
     private mutating func addLatencyBars(
         of healing: LatestChange.Healing, in comparison: Comparison, at snapshot: ClusterSnapshot
     ) {
-        guard let periods = comparison.measuredSides else { return }
-        let beforeCut = periods.baseline
-        let sinceCut = periods.changed
+        guard let beforeCut = comparison.valuesBeforeCut, let sinceCut = comparison.valuesSinceCut
+        else { return }
         headings = Self.latencyHeadings
 
-        // The first bar is left out if a setting has changed since the cut. The bars would then
-        // differ because of that setting too, and not only because of the cut.
-        let hasSameSettings = comparison.change.difference.isEmpty
-        if hasSameSettings, let bar = Self.barBeforeCut(beforeCut, at: snapshot) { bars = [bar] }
+        // The first bar is left out if the present settings differ from those before the cut. The
+        // bars would then show the effect of the settings too, and not only that of the cut.
+        let settingsChangedSinceCut = comparison.change.difference
+        if settingsChangedSinceCut.isEmpty, let bar = Self.barBeforeCut(beforeCut, at: snapshot) {
+            bars = [bar]
+        }
         bars.append(Self.barSinceCut(sinceCut, of: healing, at: snapshot))
     }
 
@@ -143,8 +143,8 @@ extension ChangeSummary {
 
     // MARK: Across the former cut
 
-    /// Returns the remark that gossip picks random peers, if gossip has brought the
-    /// `arrival` between two nodes that have no link on the map. Otherwise it is empty.
+    /// Returns the remark that gossip picks random peers, if the `arrival` came by gossip from a
+    /// node that the map does not link to the receiver. Otherwise the remark is empty.
     private static func gossipRemark(
         on arrival: ValueArrivals.Arrival?, in snapshot: ClusterSnapshot
     ) -> [String] {
@@ -166,21 +166,13 @@ extension ChangeSummary {
         arrival.kind == .dissemination ? nil : snapshot.scenario.broadcastProtocol.repair
     }
 
-    /// Returns the sentence on how the example value got across the former cut, or will get across.
+    /// Returns the sentence on how the example value got across the former cut.
     private static func crossingStory(
         of healing: LatestChange.Healing, in snapshot: ClusterSnapshot
     ) -> [String] {
         guard let value = healing.exampleValue else { return [] }
         guard let arrival = healing.arrivalAcrossCut, let source = arrival.source else {
-            // No arrival across the cut is known.
-            if healing.unrepairedValues.state(of: value) == .complete {
-                return ["Value \(value) reached its last node only after the healing."]
-            }
-            guard snapshot.scenario.broadcastProtocol.repair == .antiEntropy else { return [] }
-            return [
-                "Gossip will bring the missing values, once it picks the right peer.",
-                "Gossip will repair that.",
-            ]
+            return storyWithoutCrossing(of: value, in: healing, at: snapshot)
         }
 
         var means = ""
@@ -192,6 +184,20 @@ extension ChangeSummary {
             "Value \(value) had to wait for the healing, and then got across\(means), from \(ends).",
             "After healing, value \(value) got across\(means): \(ends).",
             "Value \(value) has got across.",
+        ]
+    }
+
+    /// Returns the sentence on the example `value` if no arrival across the former cut is known.
+    private static func storyWithoutCrossing(
+        of value: ValueID, in healing: LatestChange.Healing, at snapshot: ClusterSnapshot
+    ) -> [String] {
+        if healing.hasRepaired(value) {
+            return ["Value \(value) reached its last node only after the healing."]
+        }
+        guard snapshot.scenario.broadcastProtocol.repair == .antiEntropy else { return [] }
+        return [
+            "Gossip will bring the missing values, once it picks the right peer.",
+            "Gossip will repair that.",
         ]
     }
 }

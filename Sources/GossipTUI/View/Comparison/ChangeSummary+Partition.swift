@@ -4,9 +4,9 @@ import Formats
 import Text
 
 /// The summary of a partition that still lasts. The bars show how many nodes on each side of the
-/// cut have the value that the map follows. The first sentence says what the cut does, and the
-/// second what will become of the missing values. Each `[String]` is one text in several lengths,
-/// longest first. `ChangeSummary+Healing.swift` takes over once the cut has healed.
+/// cut have the value that the map follows. The first sentence (`reasonWordings`) says what
+/// the cut does, and the second (`consequenceWordings`) what will become of the missing values.
+/// Each `[String]` is one text in several lengths, longest first.
 ///
 /// `PartitionSides` puts the nodes into two groups. If the partition has more than two sides, the
 /// groups are the side of the value's origin, and all other nodes.
@@ -18,12 +18,11 @@ extension ChangeSummary {
         in context: ActionContext
     ) {
         let snapshot = shown.cluster.snapshot
-        guard let periods = comparison.measuredSides else { return }
-        let valuesSinceCut = periods.changed  // The `baseline` period is the one before the cut.
+        guard let valuesSinceCut = comparison.valuesSinceCut else { return }
 
         // These differ if the user has cut again without healing.
         let firstCutTime = valuesSinceCut.period.start
-        let latestCutTime = comparison.change.id.start
+        let latestCutTime = comparison.change.time
 
         let duration = snapshot.now - firstCutTime
         let state = snapshot.isPartitioned ? "partitioned" : "cut one way"
@@ -68,12 +67,12 @@ extension ChangeSummary {
     private static func effectOfCut(between sides: PartitionSides, in snapshot: ClusterSnapshot)
         -> [String]
     {
-        // In a one-way cut, messages still pass from side number `open.from` to number `open.to`.
+        // A one-way cut has exactly two sides, 0 and 1, which are the indices of `sides.both`.
         if let open = snapshot.openDirectionOfCut {
-            let sidesByNumber = sides.both  // In the partition's order, wherever the origin is.
-            let blockedSender = sidesByNumber[open.to]
-            let blockedReceiver = sidesByNumber[open.from]
-            let direction = "from \(blockedSender.name) to \(blockedReceiver.name)"
+            let blocked = (from: open.to, to: open.from)  // The reverse of the open direction.
+            let sender = sides.both[blocked.from]
+            let receiver = sides.both[blocked.to]
+            let direction = "from \(sender.name) to \(receiver.name)"
             return ["The cut drops messages only \(direction).", "Cut only \(direction)."]
         }
 

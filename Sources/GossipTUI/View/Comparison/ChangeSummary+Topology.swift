@@ -6,13 +6,10 @@ import Text
 /// topology, and the title names the winner by those bars. The previous topology is the `baseline`
 /// side, and the present one the `changed` side.
 ///
-/// `TopologyExplanation` words the two sentences below the bars:
-///
-///                               first (`reasonWordings`)    second (`consequenceWordings`)
-///     usually                   the graphs' distances       a consequence of their shapes
-///     nothing is measured yet   the graphs' distances       the user's next step, if any
-///     nodes lack values         on which topology           why
-///     gossip distorts a time    a remark about that         the graphs' distances
+/// Two sentences stand below the bars: first `reasonWordings`, and then `consequenceWordings`.
+/// Usually, the first gives the distances in the two graphs, and the second a consequence of their
+/// shapes. `TopologyExplanation` words them. Each `[String]`, such as `titles`, is one text in
+/// several lengths, longest first.
 extension ChangeSummary {
     /// The largest difference between two times that is put down to the jitter of messages.
     private static let jitterAllowance = TimeSpan.milliseconds(2)
@@ -27,7 +24,8 @@ extension ChangeSummary {
         let explanation = TopologyExplanation(topologies, of: comparison, in: snapshot)
         titles = ["\(names.changed) against \(names.baseline)"]
 
-        guard let sides = comparison.measuredSides else {
+        guard let measured = comparison.measuredSides else {
+            // There are no bars yet. Tell the user how to get them, if there is a way.
             let purposes = ["compare \(names.changed) and \(names.baseline)", "compare them"]
             let advice = comparison.nextStepAdvice(to: purposes, with: commands)
             reasonWordings = explanation.distanceWordings
@@ -35,30 +33,44 @@ extension ChangeSummary {
             return
         }
 
-        headings = measure.maximumHeadings(from: sides.changed.origin.map { snapshot.names[$0] })
-        var sideBars = Pair { Self.bar(of: sides[$0], names[$0], measure, in: snapshot) }
+        let originName = measured.changed.origin.map { snapshot.names[$0] }
+        headings = measure.maximumHeadings(from: originName)
+        var sideBars = Pair { side in
+            Self.bar(of: measured[side], names[side], measure, in: snapshot)
+        }
         sideBars.baseline.style = .faint
 
         // A side *misses* a node if the node still lacks a value, and will get it late or never.
-        let sidesWithMisses = sides.sides(where: \.backlog.expectsLateOrMissing)
+        // The sentences then say on which topology that happens, and why.
+        let sidesWithMisses = measured.sides(where: \.backlog.expectsLateOrMissing)
         guard sidesWithMisses.isEmpty else {
-            reportMisses(on: sidesWithMisses, of: sides, in: sideBars)
-            reasonWordings = explanation.missedNodesWordings(of: sides)
+            reportMisses(on: sidesWithMisses, measured: measured, bars: sideBars)
+            reasonWordings = explanation.missedNodesWordings(of: measured)
             consequenceWordings = explanation.causeOfMisses
             return
         }
 
         bars = sideBars.both
-        let isPresentTimeKnown = sides.changed.maximum(measure) != nil
+        let isPresentTimeKnown = measured.changed.maximum(measure) != nil
         if isPresentTimeKnown { mainFigure = (sideBars.changed.number, "ms, \(names.changed)") }
 
-        var gossipRemark: [String] = []
-        if let maxima = sides.maxima(measure, in: snapshot) {
-            titles = Self.verdict(on: sideBars, with: maxima)
-            if explanation.isDecidedByGossip(maxima) { titles = titles.map { "\($0), by luck" } }
-            gossipRemark = explanation.gossipRemark(on: maxima, measure)
+        guard let maxima = measured.maxima(measure, in: snapshot) else {
+            setSentences(from: explanation, gossipRemark: [])
+            return
         }
+        titles = Self.verdict(on: sideBars, with: maxima)
 
+        // *Gossip* here is anti-entropy: exchanges between random peers. By chance, it can find a
+        // shortcut that lets the slower topology win or tie.
+        if explanation.isDecidedByGossip(maxima) { titles = titles.map { "\($0), by luck" } }
+        setSentences(from: explanation, gossipRemark: explanation.gossipRemark(on: maxima, measure))
+    }
+
+    /// Sets the two sentences. `gossipRemark` says that gossip has shortened or lengthened a
+    /// measured time; it is usually empty. Otherwise it comes first, and the distances second.
+    private mutating func setSentences(
+        from explanation: TopologyExplanation, gossipRemark: [String]
+    ) {
         if gossipRemark.isEmpty {
             reasonWordings = explanation.distanceWordings
             consequenceWordings = explanation.consequenceWordings
@@ -71,8 +83,8 @@ extension ChangeSummary {
     /// Names the one or two `sidesWithMisses` in the title, and shows a word in place of their
     /// times. Such a time covers only the nodes that were reached, and would look too fast.
     private mutating func reportMisses(
-        on sidesWithMisses: [ComparisonSide], of values: Pair<ComparedValues>,
-        in measuredBars: Pair<Bar>
+        on sidesWithMisses: [ComparisonSide], measured: Pair<ComparedValues>,
+        bars measuredBars: Pair<Bar>
     ) {
         // Such a side gets a bar twice as long as any measured bar. The minimum keeps that bar
         // visible if no time has been measured at all.
@@ -82,9 +94,9 @@ extension ChangeSummary {
         let names = measuredBars.map(\.label)
         var sideBars = measuredBars
         for side in sidesWithMisses {
-            let hasLostValues = values[side].backlog.missing.valueCount > 0
+            let hasLostValues = measured[side].backlog.missing.valueCount > 0
             // The `blockedDeliveriesWord` is "blocked", "overdue" or "unfinished".
-            let word = hasLostValues ? "never" : values[side].blockedDeliveriesWord
+            let word = hasLostValues ? "never" : measured[side].blockedDeliveriesWord
             sideBars[side] = Bar(
                 label: names[side], length: 2 * longest, number: word, style: .lagging)
         }
@@ -113,16 +125,16 @@ extension ChangeSummary {
 
     /// Returns the bar of a side's maximum latency; an empty bar if there is no maximum.
     private static func bar(
-        of side: ComparedValues, _ label: String, _ measure: LatencyMeasure,
+        of values: ComparedValues, _ label: String, _ measure: LatencyMeasure,
         in snapshot: ClusterSnapshot
     ) -> Bar {
-        guard let maximum = side.maximum(measure) else {
-            let isWaitingForValues = !side.hasEnoughFinishedValues
+        guard let maximum = values.maximum(measure) else {
+            let isWaitingForValues = !values.hasEnoughFinishedValues
             return Bar(label: label, length: 0, number: isWaitingForValues ? "pending" : "–")
         }
 
         // `shownTime` removes the jitter where it can, so that 603 ms show as 600.
-        let time = snapshot.shownTime(maximum, measure, of: side)
+        let time = snapshot.shownTime(maximum, measure, of: values)
         return Bar(label: label, length: time.inSeconds, number: time.wholeMilliseconds, unit: "ms")
     }
 }

@@ -2,21 +2,22 @@ import Drawing
 import Engine
 import Text
 
-/// The figures in the heading of a histogram: its times, and a note on the samples that the bars
-/// leave out, as in `max 400 ms + 2 late`. They come in several *forms*, longest first.
+/// The figures in the heading of a latency histogram, as in `max 400 ms + 2 late`: its times, and a
+/// note on the samples that its bars leave out. They come in several *forms*, longest first.
 ///
-/// A *sample* is one latency. The bars count the *timely* samples, which have arrived without being
-/// delayed by a fault. The others are:
+/// A heading belongs to one `side` of a comparison: the baseline, or the side with the user's
+/// change. `compared` has the broadcast values of that side.
 ///
-///     pending    still on its way
-///     late       delayed by a fault, but has arrived    ┐
-///     blocked    stuck for now                          ├ held up
-///     missing    will never arrive                      ┘
+/// A *sample* is one latency. A fault may delay it or stop it, which gives these states:
 ///
-/// Samples that have not arrived make up the `backlog`. The screen has two more words for them:
+///     state      arrived?              on the screen
+///     timely     yes                   in the bars
+///     pending    no, on its way        in `pendingNote`
+///     late       yes, but delayed      in `heldUpNotes`
+///     blocked    no, stuck for now     in `heldUpNotes`
+///     missing    no, and never will    in `heldUpNotes`
 ///
-///     overdue       blocked by a fault that has ended, and sure to arrive
-///     unfinished    pending, or blocked by a fault that has ended, and not sure to arrive
+/// The samples that have not arrived make up `compared.backlog`.
 extension ComparisonHeading {
     /// The forms of the figures: the times if they are known, and a note on the other samples.
     var figureForms: [StyledText] {
@@ -31,8 +32,8 @@ extension ComparisonHeading {
         return times.map { .joining([$0, note], by: ", ") }
     }
 
-    /// Returns each form of the `times` with each form of the `notes` on the held up samples. The
-    /// last form has only the number of those samples.
+    /// Returns each form of the `times` with each form of the `notes` on the *held up* (late,
+    /// blocked or missing) samples. The last form has only the number of those samples.
     ///
     ///     max 400 ms + 2 late    the times leave out the late samples
     ///     max 900 ms, 2 late     the times include them
@@ -45,11 +46,11 @@ extension ComparisonHeading {
         return forms.map { .joining($0, by: separator) }
     }
 
-    /// True if these are the values since a partition's cut, and a fault has affected some of them.
-    /// Their delays are the very effect to be shown. Other times come from timely samples alone.
+    /// True if the times cover the late samples as well as the timely ones. That is so for the
+    /// values since a partition began, if a fault has disturbed them: that is the effect to show.
     private var timesIncludeLateSamples: Bool {
-        let isSinceCut = isAboutPartition && side == .changed
-        return isSinceCut && compared.hasDisturbedDeliveries
+        let showsValuesSincePartition = isAboutPartition && side == .changed
+        return showsValuesSincePartition && compared.hasDisturbedDeliveries
     }
 
     /// The latencies from which the times are taken; nil if there are none, or if the slowest have
@@ -57,7 +58,8 @@ extension ComparisonHeading {
     private var finishedLatencies: LatencyHistogram? {
         let latencies: LatencyHistogram
         if timesIncludeLateSamples {
-            if compared.backlog.expectsLateOrMissing { return nil }
+            let hasDelayedSamplesOutstanding = compared.backlog.expectsLateOrMissing
+            if hasDelayedSamplesOutstanding { return nil }
             latencies = compared.period.latencies(measure)  // Both timely and late.
         } else {
             guard compared.hasEnoughFinishedValues else { return nil }
@@ -95,6 +97,7 @@ extension ComparisonHeading {
         return forms + [maximum]
     }
 
+    /// The number of samples that are held up.
     private var heldUpCount: Int { compared.lateBlockedOrMissingCount(measure) }
 
     /// The notes on the held up samples, longest first, such as `2 late, 3 missing` and `5 held
@@ -110,7 +113,8 @@ extension ComparisonHeading {
     static func heldUpKinds(of values: ComparedValues, _ measure: LatencyMeasure)
         -> [(count: Int, word: String)]
     {
-        // The word is `blocked` while the fault lasts, and then `overdue` or `unfinished`.
+        // Blocked samples are called `blocked` while the fault lasts. After it, they are `overdue`
+        // if they are sure to arrive, and otherwise `unfinished`.
         let blocked = (count: values.backlog.blocked[measure], word: values.blockedDeliveriesWord)
         let late = (count: values.lateCount(measure), word: "late")
         let missing = (count: values.backlog.missing[measure], word: "missing")
