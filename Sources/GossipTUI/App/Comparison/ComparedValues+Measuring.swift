@@ -6,11 +6,14 @@ import Engine
 /// A *delivery* is the arrival of a value at a node, and is *timely* if no fault has delayed it.
 /// The histogram counts timely deliveries. The *backlog* has the deliveries not yet made.
 ///
-/// A value is *undisturbed* if a fault has delayed none of its deliveries. Suppose that a value
-/// reaches three nodes in time, and a fault delays it at a fourth. A side of all values counts its
-/// three timely deliveries, while a side of undisturbed values leaves out the whole value.
+/// A side takes its values from a *period*, a part of a run. Its `selection` says which:
+///
+///     .all           every value, even one that a fault has delayed at some nodes
+///     .undisturbed   the values that no fault has delayed at any node
+///     .paired        the values that an experiment has simulated with and without a change
 extension ComparedValues {
     /// Measures all values that were broadcast in one `period` of `run`, whose state is `snapshot`.
+    /// The side has an `origin`, the node at which a value began, if there is just one value.
     init(allIn period: RunPeriod, of run: WatchedRun, _ snapshot: ClusterSnapshot) {
         let values = period.values.clamped(to: 0..<snapshot.valueCount)
         let origin = values.count == 1 ? run.spreads(of: values).first?.origin : nil
@@ -38,29 +41,31 @@ extension ComparedValues {
             willBacklogArrive: Self.isProtocolBuiltIn(run, snapshot), hasBlockingFault: false)
     }
 
-    /// Measures the values since the cut that began a `partition`. The backlog includes the
-    /// deliveries of earlier values that the cut delays.
+    /// Measures all values since the cut that began a `partition`. The cut may also delay earlier
+    /// values that were still spreading, and those delayed deliveries count too.
     init(since partition: PartitionRecovery, in run: WatchedRun, _ snapshot: ClusterSnapshot) {
         let period = partition.periodSinceCut
         self.init(allIn: period, of: run, snapshot)
 
-        let ownBacklog = backlog
-        backlog = run.backlog(
+        let backlogWithEarlierValues = run.backlog(
             of: period.values, andDelaysOf: partition.valuesSpreadingAtCut, in: snapshot)
-        let isEarlierValueWaiting = backlog != ownBacklog
-        includesEarlierValues = partition.hasDelayedEarlierValue || isEarlierValueWaiting
+        let earlierValuesAddToBacklog = backlogWithEarlierValues != backlog
+        let earlierValueArrivedLate = partition.hasDelayedEarlierValue
+
+        backlog = backlogWithEarlierValues
+        includesEarlierValues = earlierValueArrivedLate || earlierValuesAddToBacklog
     }
 
-    /// Takes one `side` of the `result` of a controlled experiment, which has spread the same
-    /// values with and without a change.
+    /// Takes the paired values of one `side` of an experiment's `result`.
+    ///
+    /// The side's period holds just the compared values, none of which has met a fault. So no value
+    /// of that period is omitted, and no fault is in the way.
     init(_ side: ControlledResult.SideResult, of result: ControlledResult) {
-        // The experiment omits values that meet a fault. Its `blocked` values have instead stalled:
-        // they have not moved for a long time, and so may never arrive.
-        let hasStalledValue = side.backlog.blocked.valueCount != 0
         self.init(
             period: side.period, selection: .paired, valueCount: result.values.count,
             omittedCount: 0, origin: result.origin, deliveries: side.period.deliveries,
-            backlog: side.backlog, willBacklogArrive: !hasStalledValue, hasBlockingFault: false)
+            backlog: side.backlog, willBacklogArrive: !side.hasStalledValue,
+            hasBlockingFault: false)
     }
 
     /// Returns true if the nodes run a built-in protocol, whose backlog is expected to arrive. The
@@ -76,11 +81,16 @@ extension ComparedValues {
     ) -> NodeID? {
         if values.count == 1 { return run.spreads(of: values).first?.origin }
 
-        // The period remembers the slowest value whose deliveries were all timely. With a single
-        // undisturbed value, that is the one.
-        guard let slowest = period.timely.slowest else { return nil }
-        return run.spread(of: slowest.value)?.origin
+        // The period remembers its slowest undisturbed value, which here is also the only one.
+        guard let slowestUndisturbed = period.timely.slowest else { return nil }
+        return run.spread(of: slowestUndisturbed.value)?.origin
     }
+}
+
+extension ControlledResult.SideResult {
+    /// True if a value has not moved for a long time, and so may never arrive. An experiment counts
+    /// such a value in the `blocked` part of its backlog.
+    fileprivate var hasStalledValue: Bool { backlog.blocked.valueCount != 0 }
 }
 
 extension WatchedRun {

@@ -2,14 +2,16 @@ import Drawing
 import Engine
 import Formats
 
-/// Preparing the running cluster for the user's commands, in three steps. Each is skipped unless
-/// it is needed.
+/// Preparing the running cluster for the user's commands. Some commands need one or both of these:
 ///
-/// 1. Restart the clients, if the user has rewound into the middle of an earlier step 3.
-/// 2. Switch on *anti-entropy*, the periodic repair of losses, as for a partition.
-/// 3. *Drain* the cluster: run on until the values in flight have arrived, so that no value meets
-///    both the old and the new settings. If the clients must wait meanwhile, a recorded command
-///    sets their rate in the scenario to 0, and the user's commands are extended to restore it.
+/// * *Anti-entropy*, the periodic repair of losses. It may be left off until a command needs it, as
+///   a partition does.
+/// * A *drain*: the cluster runs on until the values in flight have arrived, so that no value meets
+///   both the old and the new settings. The clients may have to be stopped meanwhile:
+///
+///       ────┬─────────── drain ───────────┬────▶ simulated time
+///        `rate 0`                      `topology ring`  (the user's command)
+///        (stops the clients)           `rate 100`       (restarts the clients)
 extension DashboardModel {
     /// The record of what is done around the user's commands.
     struct CommandPreparation {
@@ -17,35 +19,34 @@ extension DashboardModel {
         var pendingCommands: [LiveCommand]
         /// The anti-entropy that is switched on; nil if there is none.
         var antiEntropy: AntiEntropyActivation?
-        /// The words about a new pace, the clients' schedule for values; nil if there is none.
+        /// The words that announce a new *pace*, the schedule on which clients send values; nil if
+        /// the commands set no new pace.
         var paceClause: String?
         /// True if a command was applied at a past moment, which discarded the rest of the run.
         var isFork = false
     }
 
-    /// Performs the three steps for the `requested` commands, which it does not apply yet.
+    /// Prepares the clusters for the `requested` commands, which it does not apply yet.
     /// `drainedCopy` is the result of a drain that the caller has already simulated, if any.
     mutating func prepare(for requested: [LiveCommand], drainedCopy: DrainedClusters?)
         -> CommandPreparation
     {
         var preparation = CommandPreparation(pendingCommands: requested)
 
-        // 1. This comes first, so that the scenarios below do not have the old drain's rate of 0.
-        let clientRestarts = clusters.first.history.upcomingClientRestarts
-        applyToClusters(clientRestarts, notingForkIn: &preparation)
+        // This comes first, so that `before` and `after` have the clients' usual rate, and not 0.
+        let hasRestartedClients = restartClientsIfRewoundIntoDrain(notingForkIn: &preparation)
 
         let before = clusters.first.scenario
         let after = before.applying(requested)
 
-        // 2. Switch on anti-entropy.
         if let antiEntropy = antiEntropyToSwitchOn(for: requested, leadingTo: after) {
             switchOn(antiEntropy, in: &preparation)
         }
 
-        // 3. Drain. The caller's copy is out of date if step 1 or 2 had anything to do.
         if needsDrain(before: ScenarioDifference(from: before, to: after)) {
-            let isCopyUpToDate = clientRestarts.isEmpty && preparation.antiEntropy == nil
-            let usableCopy = isCopyUpToDate ? drainedCopy : nil
+            // The caller's copy was made without the restart and the anti-entropy above.
+            let isCopyOutdated = hasRestartedClients || preparation.antiEntropy != nil
+            let usableCopy = isCopyOutdated ? nil : drainedCopy
             drain(reusing: usableCopy, thenRestoring: after.workload, in: &preparation)
         }
 
@@ -53,6 +54,19 @@ extension DashboardModel {
             preparation.paceClause = SteadyLoad.clause(announcing: pace)
         }
         return preparation
+    }
+
+    /// Restarts the clients if the user has rewound to a moment at which an earlier drain had
+    /// stopped them. Returns true if it has done so.
+    ///
+    /// Their restart is recorded after the moment shown, in the part of the run that a new command
+    /// discards. Unless it is applied now, their rate stays 0.
+    private mutating func restartClientsIfRewoundIntoDrain(
+        notingForkIn preparation: inout CommandPreparation
+    ) -> Bool {
+        let recordedRestarts = clusters.first.history.upcomingClientRestarts
+        applyToClusters(recordedRestarts, notingForkIn: &preparation)
+        return !recordedRestarts.isEmpty
     }
 
     /// Applies `commands` now, as they are.
@@ -72,24 +86,31 @@ extension DashboardModel {
     func antiEntropyToSwitchOn(for commands: [LiveCommand], leadingTo scenario: Scenario)
         -> AntiEntropyActivation?
     {
-        guard state.run.exploration.awaitsAntiEntropy(in: state.context) else { return nil }
+        let isOffUntilNeeded = state.run.exploration.awaitsAntiEntropy(in: state.context)
+        guard isOffUntilNeeded else { return nil }
+
+        // This is nil unless the commands or the new settings need anti-entropy.
         return AntiEntropyActivation(
             for: scenario, isRequiredByCommand: commands.contains(where: \.losesValues))
     }
 
-    /// Switches `antiEntropy` on. It is a part of the protocol, so this sets a whole protocol.
+    /// Switches `antiEntropy` on: at once, or with the pending commands if they change the
+    /// protocol. It is a part of the protocol, and a command can only set the protocol as a whole.
     private mutating func switchOn(
         _ antiEntropy: AntiEntropyActivation, in preparation: inout CommandPreparation
     ) {
         preparation.antiEntropy = antiEntropy
 
+        // `antiEntropy.scenario` has the settings after the user's commands, plus anti-entropy.
+        let wantedProtocol = antiEntropy.scenario.broadcastProtocol
+        let setWantedProtocol = LiveCommand.change(.broadcastProtocol(wantedProtocol))
+
         if changesProtocol(preparation.pendingCommands) {
-            // Later: the user's new protocol waits for any drain, and brings the anti-entropy.
-            preparation.pendingCommands = antiEntropy.replacingProtocol(
-                in: preparation.pendingCommands)
+            preparation.pendingCommands = preparation.pendingCommands.map { command in
+                if case .change(.broadcastProtocol) = command { setWantedProtocol } else { command }
+            }
         } else {
-            // Now, before any drain.
-            applyToClusters([antiEntropy.protocolCommand], notingForkIn: &preparation)
+            applyToClusters([setWantedProtocol], notingForkIn: &preparation)
         }
     }
 
@@ -129,10 +150,10 @@ extension DashboardModel {
     /// Returns true if the new topology in `difference` needs a drain. It nearly always does,
     /// because a flood whose links change midway misses nodes.
     private func needsDrainForTopology(_ difference: ScenarioDifference) -> Bool {
-        // A drain advances time. A user who only adds links while paused keeps the paused
-        // picture.
-        let keepsPausedPicture = state.run.clock.playback == .paused && difference.onlyAddsLinks
-        return !keepsPausedPicture
+        // The exception is a user who only adds links during a pause. A drain would move the
+        // screen away from the paused moment.
+        let addsLinksDuringPause = state.run.clock.playback == .paused && difference.onlyAddsLinks
+        return !addsLinksDuringPause
     }
 
     /// True if a new batch interval should get a drain. No value is lost without one. But the
@@ -143,25 +164,11 @@ extension DashboardModel {
         // stopping the clients would empty the map.
         if clusters.first.scenario.workload.isRapidlyPaced { return false }
 
-        // After a rewind, the new interval starts at the moment shown, which a drain would leave.
+        // After a rewind, the new interval should start at the moment shown, and not later.
         if state.run.cluster.isRewound { return false }
 
         // Drain if the dashboard will then broadcast a value to demonstrate the new interval.
         return shouldDemonstrateCommands(in: state.run.cluster.snapshot)
-    }
-}
-
-extension AntiEntropyActivation {
-    /// The command that sets the protocol that the user wants, with anti-entropy added.
-    fileprivate var protocolCommand: LiveCommand {
-        .change(.broadcastProtocol(scenario.broadcastProtocol))
-    }
-
-    /// Returns `commands` with `protocolCommand` in place of each command that sets the protocol.
-    fileprivate func replacingProtocol(in commands: [LiveCommand]) -> [LiveCommand] {
-        commands.map { given in
-            if case .change(.broadcastProtocol) = given { protocolCommand } else { given }
-        }
     }
 }
 

@@ -15,36 +15,49 @@ import Text
 /// If the user has rewound, the first command of any step discards the rest of the run. That is a
 /// *fork*.
 extension DashboardModel {
-    /// Applies the `requested` commands, and starts their demonstration. Returns the `notice` of
-    /// their action, extended by what else has happened.
+    /// Performs the four steps for the commands that the user has `requested`. Returns `notice`,
+    /// which describes the request, extended by what else has happened.
     ///
     /// `drainedCopy` is a copy of the clusters in which the values in flight have already arrived.
     /// A caller that has one passes it, which saves simulating that wait again.
     mutating func apply(
         _ requested: [LiveCommand], notice: Notice, drainedCopy: DrainedClusters? = nil
     ) -> Notice {
-        // The mode may react to a command. For example, a race ends its pause after a lap.
+        // The mode, the kind of screen that is open, may react: a race ends its pause, for example.
         state.run.mode.behavior.noteCommand(in: &state)
         // Run on from 1.187 s to 1.2 s, say, so that the commands' recorded time has few digits.
         clusters.advanceToRoundedTime(of: state)
 
+        // 1. Prepare. This may adapt the commands: if it stops the clients while the values in
+        // flight arrive, it appends commands that restart them.
         var preparation = prepare(for: requested, drainedCopy: drainedCopy)
-        let commands = preparation.pendingCommands
-        let previous = clusters.first.snapshot(recentValueCount: state.columns)
-        applyToClusters(commands, notingForkIn: &preparation)
+        let adapted = preparation.pendingCommands
 
-        var notice = notice
+        // 2. Apply.
+        let previous = snapshotAsWideAsScreen
+        applyToClusters(adapted, notingForkIn: &preparation)
+
+        // 3. Demonstrate what the user has asked for, without the appended commands.
         let demonstrationClause = demonstrate(requested, after: previous)
+
+        // 4. Report. A clause is a part of the notice; a nil clause adds nothing.
+        var notice = notice
         notice.add(demonstrationClause)
-        notice.add(preparation.paceClause)
+        notice.add(preparation.paceClause)  // such as "clients no longer send a steady load"
         if let antiEntropy = preparation.antiEntropy {
             notice.add(clause(announcing: antiEntropy, after: notice))
         }
-        if commands.contains(where: \.cutsLinks) {
-            describeCut(by: commands, givenIn: previous.scenario, notice: &notice)
+        if adapted.contains(where: \.cutsLinks) {
+            describeCut(by: adapted, givenIn: previous.scenario, notice: &notice)
         }
         if preparation.isFork { notice.add(finishFork()) }
         return notice
+    }
+
+    /// A snapshot of the first cluster that lists as many of the newest values as a row of the
+    /// screen can show: one in each column.
+    private var snapshotAsWideAsScreen: ClusterSnapshot {
+        clusters.first.snapshot(recentValueCount: state.columns)
     }
 
     // MARK: The notice
@@ -83,8 +96,8 @@ extension DashboardModel {
         state.run.clock.sessionEnd = nil
         updateState()
 
-        let isSingleCluster = clusters.rivals.isEmpty
-        guard isSingleCluster else { return "later events are gone" }
+        let hasSeveralClusters = !clusters.rivals.isEmpty
+        if hasSeveralClusters { return "later events are gone" }
 
         // The charts normally draw the replaced run beside the new one. While they compare the old
         // and the new settings instead, it is hidden until the user closes that comparison.

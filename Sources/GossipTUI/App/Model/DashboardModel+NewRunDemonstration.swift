@@ -4,10 +4,13 @@ import Engine
 /// Broadcasting a value at the start of a new run, to show how its topology differs from that of
 /// the previous run.
 ///
-/// * Another topology, such as a ring after a grid: the value starts at the node that shows the
-///   difference best.
-/// * The same topology with a node added or removed, or any further edit once its size is fixed:
-///   the broadcast that the user was watching is repeated.
+/// A topology consists of a *base*, such as a grid, and a list of *edits*, each of which adds or
+/// removes a link or a node.
+///
+/// * After a new base, such as a ring after a grid, `startValueForComparison` broadcasts from the
+///   node that shows the difference best.
+/// * After an edit, such as a removed node, `repeatShownValue` repeats the broadcast that the user
+///   was watching. A built-in base in which only links have been edited gets no repetition.
 extension DashboardModel {
     /// Starts a value at the node that the comparison of the old and the new topology picks, unless
     /// the dashboard broadcasts no values of its own in this run.
@@ -24,18 +27,20 @@ extension DashboardModel {
     }
 
     /// Broadcasts again from the origin of the value that the `previous` run had on the map, so
-    /// that the user sees the same broadcast in the edited cluster.
+    /// that the user sees the same broadcast in the edited cluster. `workload` is the new run's.
     mutating func repeatShownValue(of previous: RunState, under workload: Workload) {
         // `apply` below reads `state`, which must therefore describe the new run.
         updateState()
 
-        // A run that is judged, or a run of real nodes, must not get extra requests.
+        // The speed must let the eye follow a value. And a run that gets a verdict, a pass or a
+        // fail, must not get extra requests, nor must the programs of real nodes.
         let isSimulated = state.run.cluster.realNodes == nil
         guard state.run.clock.speed.isWatchable, !state.getsVerdict, isSimulated else { return }
 
         let earlier = previous.cluster.snapshot
         let edited = clusters.first.scenario
-        guard edited.hasFixedSizeTopology, edited.addsEdits(to: earlier.scenario) else { return }
+        guard edited.hasEditedNodesOrSuppliedGraph else { return }
+        guard edited.addsEdits(to: earlier.scenario) else { return }
 
         let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node
         let node = edited.counterpart(of: origin, in: earlier.scenario)
@@ -54,19 +59,20 @@ extension DashboardModel {
 }
 
 extension Scenario {
-    /// True if the topology dictates the number of nodes: it is a graph that the user has supplied,
-    /// or a node has been added or removed. A grid with only edited links fits any number of nodes.
-    fileprivate var hasFixedSizeTopology: Bool { overlay.baseNodeCount != nil }
+    /// True if an edit adds or removes a node, or if the base is a graph that the user has
+    /// supplied. In these two cases the `overlay`, the topology, stores the size of its base.
+    fileprivate var hasEditedNodesOrSuppliedGraph: Bool { overlay.baseNodeCount != nil }
 
-    /// Returns true if this topology is that of `earlier` with further edits. The *base* is the
-    /// topology before any edits.
+    /// The number of nodes before any edits: 25 for a grid of 25 nodes from which one was removed.
+    /// A topology that stores no such size has as many nodes as the cluster.
+    private var baseSize: Int { overlay.baseNodeCount ?? nodeCount }
+
+    /// Returns true if this topology is that of `earlier` with further edits.
     fileprivate func addsEdits(to earlier: Scenario) -> Bool {
         let old = earlier.overlay
         let new = overlay
-        let oldBaseSize = old.baseNodeCount ?? earlier.nodeCount
-        let newBaseSize = new.baseNodeCount ?? nodeCount
         let hasFurtherEdits = new.edits.count > old.edits.count && new.edits.starts(with: old.edits)
-        return hasFurtherEdits && new.base == old.base && newBaseSize == oldBaseSize
+        return hasFurtherEdits && new.base == old.base && baseSize == earlier.baseSize
     }
 
     /// Returns the number that `node` of the `earlier` scenario has in this edited scenario.

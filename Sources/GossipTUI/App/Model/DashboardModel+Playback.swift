@@ -4,14 +4,19 @@ import Lessons
 
 /// Advancing the clusters on the screen as the wall clock advances.
 ///
-/// Unless playback stands still, the model calls `advancePlayback(by:since:)` for each frame. Here
-/// a `Duration` is wall time, and `Instant` and `TimeSpan` are the clusters' time. The user's
-/// choices, such as the speed, are in `state.run.clock`. `pacing` plans two exceptions to that
-/// speed: a *pause for reading* a result, and a *fast-forward* through the wait for a repair.
+/// Unless playback stands still, the model calls `advancePlayback(by:since:)` for each frame. What
+/// moves the clusters' time depends on their nodes:
 ///
-/// A simulated cluster is simulated as it plays. For *real nodes*, which are programs under test,
-/// playback moves through the recording of their events. The exception is the latest moment of
-/// *paced* nodes, which run and pause with the screen: there the nodes advance the run themselves.
+/// * Simulated nodes: playback simulates them.
+/// * *Real nodes*, which are programs under test: playback moves through their recorded events.
+/// * *Paced* nodes, which are real nodes that have been told the playback speed: they advance by
+///   themselves, and the screen follows. After a rewind, their recording is played as above.
+///
+/// The user's choices, such as the speed, are in `state.run.clock`. `pacing`, which is unrelated to
+/// paced nodes, plans two departures from that speed: a *pause for reading* a result, and a
+/// *fast-forward* through the wait for a repair.
+///
+/// Here a `Duration` is wall time, and `Instant` and `TimeSpan` are the clusters' time.
 extension DashboardModel {
     /// The most wall time that one frame plays. After a slower frame, the clusters fall behind.
     private static let maxFrameTime = Duration.milliseconds(150)
@@ -47,7 +52,7 @@ extension DashboardModel {
         }
 
         if clusters.first.isFollowingPacedNodes {
-            measureSpeedOfNodes(since: frameStart, elapsed: elapsed)
+            measureSpeedOfPacedNodes(since: frameStart, elapsed: elapsed)
         } else {
             play(for: elapsed)
         }
@@ -55,7 +60,7 @@ extension DashboardModel {
 
     /// Measures how well paced nodes keep up with the chosen speed. A shortfall is not shown in
     /// slow motion, nor before the run has begun.
-    private mutating func measureSpeedOfNodes(since frameStart: Instant, elapsed: Duration) {
+    private mutating func measureSpeedOfPacedNodes(since frameStart: Instant, elapsed: Duration) {
         let progress = max(.zero, clusters.now - frameStart)
         speedMeter.note(wanted: clusterTime(of: elapsed), got: progress, in: elapsed)
         let showsSpeed = clusters.now > .zero && state.run.clock.speed.isAtLeastRealTime
@@ -82,9 +87,13 @@ extension DashboardModel {
             return
         }
 
-        // Running nodes get here only if they are not paced, or the screen shows their past. Then
-        // playback is limited by their recording, and there is no simulation speed to measure.
-        if clusters.first.hasRunningNodes { return }
+        measureSpeedOfPlayback(since: start, elapsed: elapsed)
+    }
+
+    /// Measures how well playback keeps up with the chosen speed. It measures nothing while the
+    /// programs of real nodes still run, because playback is then limited by their recording.
+    private mutating func measureSpeedOfPlayback(since start: Instant, elapsed: Duration) {
+        if clusters.first.hasRunningPrograms { return }
         speedMeter.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
         state.run.clock.actualSpeed = speedMeter.actualSpeed
     }
@@ -105,8 +114,8 @@ extension DashboardModel {
         announce(.long("the session ends here; \(key) resumes"))
     }
 
-    /// Starts a pause for reading, unless a cut has healed and a new value is already spreading.
-    /// The pause after a healing is meant to show that all nodes agree.
+    /// Starts a pause for reading. The pause after a cut has healed is meant to show that all nodes
+    /// agree, so it is skipped if a new value is already spreading.
     private mutating func beginPause(forReading readingTime: Duration) {
         let isAfterHealing = state.run.cluster.comparison?.change.healing != nil
         // The snapshot in `state` is a frame old.

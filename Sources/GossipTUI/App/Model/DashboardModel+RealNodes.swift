@@ -61,7 +61,7 @@ extension DashboardModel {
 
     /// Slows playback to real time once it has caught up with running nodes, which it cannot pass.
     private mutating func limitSpeedToRealTime() {
-        let hasCaughtUp = clusters.first.hasRunningNodes && !state.run.cluster.isRewound
+        let hasCaughtUp = clusters.first.hasRunningPrograms && !state.run.cluster.isRewound
         let isFasterThanRealTime = state.run.clock.speed.thousandths > Speed.realTime.thousandths
         if hasCaughtUp, isFasterThanRealTime { state.run.clock.speed = .realTime }
     }

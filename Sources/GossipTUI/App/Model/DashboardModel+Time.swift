@@ -45,7 +45,7 @@ extension DashboardModel {
     /// The time from this frame to the next; nil if nothing moves.
     private var timeUntilNextFrame: Duration? {
         if hasWorkForEachFrame { return frameDuration }
-        guard state.run.isClockRunning || clusters.first.hasRunningNodes else { return nil }
+        guard state.run.isClockRunning || clusters.first.hasRunningPrograms else { return nil }
 
         // A run is idle if it plays in slow motion and no value is moving.
         return state.run.isIdle ? max(frameDuration, Self.idleFrameInterval) : frameDuration

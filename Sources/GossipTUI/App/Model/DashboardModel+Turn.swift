@@ -20,6 +20,7 @@ extension DashboardModel {
 
         applyInput(input)
         if !hasQuit {
+            // A lesson's chapter is *deferred* if it is on the screen, but is yet to be simulated.
             openDeferredChapter()
             reloadLesson()
             reloadProtocols()
@@ -51,7 +52,8 @@ extension DashboardModel {
         }
         if let text = input.noticeText { announce(Notice(text)) }
 
-        // A key may export the recent screens, which are not needed after that.
+        // A key may export the screens of the last minute as a recording. They belong to the main
+        // loop, so the model holds them only while it handles the keys.
         recentScreens = input.recentScreens ?? RecentScreens()
         pressKeys(input.keys)
         recentScreens = RecentScreens()
@@ -63,27 +65,25 @@ extension DashboardModel {
     private mutating func pressKeys(_ keys: [Key]) {
         guard !keys.isEmpty else { return }
 
-        let wasInterruptedInEarlierTurn = showsInterruptedChapter
+        let wasInterruptedBeforeKeys = showsInterruptedChapter
         for key in keys where !hasQuit { press(key) }
-        if wasInterruptedInEarlierTurn { rerunChapterIfStillShown() }
+
+        // If the keys have not left the chapter after all, it still needs its results. Deferring it
+        // makes `openDeferredChapter` simulate it again, later in this turn.
+        let hasStayedInChapter = wasInterruptedBeforeKeys && showsInterruptedChapter
+        if hasStayedInChapter { hasDeferredChapter = true }
     }
 
-    /// Schedules the simulations of an interrupted chapter again, unless the user has left it.
-    ///
-    /// 1. The user presses a key to leave a lesson's chapter while its simulations are running.
-    /// 2. The main loop interrupts those simulations at once, without a result.
-    /// 3. The next turn handles the key. If the chapter is still shown then, it needs its result.
-    private mutating func rerunChapterIfStillShown() {
-        if showsInterruptedChapter { hasDeferredChapter = true }
-    }
-
-    /// True if the screen shows a chapter whose simulations were interrupted without a result.
+    /// True if the screen shows a lesson's chapter whose simulations were interrupted, and so gave
+    /// no results. The main loop interrupts them as soon as it sees a key that it expects to leave
+    /// the chapter. That key is then handled in the next turn.
     private var showsInterruptedChapter: Bool { state.run.mode.chapter?.isInterrupted ?? false }
 
     /// Lets the clusters run for the `elapsed` wall time. That time passed before this turn's keys,
     /// so it is not played if one of those keys has only just resumed playback.
     private mutating func passTime(_ elapsed: Duration, wasClockRunning: Bool) {
-        // Real nodes may move the clusters' time on, which counts towards the measured speed.
+        // Fetching the events of real nodes, the programs under test, may advance the clusters.
+        // Playback measures its speed from the time before that.
         let startTime = clusters.now
         synchronizeRealNodes()
         if wasClockRunning && state.run.isClockRunning {

@@ -5,6 +5,14 @@ import Engine
 /// The panes draw from `DashboardState`, which has no access to the simulator. So for each frame,
 /// `DashboardState.updateState` copies what they need into a `RunDetails`. Several parts are
 /// fetched only if their pane is visible.
+///
+/// The details concern up to three broadcast values, which are often the same one:
+///
+/// * The *shown* value, `shownValue.value`, is on the map.
+/// * The *last complete* value, `shownValue.finishedValue`, has reached every node. It is an
+///   earlier value while the shown value is still spreading.
+/// * The *explained* value, `shownValue.explainedValue`, is the last complete value if values come
+///   one at a time. Under load, it is normally the slowest value.
 extension ClusterRun {
     /// The simulated time for which the map marks a lost message.
     private static let lossMarkTime = TimeSpan.milliseconds(60)
@@ -52,21 +60,19 @@ extension ClusterRun {
         details.nodeReport = run.report(of: node)
     }
 
-    /// Adds the progress of the value that the map shows, and the time of the next value.
+    /// Adds the progress of the shown value, and the time of the next value.
     private func addShownValue(
         to details: inout RunDetails, for state: DashboardState, in layout: ScreenLayout
     ) {
-        let valueOnMap = state.run.selection.value
-        details.shownValueArrivals = valueOnMap.flatMap(arrivals)
+        let shownValue = state.run.shownValue
+        details.shownValueArrivals = shownValue.value.flatMap(arrivals)
         if layout.isVisible(.statistics) {
-            // The value on the map if it has reached every node, or else an earlier value.
-            let lastCompleteValue = state.run.shownValue.finishedValue
-            details.arrivalsOfLastCompleteValue = lastCompleteValue.flatMap(arrivals)
+            details.arrivalsOfLastCompleteValue = shownValue.finishedValue.flatMap(arrivals)
         }
         if layout.isVisible(.path) { details.path = path(for: state.run) }
         details.nextValueTime = history.run.nextValueTime
 
-        // `arrivalsAcrossCut` has an entry for each cluster of a race. This is the first.
+        // If other clusters are on the screen, `DashboardState.updateState` appends their entries.
         details.arrivalsAcrossCut = [details.shownValueArrivals.flatMap(arrivalAcrossCut)]
     }
 
@@ -84,14 +90,15 @@ extension ClusterRun {
         }
     }
 
-    /// Adds the state of all nodes, and the run that a change in the past has replaced.
+    /// Adds the state of all nodes, and the *earlier run*: the one that the user has replaced by
+    /// rewinding and then giving a command.
     private func addWholeCluster(to details: inout RunDetails, for state: DashboardState) {
         details.membership = history.run.membership
         details.heldRanges = history.run.heldRanges(limit: ValuesBrowser.maxDepth)
         details.earlierRun = branches.replaced.map { replaced in
             EarlierRun(
                 forkTime: replaced.forkTime, end: replaced.run.now, statistics: replaced.statistics,
-                arrivals: state.run.selection.value.flatMap(replaced.run.arrivals))
+                arrivals: state.run.shownValue.value.flatMap(replaced.run.arrivals))
         }
     }
 
@@ -100,24 +107,25 @@ extension ClusterRun {
     /// Returns when and from where each node has got `value`; nil if that is unknown.
     func arrivals(of value: ValueID) -> ValueArrivals? { history.run.arrivals(of: value) }
 
-    /// Returns the path for the path pane: the hops by which a value has reached a node. It is the
-    /// first of these that exists, where 1 and 2 apply only if the user has chosen a node:
+    /// Returns the path for the path pane: the hops by which a value has reached a node.
     ///
-    /// 1. The path of the value on the map to that node.
-    /// 2. The path of the *explained* value, which the headline is about, to that node.
-    /// 3. The path of the explained value to the last node that it has reached.
+    /// Normally that is the path of the explained value to the last node that it has reached. If
+    /// the user has chosen a node, a path to that node is preferred.
     private func path(for state: RunState) -> ValuePath? {
+        /// Returns the path of `value` to `node`, or to its last node if `node` is nil.
         func path(of value: ValueID?, to node: NodeID?) -> ValuePath? {
             value.flatMap { ValuePath(of: $0, to: node, in: history.run) }
         }
 
-        let explained = state.shownValue.explainedValue
-        if state.views.spread.followsSelection {
+        let shownValue = state.shownValue
+        let explainedValue = shownValue.explainedValue
+        let hasChosenNode = state.views.spread.followsSelection
+        if hasChosenNode {
             let node = state.selection.node
-            if let chosen = path(of: state.selection.value, to: node) { return chosen }
-            if let chosen = path(of: explained, to: node) { return chosen }
+            if let shownPath = path(of: shownValue.value, to: node) { return shownPath }
+            if let explainedPath = path(of: explainedValue, to: node) { return explainedPath }
         }
-        return path(of: explained, to: nil)
+        return path(of: explainedValue, to: nil)
     }
 
     /// Returns the arrival with which a value got across a *cut*, a set of blocked links, after it
@@ -150,6 +158,6 @@ extension ClusterRun {
         return Timeline(
             end: history.end.instant, isLive: history.isLive, marks: history.markedEvents,
             broadcasts: broadcasts.map(\.moment.instant), mistakes: nodes?.mistakeTimes ?? [],
-            firstBatching: history.run.scenario.broadcastProtocol.batching)
+            firstBatching: initialScenario.broadcastProtocol.batching)
     }
 }

@@ -77,7 +77,7 @@ extension ClusterRun {
     var nodes: (any RealRun)? { realCluster?.nodes }
 
     /// True if real nodes are running, and so may produce events while the screen is paused.
-    var hasRunningNodes: Bool { nodes?.isRunning ?? false }
+    var hasRunningPrograms: Bool { nodes?.isRunning ?? false }
 
     /// True if real nodes are running and follow the playback speed, so that they also pause and
     /// step with the screen. Nodes that are not paced run in real time.
@@ -103,7 +103,7 @@ extension ClusterRun {
     var hasStartedRealNodes: Bool { canRebuildNodes }
 
     /// True if real nodes are running, or have a folder of results.
-    var hasRealNodesOrResults: Bool { resultsFolder != nil || hasRunningNodes }
+    var hasRealNodesOrResults: Bool { resultsFolder != nil || hasRunningPrograms }
 
     /// Starts the programs again if the verdict on their finished run cannot be trusted. Returns
     /// the new run and a notice that says why; nil if nothing was started.
