@@ -93,7 +93,7 @@ extension TypedCommand {
         simple("quit", alone: .quit),
     ]
 
-    /// Further names that `view` accepts, but does not offer.
+    /// The names of views in earlier releases, which `view` still accepts but does not offer.
     private static let viewAliases: [String: Action] = [
         "projector": .view(.open(.map)), "everything": .view(.open(.statistics)),
         "details": .view(.zoom(true)),
