@@ -121,7 +121,8 @@ extension GossipTUI {
     private func finishOpening(_ session: Session, in model: inout DashboardModel) {
         // The dashboard may change the *pace*, how often clients broadcast, unless the user has
         // chosen it. Two settings give the pace. In a session, `value-interval` counts as the
-        // user's choice, and `rest` does not.
+        // user's choice. `rest` does not, because a command line that the dashboard has printed
+        // spells out even the default pace.
         let hasValueInterval = session.scenario.workload.valueInterval != nil
         model.state.run.exploration.hasChosenPace = hasValueInterval
 
