@@ -51,7 +51,8 @@ struct HistogramPairPane: Pane {
     private static func percents(for measure: LatencyMeasure, isBrief: Bool) -> [Int] {
         guard isBrief else { return [50, 95, 99] }
 
-        // The maximum decides which side is faster, so it is enough for a brief heading. The stable
+        // The maximum decides which side is faster, so it is enough for a brief heading. The median
+        // may disagree: the heap wins at the last node, but not at an average node. The stable
         // latency keeps its median, because the Maelstrom test bench's challenges limit that too.
         return measure == .stable ? [50] : []
     }
