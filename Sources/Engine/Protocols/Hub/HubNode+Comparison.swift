@@ -57,7 +57,8 @@ extension HubNode {
         }
 
         // Queue all entries that the sender lacks for the next report. They can replace the queue,
-        // because `log` has the queued entries too.
+        // because `log` has the queued entries too. No budget of bytes is needed here, because the
+        // answer proves that its sender receives reports.
         if let sendersVector = answer.request {
             queuedEntries = log.entries(missingFrom: sendersVector)
         }
