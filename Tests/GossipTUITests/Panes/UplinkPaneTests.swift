@@ -105,4 +105,18 @@ import Testing
         let text = lines.map(plain).joined(separator: " ")
         #expect(text.contains("waits in the uplink of n12") && text.contains("upload 20 ms"))
     }
+
+    @Test func `A copy that arrived before it was listed is not shown in flight`() throws {
+        let options =
+            "--topology star --node-count 200 --bandwidth 10Mbit --value-size 12kB --latency 1 "
+            + "--rate 0"
+        // One further copy makes the hub discard its oldest, so that the late ones are listed.
+        let player = try Player(
+            options: options, doing: "broadcast n0@0s line@1.8s broadcast n0@1.8s end@1.803s")
+
+        let copies = player.clusters.first.history.run.uplink(of: NodeID(0)).copies
+        let arrived = copies.filter { $0.end + .milliseconds(2) < player.now }
+
+        #expect(!arrived.isEmpty && arrived.allSatisfy { $0.status == .useful })
+    }
 }

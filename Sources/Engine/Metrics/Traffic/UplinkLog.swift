@@ -13,7 +13,7 @@
 ///
 /// Old copies are *discarded* once they have left the uplink. The dashboard shows the next ones,
 /// the *listed* copies, of which there are at most `Uplink.maxListedCopyCount`. Only a long queue
-/// has further, unlisted copies. Arrivals and losses are recorded for the listed copies.
+/// has further, unlisted copies. They move up as older copies are discarded.
 struct UplinkLog: Sendable {
     /// The time from the first copy in an idle uplink until the last copy has left.
     struct BusyPeriod: Sendable {
@@ -29,9 +29,11 @@ struct UplinkLog: Sendable {
             copies.indices.prefix(Uplink.maxListedCopyCount)
         }
 
-        /// Returns the index in `copies` of a message; nil if it is not listed.
-        fileprivate func listedIndex(ofMessage number: Int) -> Int? {
-            listedIndices.first { copies[$0].message.number == number }
+        /// Returns the index in `copies` of a message; nil if it is not among them. O(log copies).
+        fileprivate func index(ofMessage number: Int) -> Int? {
+            let index = copies.indices.partitioningIndex { copies[$0].message.number >= number }
+            let isFound = index < copies.endIndex && copies[index].message.number == number
+            return isFound ? index : nil
         }
     }
 
@@ -118,12 +120,12 @@ struct UplinkLog: Sendable {
         return transmission
     }
 
-    /// Sets the status of a copy that has arrived or is lost, if it is one of the listed copies.
+    /// Sets the status of a copy that has arrived or is lost, unless it has been discarded.
     mutating func setStatus(
         _ status: Uplink.Status, ofMessage number: Int, from source: NodeID, at now: Instant
     ) {
         guard source.index < periods.count else { return }
-        guard let index = periods[source.index].listedIndex(ofMessage: number) else { return }
+        guard let index = periods[source.index].index(ofMessage: number) else { return }
         periods[source.index].copies[index].status = status
         periods[source.index].copies[index].finishedAt = now
     }
