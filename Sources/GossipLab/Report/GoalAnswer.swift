@@ -63,7 +63,7 @@ struct GoalAnswer {
     /// Returns the combinations that may be the answer. If the goals do not say how many nodes a
     /// value must reach, these are the combinations that reach the most.
     private func candidates(among all: [SweepReport.Combination]) -> [SweepReport.Combination] {
-        guard !quantities.contains(where: \.metric.demandsReachAsGoal),
+        guard !quantities.contains(where: \.demandsReachAsGoal),
             let most = all.map(reach).max()
         else { return all }
         return all.filter { Metric.isSameReach(reach(of: $0), most) }

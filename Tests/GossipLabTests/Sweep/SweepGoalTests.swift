@@ -38,4 +38,18 @@ struct SweepGoalTests {
             #expect(goal.metric == metric && !GoalText.words(for: goal).isEmpty)
         }
     }
+
+    @Test func `a latency at an instant does not let the lower reach win`() throws {
+        let options = "--protocol infect-and-die --fanout 3,12 --rate 10 --time-limit 2"
+        let plan = try SweepPlan(arguments: options.shellWords(), seedCount: 1)
+        let goals = try GoalText.parse("latency at 2 <= 2s")
+        var sweep = Sweep(runs: plan.runs)
+        sweep.quantities = goals.quantities
+        try sweep.runMissing(while: { _ in true }, keep: { _, _ in })
+
+        let report = SweepReport(of: Array(zip(sweep.runs, sweep.outcomes.compactMap(\.self))))
+
+        let text = report.choosingAxes().text(columns: 80, goals: goals)
+        #expect(text.contains("cheapest     fanout 12"), "\(text)")
+    }
 }

@@ -83,20 +83,23 @@ extension RunReport {
 
 // MARK: - Rule 2: reach
 
-extension Metric {
-    /// True if a goal on this metric takes account of the reach, so that the search for the best
+extension Quantity {
+    /// True if a goal on this quantity takes account of the reach, so that the search for the best
     /// settings need not keep to those with the highest reach.
     package var demandsReachAsGoal: Bool {
         // For example, `unreached` and `reached-share`.
-        let measuresReach = Self.reachMetrics.contains(self)
+        let measuresReach = Metric.reachMetrics.contains(metric)
         // For example, `time-to-90`: the time until 90 % of the live nodes have a value.
-        let needsMostNodes = Self.allCoverageMetrics.contains(self)
-        let hasVariantWithMisses = Self.variantsWithMisses[self] != nil
-        return measuresReach || needsMostNodes || hasVariantWithMisses || isTimeWithMisses
+        let needsMostNodes = Metric.allCoverageMetrics.contains(metric)
+        let isAtEndOfRun = instant == nil
+        let hasVariantWithMisses = isAtEndOfRun && Metric.variantsWithMisses[metric] != nil
+        return measuresReach || needsMostNodes || hasVariantWithMisses || metric.isTimeWithMisses
     }
+}
 
+extension Metric {
     /// True if this is a time that needs no variant, because it counts a miss as infinitely late.
-    private var isTimeWithMisses: Bool {
+    fileprivate var isTimeWithMisses: Bool {
         Self.quantilesAboveMinimum.contains { quantile in
             self == Self.timeToAllNodes(quantile) || self == Self.timeToNearlyAllNodes(quantile)
         }
