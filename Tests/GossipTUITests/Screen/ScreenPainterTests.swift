@@ -116,4 +116,11 @@ struct ScreenPainterTests {
             #expect(brief.cells(in: area) != render(first).cells(in: area))
         }
     }
+
+    @Test func `The map is not redrawn alone under a notice that wraps`() {
+        var state = watched(columns: 80, rows: 12)
+        state.notice.show(Notice(String(repeating: "a long word ", count: 9)), at: .now)
+        var canvas = render(state)
+        #expect(!Screen(state: later(state)).redrawClusters(on: &canvas))
+    }
 }
