@@ -102,4 +102,12 @@ import Testing
         state.preferences.glyphs = .ascii
         #expect(render(state).text.contains("3d NOT PASSED"))
     }
+
+    @Test func `After a change, the pane does not deny that earlier values are complete`() throws {
+        let player = try Player(options: "--challenge 3d", doing: "heap@2s end@2.05s")
+
+        let text = reasons(player.state.run.cluster.snapshot)
+
+        #expect(text.contains("Nothing is measured since the change"), "\(text)")
+    }
 }

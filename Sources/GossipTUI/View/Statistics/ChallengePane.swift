@@ -120,7 +120,12 @@ struct ChallengePane: Pane {
     /// Returns the text while a metric that has a limit is still unmeasured.
     private func textBeforeFirstMeasurement(_ verdict: ChallengeVerdict) -> String {
         if let largestGroup = snapshot.valueStates.incompleteCountsByState.first {
-            return "No value has reached every node yet; \(largestGroup.text)."
+
+            // Values from before a change of settings may be complete, but are not measured.
+            let fact =
+                snapshot.disturbances.hasChanges
+                ? "Nothing is measured since the change" : "No value has reached every node yet"
+            return "\(fact); \(largestGroup.text)."
         }
         // No value is on its way, but a latency is measured only when clients read the values.
         return textOnGaps(in: verdict) ?? "Client reads will show how fast values spread."
