@@ -10,6 +10,8 @@ import Engine
 ///   against the limits of a challenge. Each setting should be judged in a run of its own.
 /// * The run cannot take a new topology midway, as `chooseRunForTopology` decides.
 ///
+/// Real nodes get a new topology at once, to show how they cope.
+///
 /// `perform` first asks `chooseRun`. For a new run, it then calls `prepareNewRun`, which resets the
 /// screen's state, and `restart(as:after:)`, which replaces the clusters.
 extension DashboardModel {
