@@ -112,7 +112,7 @@ import Testing
             + "--rate 0"
         // One further copy makes the hub discard its oldest, so that the late ones are listed.
         let player = try Player(
-            options: options, doing: "broadcast n0@0s line@1.8s broadcast n0@1.8s end@1.803s")
+            options: options, doing: "line@1.8s broadcast n0@1.8s end@1.803s")
 
         let copies = player.clusters.first.history.run.uplink(of: NodeID(0)).copies
         let arrived = copies.filter { $0.end + .milliseconds(2) < player.now }
