@@ -22,7 +22,7 @@ struct CellPlacement {
     var greatestHeight: Int { sizes.reduce(1) { max($0, $1.rows) } }
 
     /// Returns the share of the area that the boxes need, each with `gap` to its right and below
-    /// it. The area grows by one gap too, because the boxes at its edges need none.
+    /// it. The area grows by one gap too, because no gap is needed at its right and lower edges.
     func occupancy(gap: CellBox.Size) -> Double {
         let needed: Int = sizes.reduce(0) { $0 + ($1.columns + gap.columns) * ($1.rows + gap.rows) }
         let available = (area.columns + gap.columns) * (area.rows + gap.rows)

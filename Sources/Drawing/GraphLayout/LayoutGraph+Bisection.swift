@@ -43,8 +43,8 @@ extension LayoutGraph {
     /// Chooses `count` nodes of a connected graph that have few links to the others. Entry i is
     /// true if node i is chosen.
     ///
-    /// Each guess takes the first `count` nodes of an order that tends to keep neighbours
-    /// together.
+    /// Each guess takes the first `count` nodes in some order. Most of the orders tend to keep
+    /// neighbours together.
     private func chooseSide(count: Int) -> [Bool] {
         // The size of the graph is the number of its nodes and of the ends of its links.
         let graphSize: Int = neighbors.reduce(nodeCount) { $0 + $1.count }

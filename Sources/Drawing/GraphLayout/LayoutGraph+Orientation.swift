@@ -45,7 +45,7 @@ extension LayoutGraph {
     ///     spread         80°     160°
     ///
     /// Doubled, the two axes are opposite vectors, so the sign of one dot product decides between
-    /// them. Here 20° points away from 160°, and the result is the second axis, 100°.
+    /// them. Here 20° points away from 160°, so the result lies along the second axis.
     private func linkAxis(from quadrupledLinks: LayoutPoint, nearestTo doubledSpread: LayoutPoint)
         -> LayoutPoint
     {

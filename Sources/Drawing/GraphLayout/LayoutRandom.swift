@@ -7,7 +7,7 @@
 struct LayoutRandom {
     private var state: UInt64 = 0
 
-    /// Returns a number in 0..<`limit`. The limit must be below 2³².
+    /// Returns a number in 0..<`limit`. The limit must be positive and below 2³².
     mutating func next(below limit: Int) -> Int {
         // One step of SplitMix64 with its published constants, but without its final shift and XOR.
         state &+= 0x9E37_79B9_7F4A_7C15

@@ -66,8 +66,8 @@ struct StressModel {
                 firstWeight: firstFactor * weight, secondWeight: secondFactor * weight))
     }
 
-    /// Searches from each movable node, and adds terms with the nodes that it finds: all nodes in
-    /// a dense model, and otherwise the nearest ones.
+    /// Searches from each movable node, and adds terms with the nodes that it finds within
+    /// `maxHops`. A search covers all nodes in a dense model, and otherwise the nearest ones.
     ///
     /// Two movable nodes that are sure to find each other share one term, which moves both. Any
     /// other term moves only the node from which the search started.
