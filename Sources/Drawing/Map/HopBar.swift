@@ -1,8 +1,8 @@
 import Text
 
 /// A bar below a large tree that shows how many nodes a value has reached in each hop. The whole
-/// width stands for all nodes. In a binary tree, the counts double from hop to hop; the map itself
-/// shows that poorly, because many nodes can share one cell.
+/// width stands for all nodes. In a binary tree, the counts can double with each hop; the map
+/// itself shows that poorly, because many nodes can share one cell.
 ///
 /// ```
 /// 2 4 8 … 64 █128█ ████256████ ████████489████████
@@ -71,7 +71,8 @@ struct HopBar {
     }
 
     /// Returns the parts with `…` in place of some middle hops, if the labels would otherwise take
-    /// more than two thirds of the bar. That leaves room to draw the last hops in proportion.
+    /// more than two thirds of the bar. That leaves more room to draw the last hops in proportion.
+    /// A bar of few parts keeps them all.
     private func shownParts(within columns: Int) -> [Part] {
         func isCrowded(_ parts: [Part]) -> Bool {
             let labelColumns = parts.reduce(0) { $0 + $1.label.columns + 1 }

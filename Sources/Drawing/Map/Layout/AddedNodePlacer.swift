@@ -14,7 +14,7 @@ struct AddedNodePlacer {
     private static let touchingCost = 1.0
     private static let coveredLinkCost = 3.0
     /// The small reward for each `spacing` from the middle of the picture. Among otherwise equal
-    /// places, it favours the outside, which leaves the most room for links.
+    /// places, it favours the outside.
     private static let outsideReward = 0.02
 
     /// The longest link, in `spacing`s, from a new node of several rows to its only neighbour.

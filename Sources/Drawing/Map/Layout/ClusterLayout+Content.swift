@@ -55,8 +55,8 @@ extension ClusterLayout {
     package struct Options: Hashable, Sendable {
         /// True if the nodes get no room for their values.
         var hasOnlyNames = false
-        /// True if other clusters are shown beside this one. Nodes that are drawn as patches of
-        /// colour then have equal areas, so that the eye can compare how far a value has spread.
+        /// True if other clusters are shown beside this one. A large tree is then drawn as a grid
+        /// of patches, not by levels, so that the eye can compare how far a value has spread.
         var isSideBySide = false
 
         package init(hasOnlyNames: Bool = false, isSideBySide: Bool = false) {

@@ -57,7 +57,7 @@ extension ClusterLayout {
 
         /// Returns the form that has a row for a value set, and grows with its label.
         private static func twoRowForm(for graph: GraphPlacement.Key) -> NodeForm {
-            // A graph with few links needs less room for lines, so its nodes may cover more.
+            // A small graph with few links needs less room for lines, so its nodes may cover more.
             NodeForm(
                 size: NodeSize(columns: 5, rows: 2), labelColumns: 15, padding: 2,
                 estimatedGap: wideGap, maxCoverage: isSmallAndSparse(graph) ? 0.45 : 0.35)
@@ -117,7 +117,8 @@ extension ClusterLayout {
     static func withFreeOutline(_ key: GraphPlacement.Key, as form: NodeForm, in area: Rect)
         -> ClusterLayout?
     {
-        // Do not compute a placement, which is slow, if not even dots (one cell each) would fit.
+        // Do not compute a placement, which is slow, for too many nodes. Even dots (one cell each)
+        // may cover only half of the picture.
         let maxDotCount = area.columns * area.rows / 2
         guard key.nodeCount <= min(maxLaidOutNodeCount, maxDotCount) else { return nil }
 

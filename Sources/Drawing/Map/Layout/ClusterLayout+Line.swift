@@ -43,8 +43,8 @@ extension ClusterLayout.Region {
         return needsLongLinks ? ClusterLayout.messageColumns : ClusterLayout.shortestLineLink
     }
 
-    /// Returns the nodes in runs, `preferredGap` apart. If that would take more than `limit` runs,
-    /// the nodes move closer together instead.
+    /// Returns the nodes spread over as few runs as have room for the `preferredGap`. If that would
+    /// take more than `limit` runs, the nodes move closer together instead.
     private func winding(inAtMost limit: Int) -> [Point] {
         let usedRunCount = min(limit, runCount(gap: preferredGap))
         let nodesPerRun = (nodeCount + usedRunCount - 1) / usedRunCount

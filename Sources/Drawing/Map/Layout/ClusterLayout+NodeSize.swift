@@ -9,12 +9,13 @@ extension ClusterLayout {
     /// ```
     ///
     /// Widths and heights are odd, so that a node has a middle cell for its links. The exceptions
-    /// are the width of a `number`, and the height of a node with two rows.
+    /// are the width of a `number`, and the height of a node with two rows. In a free outline, a
+    /// node can also grow to an even width to hold its label.
     struct NodeSize: Hashable {
         let columns: Int
         let rows: Int
-        /// True if the node is meant to show, below its name, the set of values that it holds.
-        /// Small nodes do not, because a second row would leave the links no room for messages.
+        /// True for the sizes from `withValueSet`, which are made to show a node's values below its
+        /// name. Other nodes of several rows can show values too.
         var hasValueSet = false
 
         /// A node without room for its name.

@@ -135,7 +135,7 @@ extension ClusterLayout {
         case .line:
             return isLegibleLine
         case .square:
-            // A grid may pad its names only if its links still have room for a moving message.
+            // A grid may pad short names only if its links still have room for a moving message.
             // Otherwise the next size, without the padding, gives those cells to the links.
             guard hasPaddedShortNames else { return true }
             return areNodesApart(by: (columns: Self.messageColumns, rows: 0), in: area)

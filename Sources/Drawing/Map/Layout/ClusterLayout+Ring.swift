@@ -20,8 +20,9 @@ extension ClusterLayout {
     }
 
     /// Creates a ring whose links are horizontal or vertical, clockwise from the middle of the top
-    /// row; nil if some link would have no room. The region's `startColumnCount` and
-    /// `startRowCount` count the columns and rows in which a node's top left corner may be.
+    /// row; nil for fewer than four nodes, or if some link would have no room. The region's
+    /// `startColumnCount` and `startRowCount` count the columns and rows in which a node's top left
+    /// corner may be.
     init?(rectangularRingIn region: Region) {
         let count = region.nodeCount
         let size = region.nodeSize

@@ -24,8 +24,7 @@ extension ClusterLayout {
     /// Returns the nearest node in a direction; `node` itself if there is none.
     ///
     /// If the nodes are in rows, the nearest row comes first. Otherwise, nodes within 45° of the
-    /// direction come first. The possible moves then form what geometry calls a Yao graph, in which
-    /// every node can be reached from every other.
+    /// direction come first.
     package func neighbor(of node: NodeID, toward direction: Direction) -> NodeID {
         let from = positions[node.index]
         var nearest = node

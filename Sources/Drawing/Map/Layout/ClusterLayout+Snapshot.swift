@@ -73,7 +73,7 @@ extension ClusterLayout {
             content: NodeContent(snapshot, hasOnlyNames: options.hasOnlyNames))
 
         // The territory of a tree is drawn level by level. Side by side with other clusters, it
-        // stays a grid of equal patches, so that the eye can compare the areas.
+        // stays a grid of about equal patches, so that the eye can compare the areas.
         if layout.isTerritory, !options.isSideBySide, let arity = snapshot.treeArity {
             let area = Rect(columns: columns, rows: rows)
             layout.levels = TreeLevels(nodeCount: nodeCount, arity: arity, in: area)

@@ -91,7 +91,7 @@ extension ClusterLayout.Region {
         return nodeCount == arity * nodesAboveLastLayer + 1  // Their children, and the root.
     }
 
-    /// The rows that a fork gets before the labels get any: two between tall nodes, otherwise one.
+    /// The rows for a fork in step 1 of `rowsAboveLabels`: two between tall nodes, otherwise one.
     private var minForkRows: Int { nodeSize.rows > 1 ? 2 : 1 }
     /// The most rows that a fork gets in a tree with labels.
     private static let maxForkRows = 7

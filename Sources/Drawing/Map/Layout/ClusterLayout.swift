@@ -6,7 +6,7 @@
 /// - Groups: the nodes of each data centre, or other group of a latency map, share a frame.
 /// - A fixed outline: the topology has a shape of its own, such as a grid or a tree.
 /// - A free outline: the positions are computed from the links, as for a random graph.
-/// - A territory: names do not fit, so each node is a patch of cells, without links to other nodes.
+/// - A territory: each node is a patch of cells without a name or links, as in a huge cluster.
 ///
 /// Groups whose nodes are patches count as a territory too. `ClusterLayout+Snapshot.swift` chooses
 /// the kind for a running cluster.
@@ -74,7 +74,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// True if a node has a row for its values below its name.
     var hasRoomForValueSets: Bool { nodeSize.rows > 1 }
 
-    /// True if the nodes are so narrow that they show a name such as `n10` as `10`.
+    /// True if the nodes are ungrouped, and so narrow that they show a name such as `n10` as `10`.
     var shortensNamesToNumbers: Bool {
         nodeSize.columns == NodeSize.number.columns && labels.isEmpty && !isGrouped
     }
