@@ -12,7 +12,7 @@ extension ClusterPicture {
     private static let heavyTraffic = 4
 
     /// The glyphs of a line that stands out. Without braille, most heavy lines (`┃`) would become
-    /// blocks, so double lines (`║`) stand in for them.
+    /// `█` or `#`, so double lines (`║`) stand in for them.
     var emphasizedLineGlyphs: [Unicode.Scalar] {
         pane.glyphs == .braille ? LineWeight.heavy : LineWeight.double
     }

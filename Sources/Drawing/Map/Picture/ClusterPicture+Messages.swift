@@ -94,7 +94,7 @@ extension ClusterPicture {
     }
 
     /// Returns true if a message must take little room: it gets no tail, and is left out where it
-    /// would obscure a line.
+    /// would add clutter, for example on a bend of a line or beside another message.
     private func isQuiet(_ message: InFlightMessage, _ rank: ImportanceRank) -> Bool {
         let isMinorAmongMany = hasManyMessages && !rank.isProminent
         if isMinorAmongMany { return true }
@@ -122,8 +122,8 @@ extension ClusterPicture {
         return canvas[cell].style != .crossing
     }
 
-    /// True if a message in `cell` would hide no bend, fork or arrowhead, and touch no other
-    /// message.
+    /// True if `cell` is vacant, and a message there would hide no bend, fork or arrowhead, and
+    /// touch no other message.
     func isVacantAndUncluttered(_ cell: Point) -> Bool {
         guard isVacant(cell), message(near: cell) == nil else { return false }
 

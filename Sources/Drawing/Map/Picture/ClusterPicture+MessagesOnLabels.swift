@@ -63,7 +63,7 @@ extension ClusterPicture {
         of message: InFlightMessage, _ importance: ImportanceRank, heading: Direction
     ) -> Cell {
         var head = headCell(of: message, importance, heading: heading)
-        // A label without a message is already dim, so a dim head would not stand out.
+        // A label without a message is usually dim, so a dim head would not stand out.
         let brighterGrey = Style.label
         let isDim = head.style == .redundant || head.style == .faint
         if isDim { head.style = brighterGrey }

@@ -10,9 +10,10 @@ import Text
 /// █{0-3}█   ░{0-2}░   █n12█
 /// ```
 ///
-/// A node is grey until it is *filled*: it has the value whose spread the picture shows, and takes
-/// the colour of its arrival time. A real node is *presumed* to have the value if the observed
-/// messages suggest so, but none of its replies to clients has shown it yet.
+/// A node is *filled* with colour if it runs, and has the value whose spread the picture shows or,
+/// without such a value, is up to date. The colour usually tells when the value arrived. A real
+/// node is *presumed* to have the value if the observed messages suggest so, but none of its
+/// replies to clients has shown it yet.
 extension ClusterPicture {
     mutating func drawNodes() {
         // Nodes that fit neither as tiles nor as dots are patches of colour in a territory.
@@ -124,7 +125,8 @@ extension ClusterPicture {
         return free ?? Point(column: area.column, row: area.row)
     }
 
-    /// Returns the text of a node: its label in a graph that has labels, or else its name.
+    /// Returns the text of a node: its label in a graph that has labels, or else its name. A tile
+    /// of two columns gets only the number in the name.
     private func tileName(of node: NodeID, within columns: Int) -> String {
         guard layout.labels.isEmpty else { return layout.labels[node.index] }
         let hasRoomOnlyForNumber = columns == 2

@@ -2,12 +2,12 @@ import Engine
 import Text
 
 /// The links for which the `LinkPlan` has no line, as in a dense graph, where lines for all links
-/// would merge. The picture still draws those that matter now: the links of the selected node, and
-/// those over which the value that the user follows has spread. A note in a corner says that links
-/// are hidden. An arc is one direction of a link.
+/// would merge. The picture still draws those that matter now: the links over which the selected
+/// node sends, and those over which the value that the user follows has spread. If a corner is
+/// free, a note there says that links are hidden. An arc is one direction of a link.
 extension ClusterPicture {
-    /// The largest number of links outside the plan for which curves around the nodes are sought.
-    /// The search is too slow for hundreds of links in every frame, so more get straight lines.
+    /// The limit on the search for curves around the nodes, which runs in every frame. If the
+    /// selected node and the followed value have more arcs, all that are drawn here are straight.
     private static let maxCurvedArcs = 64
 
     /// Draws the links without a line that the selected node sends over, or the followed value

@@ -39,7 +39,7 @@ extension ClusterPicture {
     }
 
     /// Draws a `◆` beside each repaired node that still holds the value in focus. The receiver of
-    /// the arrival across a cut gets none, since it is the end of a heavy line.
+    /// the arrival across a cut gets none, since a heavy line usually ends there.
     private mutating func markRepairedNodes() {
         guard let repaired = pane.arrivalMap?.repairedNodes else { return }
         guard let holders = pane.focus?.holders else { return }

@@ -116,7 +116,7 @@ struct ClusterPicture {
         drawMessages()
         drawLosses()
 
-        // 3. Faults, which messages must not hide.
+        // 3. Faults. Their marks cover messages, but the wall passes behind them.
         drawWall()
         for cell in stoppedTrailEnds { canvas[cell] = Cell(glyph: glyphs.cut, style: .cut) }
         drawFaultMarks()

@@ -139,7 +139,7 @@ struct MarkingOverlay {
             for column in 0..<canvas.columns where !keptStyles.contains(canvas[column, row].style) {
                 guard let firstNode = map.nodes[column, row].first?.lowerBound else { continue }
                 guard let mark = marking.mark(of: NodeID(firstNode)) else {
-                    // The picture below may have coloured this cell for another node in it, and
+                    // The picture below may have coloured this cell, as for a holder, and
                     // that colour would look like one more mark. So only the grey outline stays.
                     let isOutline = canvas[column, row].style == .frame
                     if !isOutline { canvas[column, row] = .blank }

@@ -38,8 +38,8 @@ extension MembershipOverlay {
             canvas[cell] = Cell(glyph: symbols.pick("•", "•", "*"), style: .missing)
         }
 
-        // The cross goes in the middle of the cells that no node will cover. A territory (the
-        // picture of a very large cluster) has no boxes to avoid, since its nodes are dots.
+        // The cross goes in the middle of the cells outside the nodes' boxes. In a territory (the
+        // picture of a very large cluster), the nodes have no boxes, so all cells count.
         let free = direct.filter { cell in
             layout.isTerritory
                 || !layout.positions.indices.contains { layout.area(of: $0).contains(cell) }

@@ -27,7 +27,7 @@ struct TerritoryPicture {
 
     /// The dot for a node without the value.
     private static let nodeDot = Cell(glyph: "·", style: .frame)
-    /// The number of cells that the picture must have for each node to get a dot.
+    /// The least number of cells per node at which the nodes get dots.
     private static let minCellsPerNodeDot = 2.5
     /// The limit on walls: they are left out if they would take 1 in 3 of all cells, or more.
     private static let minCellsPerWallCell = 3
