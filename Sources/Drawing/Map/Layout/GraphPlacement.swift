@@ -15,7 +15,7 @@ struct GraphPlacement: Sendable {
 
     let key: Key
     let graph: LayoutGraph
-    /// Entry i is the position of node i: from the graph's file if it gives one, or else computed.
+    /// Entry i is the position of node i: scaled from the graph's file, or else computed.
     let points: [LayoutPoint]
     /// The text in each node: its name. If the graph gives the node a different label, that comes
     /// first, as in `AMES 14`.

@@ -33,7 +33,7 @@ struct GroupFrames {
     /// Places the frames, with room for `links` if possible; nil if the frames do not fit.
     /// `nameColumns` is the width of the longest node name.
     init?(_ groups: [Group], in picture: Rect, links: [GroupLink], nameColumns: Int) {
-        // A gap must hold a label, such as `80 ms`, and a cell of the line on either side.
+        // A gap must hold a label, such as `80 ms`, with a blank cell on either side.
         let linkGap = (links.map(\.label.columns).max() ?? 0) + 2
 
         if groups.count <= Self.maxFewGroups {

@@ -2,7 +2,7 @@ package import Engine
 import GraphLayout
 
 /// The positions of the nodes for a topology that is exported to a file, so that other tools can
-/// draw it as the map does. An `Overlay` is a topology: a `base`, and the user's edits to it.
+/// draw it much like the map. An `Overlay` is a topology: a `base`, and the user's edits to it.
 extension Overlay {
     /// The distance at which neighbours are placed, in Graphviz's points.
     private static let spacing = 100

@@ -19,8 +19,7 @@ protocol Territory: Sendable {
     func owner(of cell: Point) -> Int?
 }
 
-/// A territory together with a cached table of the nodes in each cell, which would take too long to
-/// find in every frame.
+/// A territory together with a table of the nodes in each cell, which is cached between frames.
 struct TerritoryMap: Sendable {
     let territory: any Territory
     let nodes: CellMap<[Range<Int>]>

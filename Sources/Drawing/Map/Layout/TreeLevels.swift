@@ -44,8 +44,8 @@ struct TreeLevels: Hashable, Sendable {
     /// The mean height that leaves such bands enough rows to make the larger levels taller.
     private static let preferredRowsPerBand = 4
 
-    /// Lays out a tree with `arity` children per node; nil if `area` is too small. `area` must
-    /// begin in column 0, where the numbers are drawn.
+    /// Lays out a tree with `arity` children per node; nil if `area` is too small, or the tree is
+    /// only a root. `area` must begin in column 0, where the numbers are drawn.
     init?(nodeCount: Int, arity: Int, in area: Rect) {
         self.arity = arity
         levels = ClusterLayout.Region.layers(nodeCount: nodeCount, arity: arity)
@@ -96,9 +96,9 @@ struct TreeLevels: Hashable, Sendable {
         max(rows / preferredRowsPerBand, min(3, rows / minRowsPerBand))
     }
 
-    /// Returns the weight for the height of a band whose deepest level is `level`: its number of
-    /// slots, so that a node has about the same area in every band. A level that is less than half
-    /// full weighs only twice its nodes, since most of its band stays blank.
+    /// Returns the weight by which a band gets spare rows: the number of slots in `level`, its
+    /// deepest level. A level that is less than half full weighs only twice its nodes, since most
+    /// of its band stays blank.
     private func heightWeight(of level: Int) -> Int {
         min(slotCount(of: level), 2 * levels[level].count)
     }

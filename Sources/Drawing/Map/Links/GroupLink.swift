@@ -90,7 +90,7 @@ struct GroupLink: Hashable {
 
     /// Returns the values by which links are sorted for routing, lowest first.
     ///
-    /// 1. The load, negated so that the busiest link comes first. It is ignored if all links fit.
+    /// 1. The load, negated so that the busiest link comes first. It is 0 with up to four groups.
     /// 2. The distance between the groups, in rows of frames. A link that must pass above another
     ///    group of its row counts as the longest.
     /// 3. The indices of the groups, which break ties.
@@ -112,8 +112,8 @@ struct GroupLink: Hashable {
     private static func load(
         between one: NodeSet, _ other: NodeSet, of snapshot: ClusterSnapshot
     ) -> Int {
-        // Any two nodes may talk if the protocol ignores the topology, so that no links are shown,
-        // or if the topology is `.total`, which links all pairs.
+        // Assume that any two nodes may talk if no links are shown, as for a protocol that picks
+        // peers at random, or if the topology is `.total`, which links all pairs.
         let mayAllPairsTalk = !snapshot.showsLinks || snapshot.drawnOverlay == .total
         if mayAllPairsTalk { return one.count * other.count }
 

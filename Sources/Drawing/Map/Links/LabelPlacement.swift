@@ -1,8 +1,8 @@
 import Engine
 import Text
 
-/// Finds room for the labels that a `LinkPlan` shows in place of lines: below or beside their
-/// nodes, or else in a list at the edge of the picture.
+/// Finds room for the labels that a `LinkPlan` shows in place of lines: next to their nodes, or
+/// else in a list at the edge of the picture.
 ///
 /// ```
 /// n14 → n4 n5      ← listed at the edge
@@ -131,7 +131,7 @@ struct LabelPlacement {
     /// Returns the places for a label of `size` at the node in `box`, best first.
     /// `widest` is the width of the widest label that is being placed.
     private func areas(of size: Rect, at box: Rect, widest: Int, isLoop: Bool) -> [Rect] {
-        // If each label were centred by itself, `→6` would start further in than `→10`. So labels
+        // If each label were centred by itself, `→6` could start further in than `→10`. So labels
         // are centred as if all had a common width. A label that is wider than that uses its own.
         let commonWidth = min(widest, box.columns)
         let centredWidth = max(size.columns, commonWidth)
@@ -150,7 +150,7 @@ struct LabelPlacement {
                 Point(column: lastColumn, row: box.row - 1),  // above the right end
             ]
         } else if router.strokes[box.middle.column, box.endRow] != nil {
-            // A line leaves the middle of the node downwards, so the label may go beside that line.
+            // A line runs right below the middle of the node, so the label may go beside that line.
             let lineColumn = box.middle.column
             origins += [
                 Point(column: lineColumn + 2, row: box.endRow),  // to its right, with a gap
@@ -159,8 +159,8 @@ struct LabelPlacement {
             ]
         }
 
-        // The last resort is directly to the right of the node. A label of one column, such as `6`,
-        // does not go there; after `n1`, it would read as `n16`.
+        // The last resort is directly to the right of the node. A lone digit, such as `6`, does not
+        // go there; after `n1`, it would read as `n16`.
         let isSingleColumn = size.columns <= 1
         if !isSingleColumn && size.rows <= box.rows {
             origins.append(Point(column: box.endColumn, row: box.row + (box.rows - size.rows) / 2))

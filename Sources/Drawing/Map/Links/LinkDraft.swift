@@ -22,8 +22,8 @@ package struct LinkDraft: Hashable, Sendable {
         let endNodes = [source.index, farEnd.index]
         guard endNodes.allSatisfy(layout.positions.indices.contains) else { return }
 
-        // In a territory (the layout of a large cluster), the nodes' areas fill the picture, and
-        // would hide the whole line. There, only the nodes at its two ends cover it.
+        // In a territory (the layout of a large cluster), the nodes may fill the picture, and hide
+        // the whole line. There, only the nodes at its two ends cover it.
         var isCovered = CellMap(false, columns: canvas.columns, rows: canvas.rows)
         let coveringNodes = layout.isTerritory ? endNodes : Array(layout.positions.indices)
         for node in coveringNodes {

@@ -12,8 +12,8 @@ struct LinkLabel: Sendable {
     /// The cells of the text in the picture.
     let area: Rect
 
-    /// The number of rows to keep free for labels below a leaf of the heap topology. A leaf has two
-    /// links, which lead back up the tree, and each takes a row.
+    /// The number of rows to keep free for labels below a leaf of the heap topology: one for each
+    /// of the two nodes that a leaf sends to.
     static let rows = 2
 
     /// True if the label is only the sign of a self-loop.

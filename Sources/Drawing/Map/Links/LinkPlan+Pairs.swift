@@ -8,7 +8,7 @@ import Engine
 /// user's edits of the topology.
 ///
 /// The *heap topology* is one such tree. Node i sends to (2i+1) mod n and (2i+2) mod n, so parents
-/// send to their children, and leaves send back up the tree.
+/// send to their children, and leaves send back up the tree or to leaves.
 extension LinkPlan {
     /// The indices of two nodes that a line or a label is to join.
     struct Pair {
@@ -85,7 +85,7 @@ extension LinkPlan {
     }
 
     /// Gives lines to branches and added arcs only. Other lines, such as one from a leaf back to
-    /// the root, would cross the tree.
+    /// the root, could cross the tree.
     private func appearanceInDirectedTree(of arc: Arc, hasReverse: Bool) -> Appearance {
         if arc.source == arc.destination { return .label }
         if input.addedArcs.contains(arc) {
@@ -128,7 +128,7 @@ extension LinkPlan {
 
     // MARK: Dense graphs
 
-    /// The most braille dots of line per cell of the picture. More would merge into a blob.
+    /// The mean number of braille dots of line per cell above which a graph may count as dense.
     private static let maxDotsPerCell = 3.2
     /// The number of cells above which a picture has room for more examples of hidden links.
     private static let largePictureCellCount = 1_500
