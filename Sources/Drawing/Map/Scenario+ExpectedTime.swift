@@ -1,11 +1,11 @@
 package import Engine
 
 /// An estimate of the time that a value needs to reach every node: roughly, a number of hops times
-/// the time of one hop. It comes from the settings alone, so it is known before a run starts. The
+/// the time of one hop. It needs only the settings, so it is known before a run starts. The
 /// colours of the map, the axes of histograms and the speed of slow motion are based on it.
 extension Scenario {
-    /// The fewest hops that an estimate assumes. It gives the topologies of a small cluster the
-    /// same estimate, and so the same scale of colours on the map.
+    /// The fewest hops that an estimate assumes. Topologies with short paths thus get the same
+    /// estimate, and their maps start with the same scale of colours.
     private static let leastHopCount = 8
 
     /// Returns the time within which a value should reach every node.
@@ -16,8 +16,7 @@ extension Scenario {
         let latencies = network.meanLatencies
         let shortHopTime = hopTime(latency: latencies.lowerBound)
 
-        // If links differ, most hops are short, and few paths have more than three long hops. So
-        // assume the fastest link for each hop, and add three of the slowest.
+        // If links differ, assume the fastest link for each hop, and add three of the slowest.
         let timeOfLongHops = network.hasSingleMeanLatency ? .zero : latencies.upperBound * 3
         // Nodes take some time even if their messages take none.
         let leastTime = TimeSpan.milliseconds(1) * hopCount
@@ -80,7 +79,7 @@ extension Scenario {
         // The way from the middle of a grid to a corner is about as long as one side.
         let gridHops = Overlay.gridSide(nodeCount: nodeCount)
         if topology == .grid { return gridHops }
-        // A small cluster gets `leastHopCount` whatever its diameter, so skip the search for it.
+        // A guess of at most `leastHopCount` has no effect, so skip the search for the diameter.
         if gridHops <= Self.leastHopCount { return gridHops }
         if topology.isImplicitCompleteGraph(nodeCount: nodeCount) { return 1 }
 

@@ -41,7 +41,7 @@ struct ChartAxes {
 
     /// Draws the labels of a horizontal axis in `line`, each centred on its column, and `ending`,
     /// such as the unit, at the right end. The columns are relative to `line`, and ascending.
-    /// A label that would touch the previous label is omitted.
+    /// A label is omitted if it has no room, for example if it would touch the previous one.
     static func drawLabels(
         _ labels: [(column: Int, label: String)], ending: StyledText, on canvas: inout Canvas,
         in line: Rect

@@ -9,7 +9,7 @@ import Text
 ///     ▂▂ ▄▄ ▇▇ ██
 ///  since the cut        10 blocked
 ///     ▂▂ ▄▄ ▇▇                  ██
-///  0    200   400   600    blocked
+///  0    200   400      ms  blocked
 /// ```
 ///
 /// A bar is a share of its own histogram, so a side with many values does not dwarf one with few.
@@ -160,8 +160,8 @@ package struct HistogramPair {
 
     /// Returns true if the bars of `histogram` can be labelled with their numbers of samples.
     ///
-    /// Only the histogram of a single broadcast value is labelled, because its counts are numbers
-    /// of nodes. Other counts would not match the heights of the bars, which are shares.
+    /// Only the histogram of a single broadcast value is labelled. The bars are shares, so if the
+    /// sides have different numbers of values, equal counts can have different heights.
     private func suitsCounts(_ histogram: Histogram, barColumns: Int) -> Bool {
         let isOfSingleValue = histogram.total == samplesPerValue
         guard isOfSingleValue else { return false }

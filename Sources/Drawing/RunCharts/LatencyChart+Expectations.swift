@@ -8,8 +8,8 @@ extension LatencyChart {
         package var expectedLatency: TimeSpan
         /// The number of samples that a value adds on its way through the cluster.
         let samplesPerValue: Int
-        /// The time that a message takes over one link, if all latencies are about multiples of
-        /// it; otherwise zero.
+        /// The time that a message takes over one link, if the bars should be aligned with its
+        /// multiples; otherwise zero.
         package var hopTime = TimeSpan.zero
 
         package init(expectedLatency: TimeSpan, samplesPerValue: Int) {

@@ -194,7 +194,7 @@ package struct LatencyChart {
     }
 
     /// Returns the bar heights of the comparison, scaled so that it has as many samples as this
-    /// histogram has or, if it is live, will have. Empty if there is nothing to compare with.
+    /// histogram has or, if it is live, expects. Empty if there is nothing to compare with.
     private func comparisonBars(on axis: some LatencyAxis) -> [Double] {
         guard let comparison, comparison.count > 0 else { return [] }
         let total = expectations?.expectedSampleCount(after: latencies.count) ?? latencies.count

@@ -13,7 +13,7 @@ import Text
 /// maximum latency.
 ///
 /// A line for whose label there is no room is left out, because nobody could tell what it means.
-/// The axis may end before some limits; the first of these is named at the right end, with `▶`.
+/// The first limit beyond the axis is named at the right end, with `▶`, if there is room.
 struct LimitLines {
     /// The latencies that are judged.
     let latencies: LatencyHistogram

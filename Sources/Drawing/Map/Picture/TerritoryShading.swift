@@ -126,7 +126,7 @@ struct TerritoryShading {
         // plain grey.
         let style = isTree ? lackingFill.style : .frame
 
-        // The first hops in a tree reach single nodes, far apart, and would fill no cell. So a dot
+        // The first hops in a tree reach single nodes, far apart, and often fill no cell. So a dot
         // shows any holder, even one in the upper levels, which the tally may have left out.
         if isTree, tally.holderCount > 0 || strips.dropLast().contains(where: hasHolder) {
             return Cell(glyph: glyphs.boldDot, style: style)

@@ -3,9 +3,9 @@ import Engine
 /// The texts below the names of the nodes on the map, which say what values each node holds. A tile
 /// is the box of a node.
 ///
-/// All texts of one picture have the same form. They are *sets*, such as `{0-4 7}`, if the set of
-/// every node fits. Otherwise they are *counts* of the values that the node lacks, such as `-8`, or
-/// `all` if it lacks none.
+/// All texts of one picture have the same form. They are either *sets*, such as `{0-4 7}`, or
+/// *counts* of the values that the node lacks, such as `-8`, or `all` if it lacks none. Counts are
+/// the fallback, for example if the set of some node does not fit.
 struct TileValues {
     /// Entry i is the text of node i.
     let texts: [String]
