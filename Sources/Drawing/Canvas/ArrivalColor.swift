@@ -11,8 +11,7 @@ package struct ArrivalColor: Hashable, Sendable {
     /// The ANSI number of the colour for terminals without that palette: 3 is yellow, 6 is cyan,
     /// and 7 is white.
     package let ansiNumber: Int16
-    /// The density, 0...2, of the dots with which such a terminal darkens that colour. Denser dots
-    /// would hide it.
+    /// The density, 0...2, of the dots with which such a terminal darkens that colour.
     package let dotDensity: Int
     /// True if dark text can be read on this colour.
     package let isBright: Bool
@@ -23,8 +22,8 @@ package struct ArrivalColor: Hashable, Sendable {
     /// The grey of a node at which the value has not arrived.
     static let absent = ArrivalColor(
         paletteIndex: 238, ansiNumber: 7, dotDensity: 0, isBright: false)
-    /// The turquoise of a message whose batch includes the value that the dashboard follows. It
-    /// must not look like a node.
+    /// The turquoise of a message whose batch includes the value that the dashboard follows. With
+    /// 256 colours, no node has this colour.
     static let batch = ArrivalColor(paletteIndex: 50, ansiNumber: 6, dotDensity: 0, isBright: true)
     /// All colours that serve as backgrounds.
     package static let backgrounds = all + [absent, batch]

@@ -72,7 +72,7 @@ package struct Canvas: Hashable, Sendable {
             guard cellCount > 0 else { continue }
             guard next + cellCount <= end else { return }
 
-            // Line breaks and tabs become blanks. So does a wide glyph that starts left of the
+            // Line feeds and tabs become blanks. So does a wide glyph that starts left of the
             // canvas, because a terminal cannot show its right half alone.
             let isWide = cellCount == 2
             let isBlank = glyph == "\n" || glyph == "\t" || (isWide && next < 0)

@@ -12,8 +12,8 @@ extension GlyphSet {
     /// Returns the character to show instead of `glyph` on a terminal with this set; `glyph` itself
     /// if it can be shown.
     ///
-    /// Views draw in Unicode. The finished screen is translated character by character, which
-    /// keeps its layout. Braille has no stand-ins, so views that use it look at the set themselves.
+    /// Views usually draw in Unicode. The finished screen is translated character by character,
+    /// which keeps its layout. Braille has no stand-ins, so views that use it check the set first.
     package func fallback(for glyph: Unicode.Scalar) -> Unicode.Scalar {
         if glyph.isASCII || self == .braille { return glyph }
         if let index = Self.raisedDigits.firstIndex(of: glyph) { return Self.digits[index] }

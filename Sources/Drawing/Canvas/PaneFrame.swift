@@ -40,8 +40,8 @@ extension Canvas {
         write(heading, column: area.column + 1, row: area.row, width: max(0, room))
     }
 
-    /// Returns `title` in its styles, with a blank at each end. Writing it will cut it to `room`
-    /// after a whole word, so the note is left out if not even its first word would remain.
+    /// Returns `title` in its styles, with a blank at each end. Writing it will cut it to `room`,
+    /// usually after a whole word. The note is left out if not even its first word would remain.
     private static func heading(for title: String, toBeCutTo room: Int) -> StyledText {
         let words = title.split(separator: " ", omittingEmptySubsequences: false)
         let nameWords = words.prefix { $0 != "──" }

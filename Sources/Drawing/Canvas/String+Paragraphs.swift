@@ -86,8 +86,8 @@ extension [StyledText] {
         }
     }
 
-    /// Returns true if `words`, the start of a sentence, can stand alone: they end in a semicolon
-    /// or a colon, or in a comma whose `next` word is `so`, `because`, `which` or `and`.
+    /// Returns true if `words`, the start of a sentence, seem able to stand alone: for example,
+    /// "The link is cut;", or "The link is cut," if the `next` word is `so`.
     private static func isClause(_ words: [Substring], before next: Substring) -> Bool {
         let hasOpenBracket = words.count { $0.contains("(") } > words.count { $0.contains(")") }
         guard words.count >= minClauseWords, !hasOpenBracket else { return false }

@@ -2,7 +2,7 @@ package import Engine
 
 /// A `TradeOffChart` drawn with characters, for the text report of a sweep and for the dashboard.
 ///
-/// `ChartLayout` decides where everything goes. The initializer then draws the whole chart into
+/// `ChartLayout` decides where most things go. The initializer then draws the whole chart into
 /// `rows`. Each cell records the `Part` that it belongs to, so that the caller can colour it.
 ///
 /// A *mark* is a plotted point. Here, `a` and `●` are marks of two series, and the dots are the
@@ -124,7 +124,7 @@ package struct CellChart {
         write(chart.xUnit, column: unitColumn, row: axisRow + 1, .tickLabel)
 
         // A label is centred below its tick. It is left out if it would touch the previous label or
-        // the unit.
+        // the columns kept for the unit.
         var firstFreeColumn = 0
         for (tick, x) in layout.xTicks {
             let label = chart.label(ofTick: tick)

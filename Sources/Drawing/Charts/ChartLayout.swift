@@ -76,8 +76,8 @@ struct ChartLayout {
     /// True if the label of each point follows its mark directly, as in `a16`, and is not among the
     /// `labels`.
     let appendsLabelsToMarks: Bool
-    /// The marks in the order to draw them: those on the Pareto front, which no other point beats,
-    /// are last, and so on top.
+    /// The marks in the order to draw them: those on the Pareto front, which no competing point
+    /// beats, are last, and so on top.
     private(set) var marks: [Mark] = []
     /// The visible points of the reference curve, about one character apart.
     private(set) var referenceCurve: [Point] = []

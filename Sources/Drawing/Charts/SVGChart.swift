@@ -215,7 +215,7 @@ private struct SVGChart {
         let hasErrorBars = points.contains { !$0.yBounds.isEmpty }
         if hasErrorBars { notes.append("Bars: 95 % confidence intervals.") }
         if points.contains(where: { $0.rank == .incomparable }) {
-            // The axes are not stretched for such points, so they may lie beyond an edge.
+            // The axes usually ignore such points, so their values may lie beyond an edge.
             notes.append("Crosses: values were lost or not measured; at an edge, beyond it.")
         }
 

@@ -3,9 +3,9 @@ import Engine
 extension SequenceDiagram {
     /// The vertical positions in the SVG picture of a sequence diagram, in pixels from the top.
     ///
-    /// Sendings and arrivals get rows in order of time, so that arrows slope downward, and cross
-    /// where messages overtake each other. Two messages that are sent at 0.1 s and arrive at 0.2 s
-    /// take three rows:
+    /// Sendings and arrivals get rows in order of time, so that arrows between nodes slope
+    /// downward, and cross where messages overtake each other. Two messages that are sent at 0.1 s
+    /// and arrive at 0.2 s take three rows:
     ///
     /// ```
     /// row 0   0.100 s   the first message is sent
