@@ -11,7 +11,8 @@ import Engine
 ///
 /// An arrival is *late* if a fault has held it up. A digit is the index of the colour that the node
 /// would have: 0 to 5 (blue) on time, and 6 to 9 (orange) if late. Notes, and the digits up to 3,
-/// count steps of the scale's `timePerStep`, here 100 ms.
+/// count steps of the scale's `timePerStep`, here 100 ms. In a large tree, a node that is on time
+/// may show its hop as its digit instead.
 ///
 /// The line comes in several *wordings*, longest first, and the caller takes one that fits.
 extension ArrivalMap {

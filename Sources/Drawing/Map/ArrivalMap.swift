@@ -4,7 +4,7 @@ package import Engine
 /// this map.
 ///
 /// An arrival is *late* if a fault has held the value up on its way, and otherwise *on time*. There
-/// are ten colours, each for a range of times. A `colorIndex` selects one from `Style.heard`:
+/// are ten colours, usually for ranges of time. A `colorIndex` selects one from `Style.heard`:
 ///
 /// ```
 /// 0 to 5   on time   blue, from bright (early) to dark
@@ -19,8 +19,7 @@ package struct ArrivalMap: Hashable, Sendable {
     private let times: [TimeSpan?]
     /// The nodes that missed the value at first, and got it by a *repair*, such as anti-entropy.
     package let repairedNodes: NodeSet
-    /// The name of the protocol's own way to repair, such as `retries`; nil if it has none, and
-    /// any repairs are by anti-entropy.
+    /// The name of the protocol's repair, such as `anti-entropy` or `retries`; nil for none.
     let repairName: String?
     /// The node that got the value first.
     let origin: NodeID
@@ -43,11 +42,11 @@ package struct ArrivalMap: Hashable, Sendable {
     ///   - nodeCount: The number of nodes in the cluster.
     ///   - initialSpan: The time in which a value usually reaches all nodes. The blue colours cover
     ///     at least this time.
-    ///   - rivals: The arrivals in the other clusters of a race, which run side by side. They count
+    ///   - rivals: The arrivals in the clusters of a race, which run side by side. They count
     ///     towards the scale, so that a time has the same colour in all maps.
     ///   - marksRepairs: False to leave `repairedNodes` empty, as for a protocol that spreads all
     ///     values by anti-entropy, where such an arrival is the normal case.
-    ///   - repairName: The name of the protocol's own way to repair, if it has one.
+    ///   - repairName: The name of the protocol's repair, such as `anti-entropy`, if it has one.
     package init(
         _ arrivals: ValueArrivals, nodeCount: Int, initialSpan: TimeSpan,
         sharingScaleWith rivals: [ValueArrivals] = [], marksRepairs: Bool = true,
@@ -76,8 +75,8 @@ package struct ArrivalMap: Hashable, Sendable {
     /// Colours the nodes that are on time by their hop instead of their time. `arrivals` must be
     /// those from which this map was created.
     ///
-    /// The caller chooses this for a large tree. There, the last few hops reach nearly all nodes,
-    /// and ranges of time would merge them into one area.
+    /// This is meant for a large tree. There, the last few hops reach nearly all nodes, and
+    /// ranges of time would merge them into one area.
     package mutating func colorByHop(_ arrivals: ValueArrivals, in snapshot: ClusterSnapshot) {
         hopCounts = HopCounts(
             arrivals, nodeCount: times.count, expectedHopCount: snapshot.treeHopCount(from: origin))

@@ -2,8 +2,8 @@ import Engine
 
 /// The ranges of time for which the colours of an `ArrivalMap` stand.
 ///
-/// Six blue colours divide the `onTimeSpan` among them. In a small cluster, that span is 8 hops of
-/// 100 ms. The ranges end halfway between hops, so that a slight delay does not change a colour:
+/// Six blue colours divide the `onTimeSpan` among them. If that span is 8 hops, here of 100 ms, the
+/// ranges end halfway between hops, so that a slight delay does not change a colour:
 ///
 /// ```
 /// colour index   0    1     2     3     4     5

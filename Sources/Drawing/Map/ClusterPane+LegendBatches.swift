@@ -96,8 +96,8 @@ extension ClusterPane {
     /// Returns true if the legend should explain queues, such as `(3)` beside a node.
     ///
     /// The picture draws no queues in a layout so crowded that `n12` is shortened to `12`, nor
-    /// while more than `maxProminentMessages` batches are in flight. The legend allows twice as
-    /// many, so that its entry does not come and go with each burst.
+    /// while it has more than `maxProminentMessages` messages, not counting empty batches. The
+    /// legend allows twice as many, so that its entry does not come and go with each burst.
     private func mayShowQueues(in layout: ClusterLayout) -> Bool {
         if layout.shortensNamesToNumbers { return false }
         let nonEmptyCount = snapshot.messages.count { !$0.content.isEmptyBatch }
@@ -106,8 +106,8 @@ extension ClusterPane {
 
     // MARK: The look of a batch
 
-    /// The way in which a picture draws a batch of three values. It uses `[3]` where a link has
-    /// room for that, or else `3▸`, or else the square `■`.
+    /// The way in which a picture draws a batch of three values. As room runs out, `[3]` usually
+    /// loses its brackets (`3▸` on a two-way link), and then shrinks to the square `■`.
     private struct BatchLook {
         /// The usual form with a size: `[3]` or `3▸`.
         let sized: String

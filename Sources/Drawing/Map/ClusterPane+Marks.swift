@@ -44,8 +44,8 @@ extension ClusterPane {
                 let box = layout.area(of: node.index)
                 let column = symbolColumn(for: box, on: canvas)
 
-                // On a node's background, the symbol takes that style, so as not to leave a hole
-                // in the node. Elsewhere, it has the same style as in the legend.
+                // On a node's usual background, the symbol takes that style, so as not to leave a
+                // hole in the node. Elsewhere, it has the same style as in the legend.
                 let cellStyle = canvas[column, box.row].style
                 let style = Self.isNodeBackground(cellStyle) ? cellStyle : .metric
                 canvas.write(String(group.mark.symbol), column: column, row: box.row, style: style)

@@ -67,7 +67,7 @@ extension ClusterPane {
 
     /// The titles, longest first, for a user who has chosen a topology although the nodes gossip
     /// with random peers, and so ignore it. They name the command that makes the topology count.
-    /// Empty for any other cluster.
+    /// Empty if there is no such command for the protocol, or if no hint is needed.
     private var unusedTopologyTitles: [String] {
         let broadcast = snapshot.scenario.broadcastProtocol
         guard broadcast.routing == .random, broadcast.canGossipWithNeighbors else { return [] }

@@ -144,8 +144,8 @@ package struct ClusterPane {
             + recent.compactMap { arrival in arrival.source.map { ($0, arrival.node) } }
     }
 
-    /// True if the protocol has only a partial repair, such as retries. Its messages follow the
-    /// links, and so need no paths of their own.
+    /// True if the protocol has only a partial repair, such as retries. Its messages usually follow
+    /// the links, and so get no paths of their own.
     private var hasOnlyPartialRepair: Bool {
         guard let repair = snapshot.scenario.broadcastProtocol.repair else { return false }
         return repair.scope != .allValues
