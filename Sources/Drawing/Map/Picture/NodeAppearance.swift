@@ -22,7 +22,7 @@ struct NodeAppearance {
     /// The colour for the time at which the value arrived, as an index into `ArrivalColor.all`; nil
     /// if the node shows no arrival time.
     var colorIndex: Int?
-    /// The arrival time as a digit, in a terminal that has too few colours for it; otherwise nil.
+    /// The arrival time or hop as a digit, if the terminal has too few colours; otherwise nil.
     var arrivalDigit: Unicode.Scalar?
     /// The colour of a node that holds the value: the background of a filled tile.
     var fillStyle = Style.holder
