@@ -22,9 +22,9 @@ extension LinkPlan {
     /// True if each node is a single cell, without room for its name.
     private var nodesAreDots: Bool { !hasNames }
 
-    /// Adds the lines, and returns the pairs for which there is no room. The simplest shapes come
-    /// first, because each line is an obstacle for later ones. `labelRows` has the top rows of the
-    /// nodes that will get a label.
+    /// Adds the lines, and returns the pairs for which there is no room. Each line is an obstacle
+    /// for later ones, so simple shapes usually come first. `labelRows` has the top rows of the
+    /// nodes for which step 1 chose a label.
     mutating func routeLines(_ pairs: [Pair], leavingRoomForLabelsIn labelRows: Set<Int> = [])
         -> [Pair]
     {
@@ -76,7 +76,7 @@ extension LinkPlan {
     private mutating func routeBranches(_ pairs: [Pair], leavingRoomForLabelsIn labelRows: Set<Int>)
         -> [Pair]
     {
-        // In a crowded tree, forks run to the right, and the first to be routed gets the upper row.
+        // In a crowded tree, forks may run to the right. The first to be routed gets the upper row.
         // Take the branches a → c and b → d. If `a` came first, its line would block the way down
         // from `b` (at the ╳), so the branches are routed from right to left.
         //
@@ -144,7 +144,7 @@ extension LinkPlan {
     }
 
     /// Returns the slanted line for a pair; nil if it is blocked, or has at most two cells of its
-    /// own, so that it would be a speck that hides another link.
+    /// own, which would make it hard to see.
     private func visibleSlantedLine(for pair: Pair) -> LinkRoute? {
         let line = router.curve(from: pair.source, to: pair.destination, bulges: Self.noBulge)
         guard let line else { return nil }

@@ -4,20 +4,20 @@ import Text
 /// The way in which each link of a cluster is drawn: as a line between its nodes, or as a label
 /// such as `→n6` at its source.
 ///
-/// The plan depends only on its `Input`, chiefly the nodes' boxes and the adjacency lists, so it is
-/// computed once for all frames. `ClusterPicture` draws it, and moves messages along its lines. An
-/// *arc* is one direction of a link. The plan is made in three steps:
+/// The plan depends only on its `Input`, chiefly the nodes' boxes and the adjacency lists, so
+/// frames can share it. `ClusterPicture` draws it, and moves messages along its lines. An *arc* is
+/// one direction of a link. The plan is made in three steps:
 ///
 /// 1. Choose the pairs of nodes that get a line (`LinkPlan+Pairs.swift`). In a directed tree, these
-///    are parents and their children; other arcs would cross the whole tree, so they are labels.
-///    Dense graphs lose most links, which would hide the messages.
-/// 2. Route each line (`LinkPlan+Routing.swift`), in the simplest shape that passes behind no other
-///    node: straight, slanted, curved, or an orthogonal detour. A line that passed behind a node
-///    would seem to join that node.
+///    are parents and their children; most other arcs would cross the tree, so they are labels.
+///    Dense graphs lose many links, which would hide the messages.
+/// 2. Route each line (`LinkPlan+Routing.swift`), usually in a shape that passes behind no other
+///    node: for example straight, curved, or an orthogonal detour. A line that passes behind a node
+///    seems to join that node.
 /// 3. Give labels to the arcs that are left without a line, with a `LabelPlacement`.
 ///
 /// Links that the user has added to the topology go through steps 2 and 3 after all others, so that
-/// they move no other line.
+/// the other lines usually stay where they are.
 struct LinkPlan: Sendable {
     let input: Input
     /// The links that have a line.
@@ -31,7 +31,7 @@ struct LinkPlan: Sendable {
     /// True if some arc has no reverse arc.
     private(set) var isDirected = false
     /// True if every end that receives has an arrowhead. In most undirected graphs they would be
-    /// clutter. If false, arrowheads mark just the path of a value that the user follows.
+    /// clutter. If false, only some lines get one, such as those on the path of a followed value.
     private(set) var hasAllArrowheads = false
     /// The router, with the cells of all boxes, lines and labels.
     var router: LinkRouter
@@ -157,7 +157,8 @@ struct LinkPlan: Sendable {
 
         // A pair is *stacked* if one node is right above the other, with no row for a line between
         // them. If many are, a few could make detours at the edges, but that would suggest another
-        // graph. Trees and winding lines of nodes keep such links: they have special routes.
+        // graph. Trees and winding lines of nodes keep such links; the latter have U-turns for
+        // them.
         let mayOmitStacked = hasNames && !isTree && !input.isSerpentine
         if mayOmitStacked, kept.count(where: isStacked) > input.boxes.count / 2 {
             kept = kept.filter { !isStacked($0) }

@@ -83,7 +83,8 @@ struct LinkRoute: Sendable {
         var steps = Self.parabola(from: source, to: destination, bulge: bulge)
         guard let first = steps.first, let last = steps.last else { return nil }
 
-        // Turn both end steps towards their nodes, so that an arrowhead there points at the node.
+        // Turn both end steps towards their nodes, so that an arrowhead there points at the node. A
+        // step that lies diagonally off a corner keeps its direction.
         steps[steps.count - 1].forward = destination.side(facing: last.cell) ?? last.forward
         steps[0].backward = source.side(facing: first.cell) ?? first.backward
         self.steps = hasDots ? steps : Self.slanted(steps)

@@ -2,7 +2,7 @@
 /// nodes. `LinkPlan` uses it where simpler lines are blocked.
 ///
 /// It is an A* search. A step across costs 1, and a step up or down 2, because a cell is twice as
-/// high as wide. Bends, crossings and cells beside a box cost extra.
+/// high as wide. There are extra costs, for example for bends, crossings and cells beside a box.
 ///
 /// A state of the search is a cell together with the heading in which the line enters it. It has
 /// the number `4 * (row * columns + column) + heading`. One more state stands for the destination.

@@ -5,8 +5,8 @@ package import Engine
 /// Terminals differ in the characters that they can show, so each symbol has three forms, one for
 /// each `GlyphSet`: `pick(braille, blocks, ascii)`.
 ///
-/// A message in flight is drawn as a head with a tail, such as `·•▶`. It is useful if it has a
-/// value that its receiver lacks, and otherwise redundant. The value in focus is the value whose
+/// A message in flight is drawn as a head, often with a tail, such as `·•▶`. It is useful if it has
+/// a value that its receiver lacks, and otherwise redundant. The value in focus is the value whose
 /// spread the map shows in colour.
 package struct ClusterGlyphs {
     private let glyphs: GlyphSet
@@ -62,9 +62,9 @@ package struct ClusterGlyphs {
     private static let heads = Array("▶▼◀▲".unicodeScalars)
     private static let hollowHeads = Array("▷▽◁△".unicodeScalars)
 
-    /// Returns the head of a message that delivers the value in focus. With braille, it is a
-    /// large triangle. The other sets have only one size of arrows, which the links already use, so
-    /// there the head is a sign without a direction.
+    /// Returns the head of an important message, such as one that delivers the value in focus. With
+    /// braille, it is a large triangle. The other sets have only one size of arrows, which the
+    /// links already use, so there the head is a sign without a direction.
     package func head(_ heading: Direction) -> Unicode.Scalar {
         pick(Self.heads[heading.rawValue], "☼", "@")
     }

@@ -24,7 +24,7 @@ extension ClusterPicture {
         let start: Point
     }
 
-    /// Draws a batch whose link has no line, and which therefore flies straight across the picture.
+    /// Draws a batch whose link has no line in the plan. It usually flies straight to its receiver.
     /// Returns false if it draws nothing, as for a batch of one value.
     mutating func drawWithoutLine(_ batch: ShownBatch) -> Bool {
         let message = messages[batch.index]

@@ -9,8 +9,8 @@ import Text
 /// ```
 ///
 /// An *arc* is one direction of a link. It shows only its most important batch, because more would
-/// cover it. A batch is in colour if it has the value in focus (the value that the picture is
-/// about), and otherwise grey.
+/// cover it. As a rule, a batch is in colour if it is selected or has the value in focus (the value
+/// that the picture is about), and otherwise grey.
 ///
 /// The `plan` draws a link as a line, as a *label* at its sender (`→6` for a link to n6), or not at
 /// all. This file chooses the batches, and shows those whose link is a label.
