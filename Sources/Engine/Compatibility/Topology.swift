@@ -94,6 +94,6 @@ extension ClusterSnapshot {
         set { observedOverlay = newValue?.overlay }
     }
 
-    /// The topology in use: `ownTopology`, or else that of the scenario.
+    /// `ownTopology`, or else the scenario's topology; `grid` if `Topology` lacks that too.
     public var topology: Topology { ownTopology ?? scenario.topology }
 }

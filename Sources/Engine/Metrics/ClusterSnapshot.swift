@@ -69,7 +69,7 @@ public struct ClusterSnapshot: Hashable, Sendable {
     /// True if real nodes have passed on a *hidden* value: one that cannot be recognized in their
     /// messages. Only reads then show its arrival, so the true latencies are unknown.
     package var hasHiddenValues = false
-    /// False if so many values are hidden that useful messages cannot be told from redundant ones.
+    /// False if more than one value is hidden. Useful and redundant messages then look alike.
     package var areOutcomesKnown = true
 
     /// Entry i is the number of values that wait at node i for the next batch; empty if nodes send

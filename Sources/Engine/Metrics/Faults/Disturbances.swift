@@ -8,8 +8,8 @@ package struct Disturbances: Hashable, Sendable {
     package private(set) var hasChanges = false
     /// True if a node, a link or a message had a fault.
     package internal(set) var hasFaults = false
-    /// True if a link was cut. A partition alone does not imply that: a random partition may put
-    /// all nodes on one side, and so cut nothing.
+    /// True if a link was cut. A partition alone does not imply that: in a very small cluster,
+    /// some kinds of partition cut nothing.
     package private(set) var hasCutLinks = false
     /// The length of the longest separation that has ended. A separation ends when its cut is
     /// healed or replaced, or when the clients stop operating.

@@ -68,8 +68,7 @@ package struct FaultLog: Sendable {
     }
 
     private mutating func recordDrop(of message: Message, _ reason: DropReason) {
-        // A node's whole set is sent again in the next round of anti-entropy, so no value depends
-        // on this message.
+        // Ignore a node's whole set, as in anti-entropy: a later round usually makes up for it.
         if case .all = message.content.payload { return }
         for value in message.content.values {
             recordDrop(of: value, to: message.destination, reason)

@@ -1,6 +1,6 @@
 /// Finding the nodes that faults keep from a value, and deciding at a fault's end which of them
-/// have lost time. A delivery to such a node counts as late, so that the dashboard can tell a
-/// fault's delay from a slow protocol.
+/// have lost time. A delivery to such a node usually counts as late, so that the dashboard can tell
+/// a fault's delay from a slow protocol.
 ///
 /// Suppose that a value travels along n0 → n1 → n2 → n3, and a fault keeps it from n3: either the
 /// link from n2 is cut, or n3 has crashed. The value's `Entry` then lists n3 in these sets:
@@ -55,13 +55,13 @@ extension LateDeliveryLog {
 
         // If the faults change while the value is under way, they are also blamed for each later
         // delivery by a repair, such as anti-entropy. A value that is just beginning gets no such
-        // deadline, since repairs also occur without faults.
+        // deadline here.
         let isValueUnderWay = spread.acceptedAt < instant
         if isValueUnderWay { setRepairDeadline(of: spread.value, to: instant) }
     }
 
     /// Ends the blocks of the `previous` faults, which were active until `instant`. A blocked node
-    /// becomes `unblockedInTime` if they have cost it no time, and otherwise `expectedLate`.
+    /// becomes `unblockedInTime` if it seems to have lost no time, and otherwise `expectedLate`.
     mutating func releaseBlockedNodes(
         of spread: ValueSpread, blockedBy previous: Obstacles, at instant: Instant
     ) {

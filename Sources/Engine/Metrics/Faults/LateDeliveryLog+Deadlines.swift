@@ -2,7 +2,7 @@
 /// a fault, if it comes after any deadline that applies to it.
 ///
 /// Suppose that a value travels along n0 → n1 → n2, and the message from n0 to n1 is dropped. The
-/// receiver, n1, gets a deadline: the time when that message would have arrived.
+/// receiver, n1, gets a deadline: that message's expected arrival, plus a tolerance.
 ///
 /// The drop delays n2 as well. The log accounts for that in one of two ways:
 ///
@@ -19,8 +19,7 @@ extension LateDeliveryLog {
         of message: Message, _ reason: DropReason, over network: NetworkModel,
         _ ledger: SpreadLedger
     ) {
-        // Anti-entropy sends all of a node's values to random peers, so no delivery depends on any
-        // one of these messages.
+        // Ignore a node's whole set, as in anti-entropy: a later round usually makes up for it.
         if case .all = message.content.payload { return }
         let receiver = message.destination
         // Services, such as a key-value store, are numbered after the nodes.
