@@ -48,7 +48,7 @@ public struct LatencyHistogram: Hashable, Sendable {
     /// 2^`precision`.
     ///
     /// `precision` is in 1...20. With 13, buckets below 8 s are at most 512 us wide, so whole
-    /// milliseconds never share a bucket. Such a histogram takes up to three megabytes.
+    /// milliseconds never share a bucket there. The buckets up to 8 s take about 1.4 megabytes.
     public init(precision: Int = 7) {
         precondition(
             (1...20).contains(precision),

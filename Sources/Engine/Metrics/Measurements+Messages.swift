@@ -1,8 +1,8 @@
 /// The counting of messages, both in the whole run and by *period*: the part of a run between two
 /// changes of settings.
 ///
-/// A message that spreads values counts in the period in which its newest value was broadcast. So a
-/// period that has ended can still gain traffic.
+/// A message with one value or a batch counts in the period in which its newest value was
+/// broadcast. So a period that has ended can still gain traffic.
 ///
 /// Each message also counts under one *outcome*, which changes as more becomes known. For example:
 ///

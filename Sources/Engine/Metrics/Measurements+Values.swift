@@ -27,8 +27,8 @@ extension Measurements {
         checker.learn(value, at: node)
         recordDelivery(of: value, to: node, at: instant)
 
-        // Update `lateDeliveryLog` and `timelyLatencyBuffer`. This needs the holders from before
-        // `node` learned the value, so the ledger comes last.
+        // Update `lateDeliveryLog` and `timelyLatencyBuffer`. This asks the ledger whether the
+        // value is new, so the ledger is updated last.
         if lateDeliveryLog != nil {
             trackLateness(of: value, at: node, from: source, instant: instant)
         }

@@ -35,8 +35,8 @@ extension LateDeliveryLog {
     }
 
     /// Returns the nodes that may have lost or missed a value in a crash: those that are down, and
-    /// those that have restarted since the value was accepted, unless they were back before it
-    /// would have reached them.
+    /// those that have restarted since the value was accepted, except for those that are
+    /// `unblockedInTime`.
     func nodesDownOrRestarted(during spread: ValueSpread) -> NodeSet {
         let restarted = restarts.reversed().prefix { $0.at > spread.acceptedAt }
             .reduce(NodeSet()) { $0.union($1.nodes) }

@@ -2,7 +2,7 @@ extension LateDeliveryLog {
     /// The effects of faults on one value. The log uses them to decide which *deliveries*, the
     /// arrivals of the value at single nodes, are late.
     ///
-    /// The log judges in two ways, and a delivery is late if either says so.
+    /// An entry records delays in two ways. `classifyDelivery` applies the rules for lateness.
     ///
     /// **By sets of nodes**, for the nodes that it finds behind a fault. Suppose that the value
     /// travels along n0 → n1 → n2 → n3, and the link from n2 to n3 is cut. Now n3 is `blocked`. If

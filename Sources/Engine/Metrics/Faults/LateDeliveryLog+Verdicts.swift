@@ -10,7 +10,7 @@
 /// The facts for rules 2 to 4 are in the value's `Entry`, which exists once a fault affects it.
 extension LateDeliveryLog {
     /// Records that the `messageBeingDelivered` brings a value to `node`, and returns true if that
-    /// delivery is late. `spread` must not list `node` among the value's holders yet.
+    /// delivery is late.
     mutating func classifyDelivery(
         _ spread: ValueSpread, to node: NodeID, from source: NodeID?, at instant: Instant,
         _ faults: FaultLog

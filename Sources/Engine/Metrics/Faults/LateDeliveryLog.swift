@@ -4,7 +4,7 @@
 /// Latency alone cannot tell what is late: a second is slow for a flood, and fast for an epidemic.
 /// The log therefore follows causes. A delivery to a node is *late* if
 ///
-/// * a fault has blocked all of the value's routes to the node;
+/// * a fault has held the value up on all of its routes to the node;
 /// * a fault has dropped a copy for the node that would have arrived sooner;
 /// * the node has lost or missed the value in a crash; or
 /// * the node gets the value from a node that was late.

@@ -1,7 +1,7 @@
 /// The times during which nodes were paused or down. A `ValueJourney` keeps this log, to tell
 /// whether an outage has delayed its value.
 ///
-/// An outage that ended before the value was broadcast cannot have delayed it. So until the
+/// The journey does not blame an outage that ended before the value was broadcast. So until the
 /// broadcast, the journey passes `keepsPast: false`, and the log forgets each outage when it ends.
 public struct OutageLog: Hashable, Sendable {
     /// A period during which a node was paused or down.

@@ -21,8 +21,8 @@ struct Routes: Equatable, Sendable {
 
     var hasKnownLinks: Bool { links != nil }
 
-    /// True if the routes are the very paths that values take, so that they tell exactly which
-    /// nodes a cut keeps waiting.
+    /// True if the routes are taken to be the very paths of values, and so to tell which nodes a
+    /// cut keeps waiting. Random delays can still make a value take another path.
     var areExact: Bool { hasKnownLinks && areShortest }
 }
 

@@ -1,6 +1,5 @@
-/// The delivery latencies of the values that are still spreading, and that no fault has disturbed
-/// so far. A *delivery* is the arrival of a value at one node. It is *late* if a fault has held it
-/// up.
+/// The delivery latencies of the values that are still spreading, and have had no late delivery so
+/// far. A *delivery* is the arrival of a value at one node. It is *late* if a fault has held it up.
 ///
 /// The dashboard has a histogram of the latencies before a cut (a network partition), which shows
 /// only values without any late delivery.

@@ -10,9 +10,9 @@ package struct GroupReport: Sendable {
         /// for the first time. Values that never got that far are left out. The quantiles are
         /// precise to about 0.1 % (1 in 2^10).
         package internal(set) var latencies = LatencyHistogram(precision: 10)
-        /// The number of values that the group had missed when a fault ended; the maximum if there
-        /// were several faults. A value counts only from an age of one second plus the batch
-        /// interval, since a younger value may still have been on its way.
+        /// The number of values that the group had missed when a cut healed, or nodes restarted or
+        /// resumed; the maximum over all such times. A value counts only from an age of one second
+        /// plus the batch interval, since a younger value may still have been on its way.
         package internal(set) var missedCount = 0
         /// The longest catch-up time: from the end of a fault until the group had all the values
         /// that it had missed. Nil if it never missed any, or never caught up.
