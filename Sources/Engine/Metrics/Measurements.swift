@@ -48,7 +48,7 @@ public struct Measurements: Sendable {
     /// The number of the current period's first value that may be incomplete. The statistics begin
     /// their search for incomplete values there.
     var firstPossiblyIncompleteInPeriod = 0
-    /// The number of crashes so far.
+    /// The number of crashes so far. Nodes that crash in one event count as one crash.
     var crashCount = 0
 
     /// Creates measurements for a cluster of `nodeCount` nodes.
@@ -180,7 +180,7 @@ public struct Measurements: Sendable {
         let hasCrashedSince = crashCount != previous.crashCount
         if hasCrashedSince { return ledger.valueCount }
 
-        // Otherwise, only the records of the newest values are copied: about a thousand at most.
+        // Otherwise, usually only the newest records are copied: up to about a thousand.
         let newestValueCount = 1_000
         return min(ledger.valueCount, newestValueCount)
     }

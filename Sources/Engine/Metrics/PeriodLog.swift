@@ -11,7 +11,7 @@
 /// settings. An ended period therefore still gains latencies and messages.
 ///
 /// A network partition begins no period in this sequence. Instead, `latestPartition` counts the
-/// values a second time, divided into those before the partition and those since.
+/// values a second time: those since the partition, and those before it under the same settings.
 ///
 /// This file begins and ends the periods. Extensions assign latencies and messages to them.
 struct PeriodLog: Sendable {
@@ -148,8 +148,8 @@ extension LiveChange {
     /// Returns true if the statistics start again when a run of `scenario` gets this change.
     ///
     /// They do for new settings or a new load, because an average over two configurations describes
-    /// neither. They do not for a change of the random faults (the *nemesis*), or when anti-entropy
-    /// is added to repair a fault, so that the latencies before the fault remain for comparison.
+    /// neither. They do not for a change of the random faults (the *nemesis*), or one that only
+    /// adds anti-entropy as a repair, so that the latencies before a fault remain for comparison.
     package func restartsStatistics(in scenario: Scenario) -> Bool {
         switch self {
         case .nemesis: return false

@@ -1,5 +1,5 @@
-/// The statistics of a run since its last change of settings: its traffic, its latencies, and the
-/// values that have not reached every live node. `Measurements.statistics` computes them, and a
+/// The statistics of a run since its last change of settings or load: its traffic, its latencies,
+/// and the values that some live node lacks. `Measurements.statistics` computes them, and a
 /// `ClusterSnapshot` carries them to the dashboard. Below, "since then" means since that change.
 ///
 /// A value is *accepted* when its first node gets it from a client. A *delivery* is the arrival of
@@ -8,8 +8,8 @@ public struct RunFigures: Hashable, Sendable {
     /// The time of the last change of topology, protocol, network or rate; the start of the run if
     /// there was none.
     public var since = Instant.zero
-    /// The counts of messages and operations since then. A message that only disseminates values
-    /// from before the change counts as *earlier* traffic, even if it is sent after the change.
+    /// The counts of messages and operations since then. A message with one value or a batch, all
+    /// from before the change, counts as *earlier* traffic, even if it is sent after the change.
     public var traffic = TrafficCounts()
     /// The number of messages between nodes that `traffic` leaves out as earlier traffic.
     var earlierMessageCount = 0

@@ -30,8 +30,8 @@ package struct RunPeriod: Hashable, Sendable {
         fileprivate(set) var deliveriesOfUndisturbedValues = LatencyHistogram()
         /// The times until every live node had a value.
         package fileprivate(set) var propagation = LatencyHistogram(isExact: true)
-        /// Maelstrom's stable latencies, without the values from a time without reads, which would
-        /// all seem to take 0 ms.
+        /// Maelstrom's stable latencies, only from periods in which clients send at random times.
+        /// Paced clients do not read, so their values would all seem to take 0 ms.
         package fileprivate(set) var stable = LatencyHistogram(isExact: true)
         /// The value with the longest propagation latency.
         package fileprivate(set) var slowest: Completion?
@@ -125,7 +125,7 @@ package struct RunPeriod: Hashable, Sendable {
         guard let timelyLatencies else { return }
 
         // A stable latency needs reads while the value spreads. Clients that send their requests at
-        // random times do not wait for a value to spread, so they make such reads.
+        // random times do not wait for a value to spread, so they can make such reads.
         let hasReadsWhileSpreading = scenario.workload.sendsAtRandomTimes
         _timely.update {
             for latency in timelyLatencies {

@@ -13,8 +13,8 @@
 ///       5                         1              2             1
 ///       6                                                      1
 ///
-/// A *change* is a change of topology, protocol, network or rate. The cost can be computed for the
-/// whole run, or for the time since the last change.
+/// A *change* is one that restarts the statistics, such as a new topology or rate. The cost can be
+/// computed for the whole run, or for the time since the last change.
 struct CostLog: Sendable {
     /// The counts of one value.
     struct Entry: Sendable {

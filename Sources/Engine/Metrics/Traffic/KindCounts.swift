@@ -34,7 +34,7 @@ package struct KindCounts: Hashable, Sendable {
     /// Pushes without a verb have no entry, so that sending them costs no time here. `byKind`
     /// computes their counts by subtracting the entries from the totals.
     fileprivate var entries: [Entry] = []
-    /// The index in `entries` of the latest verb, which saves a search if the verb repeats. It is
+    /// The index in `entries` of the latest kind, which saves a search if the kind repeats. It is
     /// only a cache, so equality and hashing ignore it.
     private var latestIndex = 0
 
