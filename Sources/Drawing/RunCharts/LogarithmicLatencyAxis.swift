@@ -8,7 +8,7 @@ import Text
 ///
 /// A decade, which is a factor of ten, has 20 bars, or fewer if there is little room. With 20 bars,
 /// the latencies 1, 2, 5, 10 ms and so on are each within 0.3 % of the middle of a bar, and the
-/// first nine multiples of a constant latency lie in bars of their own.
+/// first nine multiples of a constant latency of 1 ms or more lie in bars of their own.
 ///
 /// A *step* is a position on the endless scale of such bars: step n stands for
 /// 10^(n / `barsPerDecade`) milliseconds, so step 0 is 1 ms. The axis shows a range of steps.
@@ -50,8 +50,8 @@ struct LogarithmicLatencyAxis: LatencyAxis {
         barColumns = max(1, min(Self.maxBarColumns, columns / shownSteps.count))
         barCount = min(shownSteps.count, max(1, columns))
 
-        // The ticks are round numbers of milliseconds. Their range ends 5 % past the maximum, and
-        // at 2 ms at the earliest, so that a round number just above the maximum can be a tick too.
+        // The ticks are whole milliseconds, usually from 1, 2, 5, 10 and so on. Their range ends
+        // 5 % past the maximum, so that one can lie just above it, and at 2 ms at the earliest.
         let tickRange = max(1, minimum.inMilliseconds)...max(2, maximum.inMilliseconds * 1.05)
         let roundTicks = AxisScale(.logarithmic, range: tickRange).ticks(atMost: Self.maxTickCount)
         ticks = withoutCrowding(roundTicks.filter { $0 >= 1 }.map { Int($0) })

@@ -9,8 +9,8 @@ import Engine
 ///     at most 4 groups    ab  cd  ef  gh
 ///     at most 3 groups    abc  de  fgh
 ///
-/// A group of two may mix sides, as `ef` does, because the half blocks ▀ and ▄ can show two nodes
-/// in one row. Larger groups stay within their sides, unless there are too many sides.
+/// A group of two may mix sides, as `ef` does. (In a row, the half blocks ▀ and ▄ can often tell
+/// the two apart.) Larger groups stay within their sides, unless there are too many sides.
 extension MembershipChart {
     /// Divides the nodes of `sides`, in order, into at most `limit` small groups.
     static func groups(of sides: [[NodeID]], atMost limit: Int) -> [[NodeID]] {

@@ -60,7 +60,7 @@ package struct MembershipChart {
         nameColumns = min(Self.maxNameColumns, longestName) + 1
 
         // With the half blocks ▀ and ▄, a row can show two observers, but not three. So if pairs
-        // of observers need every row, the header is dropped to keep the groups at two.
+        // of observers need every row, the header is dropped, except in a very low chart.
         let observerPairCount = (matrix.rows.count + 1) / 2
         let pairsNeedEveryRow = observerPairCount == area.rows
         let dropsHeader = pairsNeedEveryRow && area.rows >= Self.minRowsWithoutHeader

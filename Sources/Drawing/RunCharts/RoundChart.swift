@@ -79,7 +79,7 @@ package struct RoundChart {
         else { return }
 
         // If there are more samples than columns, only every second sample is shown, or every
-        // fourth, and so on. So the picture does not shift with each new sample.
+        // fourth, and so on. So the picture does not shift, unless the protocol drops old samples.
         var sampleStep = 1
         while samples.count > sampleStep * plot.columns { sampleStep *= 2 }
 
@@ -163,8 +163,8 @@ package struct RoundChart {
             countSoFar += part.count
             let proportionalEnd = Int((Double(countSoFar * strip.rows) / total).rounded())
 
-            // Each part gets at least one cell, so that a rare mark, such as a leader's, shows. If
-            // the strip is full already, the part overwrites the top cell.
+            // Each part gets at least one cell, so that a rare mark, such as a leader's, usually
+            // shows. If the strip is full, the part overwrites the top cell, and may hide another.
             let endLevel = min(strip.rows, max(filledRows + 1, proportionalEnd))
             let startLevel = min(filledRows, endLevel - 1)
             for level in startLevel..<endLevel {

@@ -133,8 +133,8 @@ private struct BlockStack {
     /// The number of blocks that fill the `area`.
     private let capacity: Int
 
-    /// The least height of an area in which a block is a whole row high. A lower area would be full
-    /// after three such blocks or fewer, so it gets thin blocks instead.
+    /// The least height of an area in which a block can be a whole row high. A lower area would be
+    /// full after three such blocks or fewer, so it gets thin blocks instead.
     private static let minRowsForFullBlocks = 4
     /// The number of thin blocks that fill an area.
     private static let thinBlockCapacity = 8
@@ -166,7 +166,7 @@ private struct BlockStack {
     }
 
     /// Returns the height of `count` blocks, in the unit in which the area is `fullHeight` high. It
-    /// is rounded up, because rounding down would give several small counts the same least height.
+    /// is rounded up, so that even a single block is visible.
     private func height(of count: Int, outOf fullHeight: Int) -> Int {
         (count * fullHeight + capacity - 1) / capacity
     }

@@ -48,7 +48,7 @@ package struct ValueSetChart {
         states = snapshot.nodeStates
         clusterGlyphs = ClusterGlyphs(glyphs)
 
-        // A matrix needs names, so a cluster without them keeps the list.
+        // A matrix needs names, so a cluster that is too large for `ShortNames` keeps the list.
         guard let shortNames = ShortNames.of(snapshot) else { return }
         names = shortNames.names
         nameColumns = shortNames.columns + Self.columnsAfterName

@@ -27,8 +27,8 @@ extension ValueSets {
         let areNamesPlaces: Bool
     }
 
-    /// Stores a partition, by whose sides later calls of `entries(atMost:)` gather the values if
-    /// they run out of room. `names` are those of `side` and of the other side: places such as
+    /// Stores a partition, by whose sides later calls of `entries(atMost:)` may gather the values
+    /// if they run out of room. `names` are those of `side` and of the other side: places such as
     /// `left` if `arePlaces`, or else lists of nodes.
     package mutating func setPartition(by side: NodeSet, names: [String], arePlaces: Bool) {
         partition = Partition(firstSide: side, names: names, areNamesPlaces: arePlaces)

@@ -4,7 +4,7 @@ import Text
 /// The vertical axis of a `SpreadPicture`, which draws the tree along which a value travelled. A
 /// *hop* is one level of that tree; hop 0 is its root, the *origin*. The scale gives each hop a
 /// line of the terminal, and writes the labels at the left edge. Pictures that stand side by side
-/// share one scale, so that their hops line up.
+/// make their scales from the same trees, to line up their hops.
 ///
 /// A *row* is a line with nodes: those of one hop or, if the tree is deeper than the picture is
 /// high, of several hops. Its labels give its hops, the time until its last node had the value, and
@@ -150,7 +150,8 @@ package struct HopScale {
     private static let minColumnsForLabels = 14
 
     /// Returns the labels that a picture of this width has room for. It shows all of them if they
-    /// take at most half of its width, each with a blank. Otherwise it omits the times.
+    /// take at most half of its width, each with a blank. Otherwise it omits the times or, below
+    /// `minColumnsForLabels`, all labels.
     private func shownLabels(in columns: Int) -> [Label] {
         let widthOfAll = labelWidths.reduce(0) { $0 + $1 + 1 }
         if 2 * widthOfAll <= columns { return Label.allCases }
