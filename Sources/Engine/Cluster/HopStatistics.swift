@@ -69,8 +69,8 @@ extension TopologyGraph {
         else { return nil }
 
         // A sample may miss the longest path, so search once more from the far end of the longest
-        // one found (a double sweep). In an undirected tree, this finds the exact diameter, and in
-        // most other graphs it comes close.
+        // one found (a double sweep). In an undirected tree, this finds the exact diameter. In
+        // other graphs, it may still fall short.
         let fromFarEnd = search.run(from: longest.farthest)
 
         let totalHopCount = searches.reduce(0) { $0 + $1.totalHopCount }
@@ -86,7 +86,8 @@ extension TopologyGraph {
     }
 
     /// Returns the number of searches to run if the step limit allows `affordableCount`: one from
-    /// each node if possible, and otherwise a sample that takes a quarter of the limit.
+    /// each node if possible, and otherwise a sample that takes a quarter of the limit. The sample
+    /// is raised to `minSampleSize`, and then cut to `sampleLimit`.
     private func originCount(affordableCount: Int, sampleLimit: Int) -> Int {
         if affordableCount >= nodeCount { return nodeCount }
         let sampleSize = max(Self.minSampleSize, affordableCount / 4)

@@ -35,7 +35,7 @@ extension Overlay {
         return net
     }
 
-    /// Returns the earlier edit that `edit` would undo; nil if there can be none.
+    /// Returns the earlier edit that `edit` would undo; nil if there is none, or it is uncertain.
     private func editUndone(by edit: TopologyEdit) -> TopologyEdit? {
         // In a directed graph, a removed link may have led only one way. Adding it again in both
         // directions then does not restore the graph.

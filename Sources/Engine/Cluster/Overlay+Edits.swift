@@ -17,8 +17,8 @@ extension Overlay {
         return Overlay(source: source, edits: edits + new, baseNodeCount: baseNodeCount, seed: seed)
     }
 
-    /// Returns the topology after `edit`. In an undirected topology, an edit that undoes an earlier
-    /// one cancels it instead of being appended, so that the name stays short.
+    /// Returns the topology after `edit`. In an undirected topology, the `inverse` of an earlier
+    /// edit usually cancels that edit instead of being appended, so that the name stays short.
     package func editing(_ edit: TopologyEdit, nodeCount: Int) -> Overlay {
         let appended = appending([edit], nodeCount: nodeCount)
         guard isUndirected, let inverse = edit.inverse,

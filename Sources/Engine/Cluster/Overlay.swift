@@ -11,11 +11,11 @@
 /// An overlay only describes its links: `graph(nodeCount:)` builds them on each call. A sweep over
 /// thousands of scenarios thus does not hold thousands of graphs.
 ///
-/// An edited topology keeps its `base` and its `edits` apart, so that it is drawn in the base's
-/// layout and has a short name. Editing a link of a running cluster is an ordinary change of
-/// topology.
+/// An edited topology keeps its `base` and its `edits` apart, so that it has a short name, and
+/// edits of links keep the base's layout. Editing a link of a running cluster is an ordinary change
+/// of topology.
 ///
-/// It is immutable and compared by value, and a class only so that a `Scenario` stays small.
+/// Although it is a class, it is immutable and compared by value.
 package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     /// The layout in which the nodes are drawn.
     package enum Outline: Hashable, Sendable {

@@ -1,5 +1,4 @@
-/// The nodes that one broadcast value has reached so far, and where and when it entered the
-/// cluster.
+/// The nodes that hold one broadcast value, and where and when it entered the cluster.
 public struct ValueSpread: Hashable, Sendable {
     /// The value.
     public var value: ValueID

@@ -1,7 +1,7 @@
 /// The rule by which a node chooses the receivers of a value that is new to it.
 ///
-/// Programs may switch over these cases, so none will be added. For the other rules, use the
-/// factories of ``BroadcastProtocol``. Inside the package, each case stands for a
+/// Programs may switch over these cases, so none will be added. For the other built-in rules,
+/// use the factories of ``BroadcastProtocol``. Inside the package, each case stands for a
 /// `DisseminationRule`.
 public enum Dissemination: Hashable, Sendable {
     /// No nodes: values spread only by anti-entropy, the periodic exchange with random peers.

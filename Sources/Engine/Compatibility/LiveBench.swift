@@ -63,7 +63,7 @@ public struct LiveBench: Sendable {
         }
     }
 
-    /// Returns the events that have happened since the last call of this method.
+    /// Returns the events since the last call, except those for which `TraceEvent` has no case.
     public mutating func takeEvents() -> [RecordedTrace.Entry] {
         simulation.takeTrace().publicEntries
     }
@@ -75,7 +75,7 @@ public struct LiveBench: Sendable {
 
     /// Sends a message with `values` over the network, and returns its number.
     ///
-    /// The simulation cannot look into a node, so it concludes that the sender holds these values.
+    /// The simulation cannot look into a node, so it concludes that a node holds what it sends.
     public mutating func send(
         _ values: [ValueID], from source: NodeID, to destination: NodeID
     ) -> Int {

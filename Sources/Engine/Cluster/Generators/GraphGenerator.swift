@@ -5,8 +5,8 @@ import Text
 /// Users write the name of a generator with its arguments, as in `small-world:4:0.1`. That makes an
 /// `Overlay`, which calls `generate` when it needs the links for some number of nodes.
 ///
-/// To add one, define it in a file of its own and list it in `all`. A generator must serve any
-/// number of nodes up to its `largestNodeCount`, and give the same graph on every platform. Its
+/// To add one, define it in an extension and list it in `all` or `variants`. A generator must serve
+/// any number of nodes up to its `largestNodeCount`, and give the same graph on every platform. Its
 /// time should grow in proportion to the number of links.
 ///
 /// A random graph that turns out to be disconnected is not drawn again. Redrawing would change the
