@@ -32,7 +32,7 @@ struct SpreadLayout: Sendable {
 
         /// The cells to reserve for *marks*: up to two symbols that the picture writes into the
         /// gap, as in `n1◦` for a redundant copy. The last cell of the gap is not reserved, because
-        /// it separates the marks from the next node.
+        /// it usually stays blank.
         fileprivate var markColumns: Int { min(2, max(0, gap - 1)) }
     }
 
@@ -103,9 +103,9 @@ struct SpreadLayout: Sendable {
         let candidates = candidateForms(for: input, paddedNames: paddedNames)
         guard var forms = candidates.first(where: fits) else { return nil }
 
-        // 3. The first hops have few nodes, so they often have room for padded names even if later
-        // hops do not. Widen the hops that have a free line below them, from the origin down, for
-        // as long as the tree fits.
+        // 3. The first hops usually have few nodes, so they may have room for padded names even if
+        // later hops do not. Widen the hops that have a free line below them, from the origin down,
+        // for as long as the tree fits.
         for hop in hops.indices.prefix(input.firstCompactHop) {
             var wider = forms
             wider[hop] = Form(labels: paddedNames, gap: max(minPaddedGap, forms[hop].gap))

@@ -14,7 +14,8 @@ import Text
 /// 3-4 ≤400   2  n3──n4
 /// ```
 ///
-/// Otherwise each row is a *bar*, whose length shows the number of its nodes:
+/// Otherwise, unless histograms are drawn, each row is a *bar*, whose length shows the number of
+/// its nodes:
 ///
 /// ```
 /// hop  ms new

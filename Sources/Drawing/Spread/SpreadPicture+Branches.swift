@@ -11,7 +11,7 @@ import Engine
 /// ```
 ///
 /// `treeSoFar` has the nodes at which the value has arrived. `finalTree` adds the arrivals that a
-/// simulation predicts, so it also has the messages in flight. A *hop* is one level of a tree.
+/// simulation predicts, including those of messages in flight. A *hop* is one level of a tree.
 extension SpreadPicture {
     /// The kinds of branches. Where branches overlap, the kind that is listed later is shown.
     private enum BranchKind: Comparable {

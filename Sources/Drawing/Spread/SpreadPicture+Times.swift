@@ -3,8 +3,8 @@ import Engine
 import Text
 
 /// Histograms that show when a value reached the nodes, for a picture without room for single
-/// nodes. They are used if messages take unequal times, so that a node two hops from the value's
-/// origin may get it after a node five hops away.
+/// nodes. They are used if nodes have a bandwidth limit or take time to check a value. A node two
+/// hops from the value's origin may then get it after a node five hops away.
 ///
 /// There is a histogram for each `HopRow`: the nodes at one distance from the origin, or at a few.
 /// Its labels give that distance (`hop`), the time of the last arrival (`ms`), and the number of
@@ -57,7 +57,8 @@ extension SpreadPicture {
             return heights
         }
 
-        // The peak is that of the final tree, so that the scale stays while the value spreads.
+        // The peak is that of the final tree, so that the scale stays while the value spreads as
+        // predicted.
         let scale = geometry.scale
         let peak = scale.rows(of: finalTree).flatMap { heights(of: $0, in: finalTree) }.max() ?? 1
 

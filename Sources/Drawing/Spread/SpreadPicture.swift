@@ -31,7 +31,7 @@ package struct SpreadPicture {
     /// The tree so far.
     package let treeSoFar: SpreadTree
     /// The tree so far, with any further arrivals that a simulation predicts. It decides
-    /// the layout, so that nodes stay put while the tree grows.
+    /// the layout, so that nodes stay put while the tree grows as predicted.
     package let finalTree: SpreadTree
     /// The nodes that hold the value now, which may be fewer than the tree has, since a crash can
     /// lose a value. Nil if the value is so old that the snapshot no longer tracks it.

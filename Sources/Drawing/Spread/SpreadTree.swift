@@ -125,7 +125,8 @@ package struct SpreadTree: Equatable, Sendable {
 
 extension ClusterSnapshot {
     /// Returns the time of an arrival at `hop`, without the jitter of delivery. If a hop takes
-    /// 100 ms, the result is a multiple of 100 ms that is close to the measured time:
+    /// 100 ms, the result is usually a multiple of 100 ms that is close to the measured time.
+    /// A time that `roundedToWholeHops` leaves unchanged stays as measured.
     ///
     ///     hop   measured   result
     ///       6        603      600   The time of 6 hops.

@@ -3,9 +3,9 @@
 /// It is the storage of `NodeSet` and `ValueSet`. The bits are kept in words of 64: number n is bit
 /// n mod 64 of word n / 64. Word 0 is `low`, and word w is `high[w - 1]`.
 ///
-/// Word 0 is stored inline, so a set of numbers below 64 needs no allocation. That lets a million
-/// nodes with a few values each fit in memory. The bit set of swift-collections is not used,
-/// because its methods cannot be inlined into the simulation's event loop.
+/// Word 0 is stored inline, so a set of numbers below 64 needs no allocation. The bit set of
+/// swift-collections is not used, because its methods cannot be inlined into the simulation's
+/// event loop.
 struct BitSet: Hashable, Sendable {
     /// The numbers below 64: bit i is number i.
     private var low: UInt64 = 0

@@ -92,8 +92,8 @@ extension Overlay {
     /// tree.
     ///
     /// In k hops, a value reaches 2^k consecutive node numbers, modulo n, so ceil(log2 n) hops are
-    /// enough from any origin. For 25 nodes, that is five hops where the grid needs eight. In
-    /// return, the heap has fewer redundant paths.
+    /// enough from any origin. For 25 nodes, that is five hops where the grid needs up to eight.
+    /// In return, the heap has fewer redundant paths.
     ///
     /// It is a generalised de Bruijn graph with 2n arcs. The modulus makes nodes n-1 and n-2
     /// neighbours of themselves.

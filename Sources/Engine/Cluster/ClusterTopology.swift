@@ -84,8 +84,8 @@ extension ClusterTopology {
     public static let imperfectHoneycomb = ClusterTopology(
         GraphGenerator.imperfectHoneycomb.overlay())
 
-    /// Returns a random graph in which each node has `degree` neighbours. `degree` must be in
-    /// 2...100.
+    /// Returns a random graph in which each node has `degree` neighbours, as far as the number of
+    /// nodes allows. `degree` must be in 2...100.
     public static func randomRegular(degree: Int = 4) -> ClusterTopology {
         ClusterTopology(GraphGenerator.randomRegular.overlay([Double(degree)]))
     }
@@ -97,7 +97,7 @@ extension ClusterTopology {
     }
 
     /// Returns a Barabási-Albert graph, in which each new node brings `links` links to earlier
-    /// nodes. `links` must be in 1...50.
+    /// nodes, or links to all of them if there are fewer. `links` must be in 1...50.
     public static func scaleFree(links: Int = 2) -> ClusterTopology {
         ClusterTopology(GraphGenerator.scaleFree.overlay([Double(links)]))
     }

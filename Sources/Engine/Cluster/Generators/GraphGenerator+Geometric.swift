@@ -15,8 +15,9 @@ extension GraphGenerator {
         isRandom: true,
         largestNodeCount: { arguments in
             guard let radius = arguments.first else { return .max }
-            // Two points are linked with about the probability that one lies in the circle around
-            // the other. So the neighbour lists have about n² × `linkProbability` entries (arcs).
+            // Two points are linked if one lies in the circle around the other. So the neighbour
+            // lists have about n² × `linkProbability` entries (arcs), or fewer if many circles
+            // reach beyond the square.
             let linkProbability = min(1, Double.pi * radius * radius)
             return Int((Double(maxArcCount) / linkProbability).squareRoot())
         },

@@ -20,7 +20,7 @@ extension GraphGenerator {
     private static func imperfect(
         _ lattice: Overlay, name: String, synonyms: [String]
     ) -> GraphGenerator {
-        // Only a square lattice keeps its layout: random links would hide a line.
+        // Only a lattice that is drawn as a square, such as the honeycomb, keeps its layout.
         let outline: Overlay.Outline = lattice.outline == .square ? .square : .free
         return GraphGenerator(name: name, synonyms: synonyms, isRandom: true, outline: outline) {
             nodeCount, _, random in
