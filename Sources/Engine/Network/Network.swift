@@ -40,8 +40,8 @@ struct Network: Sendable {
     var hasPendingMessageCommands = false {
         didSet { updateCachedValues() }
     }
-    /// The random numbers for impairments. They have their own stream, so that impairing some links
-    /// does not shift the draws from `random` for messages on other links.
+    /// The random numbers for impairments. They have their own stream, so that drawing them does
+    /// not shift the draws from `random`.
     var impairmentRandom: RandomStream
 
     // MARK: Values cached from the model and the faults
@@ -96,8 +96,8 @@ struct Network: Sendable {
     /// Returns the time at which the latency of a message sent at `now` is over; nil if the model
     /// loses the message. Faults are not considered here.
     ///
-    /// The draws are the same for a blocked or lost message as for any other, so a cut does not
-    /// change the fate of other messages.
+    /// The draws are the same for a blocked or lost message as for any other, so the next message
+    /// gets the same random numbers either way.
     @inline(__always)
     mutating func dueTime(
         ofMessageSentAt now: Instant, from source: NodeID, to destination: NodeID

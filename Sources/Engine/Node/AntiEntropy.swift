@@ -100,7 +100,7 @@ extension BroadcastProtocol {
                 return
             }
 
-            // These settings apply if the protocol has had no anti-entropy so far.
+            // These settings apply if the protocol has no anti-entropy at present.
             let defaults = AntiEntropy(newValue.mode, every: .seconds(5), fanout: 5)
             var changed = antiEntropy ?? defaults
             changed.mode = newValue.mode

@@ -71,8 +71,8 @@ extension BroadcastProtocol {
     /// the mean time that a value waits for a batch, and no longer an upper limit.
     package var hasPoissonBatches: Bool { batchTimerInterval != nil && batchClock == .poisson }
 
-    /// True if a node with a strategy calls its `flush` after each input, to send the queued
-    /// values. Otherwise the values wait for a timer.
+    /// True if a node calls its strategy's `flush` after passing it a value or a message, to send
+    /// the queued values. Otherwise the values wait for a timer.
     var flushesAfterEachInput: Bool { batching == .eager && !traits.sending.alwaysBatches }
 
     /// True if no batch interval, round or timer of a protocol file holds a value back. The 1 ms
@@ -138,7 +138,7 @@ extension BroadcastProtocol {
         resetSettings(unsupportedBy: new)
     }
 
-    /// Returns true if `new` makes the present anti-entropy redundant, so that a switch drops it.
+    /// Returns true if `new` takes the place of the present anti-entropy, so a switch drops that.
     private func replacesAntiEntropy(_ new: DisseminationRule) -> Bool {
         // Under a rule that sends nothing, the periodic exchanges of anti-entropy are what spreads
         // the values. A new rule with rounds of its own takes over that job.

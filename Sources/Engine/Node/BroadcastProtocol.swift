@@ -33,9 +33,9 @@ public enum Batching: Hashable, Sendable {
     /// Periodically: one message to each receiver, with the values that are new since the previous
     /// batch.
     ///
-    /// The interval is above zero. With the default clock, the first batch is sent at a random time
-    /// within one interval of the start. If `sendsEmpty` is true, a batch is sent even without new
-    /// values, so a node sends one message per receiver and interval under any load.
+    /// The interval is above zero. With the default clock, a flood sends its first batch at a
+    /// random time within one interval of the start. With `sendsEmpty`, it sends a batch even
+    /// without new values: one message per neighbour and interval under any load.
     case every(TimeSpan, sendsEmpty: Bool)
 
     /// The time between batches; nil if there are none.

@@ -87,8 +87,8 @@ extension Message.Content {
         return members
     }
 
-    /// Calls `body` with each of the `members`. Unlike that array, it does not allocate, so the
-    /// simulation can use it to compute the size of every message.
+    /// Calls `body` with each of the `members`, without building that array. The simulation uses
+    /// this to compute the sizes of messages.
     @inline(__always)
     func forEachMember(_ body: (String, MessageMember) -> Void) {
         // First the members that tell the receiver the kind of message and of payload.

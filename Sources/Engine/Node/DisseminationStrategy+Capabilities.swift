@@ -1,6 +1,5 @@
 // The optional parts of a `DisseminationStrategy`, the state machine of one node. Every strategy
-// inherits all four protocols with their defaults, because a cast at run time would cost more than
-// most of the calls.
+// inherits all four protocols with their defaults, so a caller needs no cast at run time.
 
 /// A strategy's influence on anti-entropy, the periodic exchanges with random peers. By default, it
 /// has none, and `RandomGossip` performs the standard exchange.
@@ -57,7 +56,8 @@ protocol InspectionCapability {
     /// Each `PlannedSend` says what its values wait for. Ordinary sends wait for `event`, which is
     /// the next batch or round. Other sends name an event of their own, such as "a retry".
     ///
-    /// The list must be complete: a value that no node plans to send may be reported as stopped.
+    /// List all sends that can be foreseen: a value that no node plans to send may be reported as
+    /// stopped.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend]
 
     /// True if a pending timer may still send values that `unsent` does not list.

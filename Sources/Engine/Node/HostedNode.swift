@@ -203,9 +203,9 @@ extension HostedNode {
         on host: inout some NodeHost
     ) {
         if case .all = message.payload {
-            // The peer's whole set of values is part of anti-entropy. The strategy gets only the
-            // control message, which is all that it needs to reply. The node learns the set
-            // afterwards, so that the reply does not return the peer's own values.
+            // The peer has sent its whole set of values, and the strategy gets only the control
+            // message. The node learns the set afterwards, so that any reply leaves out the values
+            // that are new to this node.
             strategy?.receive([], controlMessage, from: source, on: &host)
             let relays = protocolInUse.relaysRepairs
             learn(valuesIn: message.payload, from: source, relays: relays, on: &host)
@@ -246,7 +246,7 @@ extension HostedNode {
     ///
     /// To show the effect of a change of settings, the dashboard runs two copies of the cluster.
     /// This node is in the copy without the change, and `twin` is the same node in the copy with
-    /// it. They are synchronized so that chance does not decide which copy looks better.
+    /// it. They are synchronized so that chance has less influence on which copy looks better.
     mutating func synchronize(with twin: HostedNode, on host: inout some NodeHost) {
         sampler = twin.sampler
         batcher.alignTimer(with: twin.batcher, on: &host)

@@ -1,6 +1,6 @@
 /// Random gossip, or anti-entropy: on a timer, a node exchanges its values with a few random nodes.
 ///
-/// The exchanges never stop, so every missing value arrives once a partition has healed. In the
+/// The exchanges never stop, so they can supply missing values after a partition has healed. In the
 /// article's mode, `push`, the node sends all its values, and needs no reply. In `pull` and
 /// `pushPull`, the peer replies with all of its own.
 ///
@@ -14,8 +14,8 @@
 struct RandomGossip: Sendable {
     /// Nil if the node has no anti-entropy.
     private var ticker: Ticker?
-    /// The node's values when the present round began. With the setting `hasStrictRounds`, replies
-    /// use these, so that a value travels only one hop per round.
+    /// With the setting `hasStrictRounds`, the node's values when the present round began. Replies
+    /// use these, so that they do not pass on a value in the round in which it arrived.
     private var valuesAtRoundStart = ValueSet()
 
     /// Begins a round, and returns its random peers; nil if the node skips the round.
@@ -71,8 +71,8 @@ struct RandomGossip: Sendable {
 
 /// The parts that a plain push does not need: replies and strict rounds.
 extension RandomGossip {
-    /// Replies to a request that carries `payload`. The caller stores the values in `payload`, but
-    /// only afterwards, so that the reply does not return them to the peer.
+    /// Replies to a request that carries `payload`. The caller stores the values in `payload` only
+    /// afterwards, so that the reply leaves out those that are new to this node.
     func answer(
         _ payload: Message.Payload, to peer: NodeID, under settings: BroadcastProtocol,
         on host: inout some NodeHost

@@ -4,7 +4,7 @@
 /// `handle` takes an event and a `NodeContext`: all that the node knows, including its `state`. It
 /// runs the file's handler for the event, and returns the sends and timers that this asks for.
 ///
-/// The handlers run in another process, so each call costs a round trip. The simulation therefore
+/// The handlers run in another process, and round trips to it are slow. The simulation therefore
 /// tells the runner which events it expects, and the runner may compute many of them in one trip.
 /// `prefetch` computes a list of events now, while `expect` notes one event for a later trip. In
 /// both cases, a wrong forecast only costs time.
