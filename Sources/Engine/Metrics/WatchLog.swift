@@ -100,7 +100,7 @@ struct WatchLog: Sendable {
     // MARK: Frequent events
 
     // The simulation calls the next three methods directly, which saves building a `RunEvent`.
-    // They are kept out of line, because inlining them would slow down its event loop.
+    // They are kept out of line, so that their code stays out of its event loop.
 
     @inline(never)
     mutating func recordSending(

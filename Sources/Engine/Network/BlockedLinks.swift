@@ -1,8 +1,7 @@
 /// The directed links over which no message passes; never includes a node's link to itself.
 ///
-/// Most destinations of a partition are cut off from the same sources, so each destination refers
-/// to one of a few shared source sets. Memory grows with the number of different sets, not with the
-/// number of links. For example, if n0 and n1 are cut off from n2 and n3:
+/// In most partitions, many destinations are cut off from the same sources, so they share one set
+/// of sources, which saves memory. For example, if n0 and n1 are cut off from n2 and n3:
 ///
 ///     destination       n0        n1        n2        n3
 ///     blocked sources   {n2, n3}  {n2, n3}  {n0, n1}  {n0, n1}

@@ -1,6 +1,7 @@
 /// The links to draw between nodes whose code is unknown: real programs, or a protocol file.
 ///
-/// Such nodes are told a *suggested* topology, but need not follow it. The map shows
+/// Such nodes are told a *suggested* topology, but need not follow it. For real programs, the map
+/// shows
 ///
 /// 1. the suggested topology, as long as all messages have followed it;
 /// 2. otherwise a known topology (an `Overlay`, such as a tree), if the used links form one;

@@ -4,7 +4,7 @@
 ///
 /// If gossip runs in rounds, the curve has a point for each round in which the informed nodes, the
 /// live nodes or the message count changed. Otherwise, it has a point for each instant at which the
-/// informed or the live nodes changed.
+/// informed or the live nodes changed. In both cases, it ends with the last change of those nodes.
 package struct SpreadCurve: Sendable {
     /// The state at the end of a round or an instant.
     package struct Point: Hashable, Sendable {
@@ -14,8 +14,8 @@ package struct SpreadCurve: Sendable {
         package let time: TimeSpan
         package fileprivate(set) var informedCount = 0
         package fileprivate(set) var liveCount = 0
-        /// The messages so far that add to the value's cost: those that spread it, and those, such
-        /// as acknowledgements, that were sent while it was the newest value.
+        /// The messages so far that are charged to the value. Dissemination is usually charged to
+        /// the first value in the message, and other messages to the newest value of the run.
         package fileprivate(set) var messageCount = 0
     }
 

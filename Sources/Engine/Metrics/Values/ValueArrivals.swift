@@ -1,8 +1,8 @@
 /// The arrivals of one value at the nodes that learned it. The dashboard draws the value's
 /// broadcast tree from them, and `ArrivalLog` keeps them for the newest values.
 ///
-/// The first arrival is at the *origin*, the node that accepted the value from a client. Each later
-/// arrival names its sender, so a path is found by going back from sender to sender.
+/// The first arrival is at the *origin*, the node that accepted the value from a client. An arrival
+/// from another node names its sender, so a path is found by going back from sender to sender.
 public struct ValueArrivals: Hashable, Sendable {
     /// An event in which a node learned the value.
     ///

@@ -44,8 +44,8 @@ extension ValueJourney {
         {
             guard var departure = inFlight.removeValue(forKey: message.number) else { return nil }
 
-            // A duplicate does not pass the uplink, so it may arrive before the original has left.
-            // The original's times in the uplink then do not apply to it.
+            // A copy may end its flight before the upload is over, for example if a cut drops it at
+            // once. The times in the uplink then do not apply to it.
             let isBeforeUploadEnds = now - message.sentAt < departure.transmission.total
             if isBeforeUploadEnds, duplicates.contains(message.number) {
                 departure.transmission = Transmission()

@@ -81,8 +81,8 @@ extension ValueJourney {
 
     /// Records that nodes have crashed, paused, resumed or restarted.
     ///
-    /// An outage that ends before the broadcast cannot have delayed the value, so `outages` keeps
-    /// past ones only from the broadcast on.
+    /// `outages` forgets an outage that ends before the broadcast, as it does not overlap the
+    /// value's journey.
     mutating func recordChange(_ change: NodeChange, of changed: NodeSet) {
         switch change {
         case .killed: crash(changed)

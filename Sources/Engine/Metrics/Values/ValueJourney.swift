@@ -22,7 +22,7 @@ public struct ValueJourney: Sendable {
     public private(set) var phase = RunPhase.operating
     /// The scenario with its changes so far; nil if it is not known.
     private(set) var scenario: Scenario?
-    /// The faults of the run, and the nodes that missed a value because a message was dropped.
+    /// The faults of the run, and the nodes that may have missed a value in a dropped message.
     package private(set) var faults = FaultLog()
     /// The *clogs*: faults that have added a delay to links.
     private(set) var clogs = ClogLog()

@@ -20,9 +20,9 @@ package enum ValueState: Hashable, Sendable {
     case waiting(for: AwaitedEvent)
     /// It would spread further, but for an active fault.
     case blocked(by: Obstacle)
-    /// No node will send it again, although no message was lost. `isCutOff` is true if the value
-    /// began during a cut. Nodes that have noticed a cut send nothing across it, so a cut can stop
-    /// a value without any lost message.
+    /// No node will send it again, and no dropped message or crash is to blame. `isCutOff` is true
+    /// if the value began during a cut. Some protocols send nothing across a cut that they have
+    /// noticed, so a cut can stop a value without any lost message.
     case diedOut(isCutOff: Bool)
     /// No link of the topology leads from its holders to another node.
     case unreachable
