@@ -1,6 +1,6 @@
 /// Measures the effect of a setting that the user has changed, by simulating the same broadcasts
 /// with and without the change. The values from before the change would not be a fair comparison,
-/// because they also differ in their origins, load and random peers.
+/// because they may also differ in their origins, load and random peers.
 ///
 /// The *live run*, which the user watches, is only read. Two copies of it, the *sides*, continue
 /// from before the change with the same requests and faults. The *changed* side gets the new
@@ -8,7 +8,7 @@
 ///
 /// Both sides run ahead of the live run's clock, because a value's course depends on later
 /// requests, which may share its batches. When the user gives a new command, they return to a
-/// checkpoint before it, and replay it. So the experiment remains usable after any seek or command.
+/// state before it, and replay it.
 ///
 /// `PairedRun` simulates the sides, and collects their finished values in *groups*, usually one for
 /// each burst of requests. It omits a group that meets a passing fault, such as a partition. It
@@ -23,8 +23,8 @@
 /// * Latencies: the changed side keeps pace with the live run, so its deliveries count only up to
 ///   the moment shown. Nobody watches the baseline, so all deliveries of its values count at once.
 /// * Messages: the values that the user has seen are too few for a steady count. So the *forecast*
-///   covers up to a few hundred values, whether the live run has reached them or not. Under a rapid
-///   load it skips the first groups, the *warm-up*, in which the traffic is still building up.
+///   aims at a few hundred values, whether the live run has reached them or not. If values come at
+///   a short fixed interval, it skips the *warm-up*: the first groups, while traffic builds up.
 package struct ControlledExperiment: Sendable {
     /// The sum of the first groups, which saves adding them again in each frame.
     private struct Tally {
@@ -34,7 +34,7 @@ package struct ControlledExperiment: Sendable {
         var lastDelivery = Instant.zero
     }
 
-    /// The largest cluster for an experiment. Merely copying a larger one would stall the screen.
+    /// The largest cluster for an experiment.
     private static let maxNodeCount = 20_000
 
     /// The runs of the two sides.
@@ -172,7 +172,7 @@ package struct ControlledExperiment: Sendable {
         return totals.changed.valueCount > 0 ? totals : nil
     }
 
-    /// True if further steps would not alter the forecast.
+    /// True if the forecast can be shown without waiting for further steps.
     private var isForecastReady: Bool {
         if runs.isHalted { return true }
         if hasCommandsToReplay { return false }  // they may add values

@@ -36,8 +36,8 @@ package struct ControlledResult: Hashable, Sendable {
     /// The messages on each side, which may include those of values that the live run has not begun
     /// yet; nil until they are counted, or if the caller has not asked for them.
     package internal(set) var costs: Pair<SpreadingCost>?
-    /// True if a value was omitted from the comparison, because it met a fault such as a partition
-    /// or a crash. A node that was already down when the value began is no such fault.
+    /// True if a value was omitted from the comparison, usually because it met a fault such as a
+    /// partition or a crash. A node that was already down when the value began is no such fault.
     package internal(set) var hasOmittedValues = false
     /// True if later values will not be compared, for example because the experiment has reached
     /// its limit of values.

@@ -1,7 +1,7 @@
 /// Earlier states of the two simulations of a `ControlledExperiment`.
 ///
 /// The simulations run ahead of the user's clock, and assume that no further command comes. If one
-/// does, they return to a checkpoint instead of starting again. A checkpoint has simulated nothing
+/// does, a checkpoint can save them from starting again. A checkpoint has simulated nothing
 /// after its `horizon`, so it remains valid for any command after that time.
 struct ExperimentCheckpoints: Sendable {
     private static let maxCount = 4

@@ -11,7 +11,7 @@ extension ExperimentSide {
     /// Returns the time within which values must begin to be in the same group. That is usually
     /// the length of a *burst*, the values that clients send together to give nodes a batch.
     ///
-    /// Under a heavy load, the first group is longer. A comparison of only a few values would name
+    /// Under a heavy load, the first group is longer. A comparison of only a few values could name
     /// a different winner from frame to frame.
     mutating func valueGroupSpan(isFirstGroup: Bool) -> TimeSpan {
         let workload = cluster.simulation.currentScenario.workload
@@ -23,7 +23,7 @@ extension ExperimentSide {
         let isHeavyLoad = workload.mayOverlapValues && workload.valueRate >= heavyValuesPerSecond
         guard isFirstGroup, isHeavyLoad else { return burstLength }
 
-        // Concurrent clients take turns, so it takes longer until values have begun at all nodes.
+        // Values at random times get a longer span than a stream.
         return workload.sendsAtRandomTimes ? .milliseconds(500) : .milliseconds(200)
     }
 }

@@ -78,8 +78,8 @@ extension PairedRun {
         costForecast.renewWorkAllowance(workSoFar: work)
     }
 
-    /// Gives the nodes of both sides the same random numbers and aligns their batch timers, so that
-    /// the sides do not differ by chance, for example in their choice of peers.
+    /// Gives the running nodes of both sides the same random numbers and aligns their batch timers,
+    /// so that the sides differ less by chance, for example in their choice of peers.
     private mutating func synchronizeSides() {
         let changedCluster = changed.cluster
         baseline.cluster.synchronizeNodes(with: changedCluster)

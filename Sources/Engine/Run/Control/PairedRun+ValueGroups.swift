@@ -13,8 +13,8 @@
 /// Some members that only read are `mutating`, or an unoptimized build would copy the clusters.
 extension PairedRun {
     /// Values that were requested in quick succession, with their final records on both sides. If
-    /// nodes batch, clients send values in bursts. A group enters a comparison as a whole, so that
-    /// no burst is split.
+    /// nodes batch, clients may send values in bursts. A group enters a comparison as a whole, to
+    /// keep a burst together.
     struct ValueGroup: Sendable {
         /// The records on each side; never empty, and oldest first.
         let records: Pair<[ValueRecord]>
@@ -108,7 +108,7 @@ extension PairedRun {
             let phase = changed.cluster.simulation.phase
 
             // With requests at random times, the screen may show the cost per client request. Each
-            // side ends its run with reads of its own, which count as requests of the newest value.
+            // side may end its run with reads of its own, which are charged to the newest value.
             // So wait until both sides have finished.
             let awaitsFinalReads =
                 changed.cluster.simulation.currentScenario.workload.sendsAtRandomTimes

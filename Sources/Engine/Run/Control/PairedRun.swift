@@ -10,13 +10,14 @@
 ///     ────────┬──────────────┬──────────────┬───────────┬────▶ simulated time
 ///      collectedUntil  baseline's now  changed's now   horizon
 ///
-/// * Each value that began before `collectedUntil` is in `valueGroups`, or was *omitted* because it
-///   met a fault, such as a partition. Its latency would then say little about the setting.
+/// * Each value between the change and `collectedUntil` is in `valueGroups` or *omitted*, usually
+///   because its group met a fault, such as a partition, and so says little about the setting.
 /// * The baseline never passes the changed side, or it would miss a request.
 /// * Neither side passes `horizon`, the end of the present slice.
 ///
 /// The sides run ahead of the live run, so the user may give a command at a time that they have
-/// already passed. The experiment then resumes a saved copy whose `horizon` is before that time.
+/// already passed. The experiment then resumes a saved copy whose `horizon` is before that time,
+/// or starts again if it has none.
 ///
 /// This file advances the two sides. Its extensions apply the commands and collect the groups.
 struct PairedRun: Sendable {
