@@ -87,8 +87,8 @@ extension HubNode {
         }
     }
 
-    /// Follows another hub if it outranks the current hub: by a higher term (the number of
-    /// takeovers), or else by a lower ID.
+    /// Follows another hub if it outranks the current hub: by a higher term (a number that grows
+    /// with each takeover) or, in the same term, by a lower ID.
     mutating func followIfHigher(_ other: Leadership, on host: inout some NodeHost) {
         guard other > leadership else { return }
         leadership = other

@@ -52,7 +52,7 @@ extension HubNode {
         unacknowledged.removeAll(where: relayed.contains)
 
         // Anti-entropy (exchanges with random peers) can take a queued entry to the hub. The hub
-        // relays an entry only once, so no batch would acknowledge a later report of that entry.
+        // relays an entry only once, so it would not come back if this node reported it later.
         if hasVectorAntiEntropy { queuedEntries.removeAll(where: relayed.contains) }
     }
 
@@ -74,7 +74,7 @@ extension HubNode {
             let elapsed: TimeSpan = host.now - latestReportTime
             let sample = min(elapsed - receipt.wait, Self.maxRoundTrip)
 
-            // With too low an estimate, a report misses its batch and waits a whole interval. So
+            // With too low an estimate, a report can miss its batch and wait a whole interval. So
             // adopt a higher sample at once, but move only a quarter of the way to a lower sample.
             roundTrip = sample > roundTrip ? sample : (roundTrip * 3 + sample) / 4
         }
@@ -84,8 +84,8 @@ extension HubNode {
     /// Handles a batch without a receipt for the latest report.
     ///
     /// A report that is younger than a round trip may have reached the hub after the batch left, so
-    /// the node keeps waiting. An older report was either lost, or its receipt was in an earlier
-    /// batch. In both cases, entries that are still unacknowledged are sent again.
+    /// the node keeps waiting. Once the report is clearly older, the entries that are still
+    /// unacknowledged are queued again, because it may have been lost.
     private mutating func requeueIfReportIsOverdue(at now: Instant) {
         guard let latestReportTime else { return }
 

@@ -32,7 +32,7 @@ extension HubNode {
         host.set(Timer.timeout, at: host.now + reportTimeout)
     }
 
-    /// Returns true if the hub's next batch is overdue, or if it has sent none. An idle hub gets
+    /// Returns true if the hub's next batch is overdue, or if none has arrived. An idle hub gets
     /// more time, because it sends only an occasional empty batch, a heartbeat.
     private func isHubSilent(at now: Instant) -> Bool {
         guard let latestBatchArrival else { return true }
@@ -94,7 +94,7 @@ extension HubNode {
         isTimeoutRunning = true
 
         // A turn must be long enough for the first batch of the preceding candidate to arrive here,
-        // which takes half a round trip.
+        // which is assumed to take half the round trip to the hub.
         let slack = Self.timingMargin * 2
         let turn = roundTrip / 2 + slack
         host.set(Timer.timeout, at: host.now + turn * Int64(rank - 1))
@@ -102,8 +102,8 @@ extension HubNode {
 
     // MARK: Restarts
 
-    /// Begins to tell all nodes of this node's restart. Unless a batch has arrived since then, the
-    /// node also asks the hub for the values that it lacks.
+    /// Begins to tell all nodes of this node's restart. Unless a batch has arrived since then, a
+    /// spoke also asks the hub for the values that it lacks.
     mutating func announceRestart(on host: inout some NodeHost) {
         restartAnnouncement.begin(at: id, nodeCount: nodeCount)
         sendRestartAnnouncements(on: &host)

@@ -39,9 +39,9 @@ extension HubNode {
     /// Returns when a spoke should report, to reach the hub just before a batch leaves; nil if it
     /// has nothing to report.
     ///
-    /// The batches of a busy hub arrive here at `latestBatchArrival` plus whole intervals. The
-    /// report must travel to the hub, and the batch must travel back. To be in a batch, a report
-    /// must therefore leave a `lead` of a round trip and a margin before that batch arrives here:
+    /// The batches of a busy hub are expected here at `latestBatchArrival` plus whole intervals.
+    /// The report must travel to the hub, and the batch must travel back. To be in a batch, a
+    /// report should leave a `lead` of a round trip and a margin before that batch arrives here:
     ///
     ///     ────┬────────────────────┬───────────┬─────── lead ───────┬────▶ time at this node
     ///     latestBatchArrival    earliest     result          a batch arrives

@@ -21,9 +21,9 @@
 ///   nodes follow the hub with the highest term.
 /// - A restarted node announces itself to all nodes, because it may have been the hub.
 ///
-/// Only an outstanding report times out, so a node without new values never notices that it has
-/// lost the hub. Lasting faults therefore need anti-entropy, such as a `VectorExchange`. A value is
-/// lost if its origin crashes before passing it on, unless nodes store their values durably.
+/// Only an outstanding report times out, so a node with nothing to report does not notice that it
+/// has lost the hub. Lasting faults therefore need anti-entropy, such as a `VectorExchange`. A
+/// value is lost if its origin crashes before passing it on, unless nodes store values durably.
 ///
 /// This file has the state. The behaviour is in the extensions, beginning with `HubNode+Sending`.
 struct HubNode: DisseminationStrategy {

@@ -16,9 +16,9 @@ struct PushBudget: Sendable {
     private static let newBytesPerPush = 16_000
     /// The mean bytes of the values that a push repeats.
     private static let repeatedBytesPerPush = 1_000
-    /// The comparisons that a peer must miss in a row before it gets an *oversized* value: one that
-    /// exceeds `newBytesPerPush` by itself. With 10 % loss, fewer than two in a million series of
-    /// that length fail by chance.
+    /// The comparisons that a peer must miss in a row before a push may carry an *oversized* value:
+    /// one that exceeds `newBytesPerPush` by itself. With 10 % loss, fewer than two in a million
+    /// series of that length fail by chance.
     private static let missesBeforeOversizedValue = 8
 
     /// The number of entries at the start of `arrivals` that count as offered.

@@ -55,7 +55,7 @@ struct RepairBudget: Sendable {
         of arrivals: [SequencedValue], rotationStart: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
         // Once the time-out has been shortened, a healthy peer whose latency varies may miss it now
-        // and then. Such a miss gets no repeats, or an idle cluster would keep repeating values.
+        // and then. So a first miss gets no repeats, or an idle cluster could keep sending them.
         let mayBeJitter = timeout.wasShortened && pushes.isFirstMiss
         return pushes.nextPush(
             of: arrivals, rotationStart: rotationStart, withRepeats: !mayBeJitter, on: &host)

@@ -2,7 +2,7 @@
 /// `VectorExchange` sends its version vector. A peer that is late gets values pushed unasked.
 ///
 /// The time-out is one round at first, and adapts in both directions:
-/// - A late reply doubles it, so the pushes to a slow peer soon end.
+/// - A reply while the latest comparison is overdue doubles it, so a slow peer gets fewer pushes.
 /// - A long *series* of *prompt* replies, which take less than a quarter of the time-out, cuts it
 ///   to just above their longest wait. A peer that then falls silent gets its pushes in time.
 ///
@@ -59,7 +59,7 @@ struct ReplyTimeout: Sendable {
         switch replyState {
         case .overdue:
             // The peer is slow, not silent. Double the time-out rather than adopt the measured
-            // wait, or one long pause of the peer would delay all later pushes.
+            // wait, or one long pause of the peer would greatly delay later pushes.
             rounds *= 2
             series = nil
         case .awaited(let start):

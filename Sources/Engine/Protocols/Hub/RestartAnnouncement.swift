@@ -1,8 +1,8 @@
 /// The nodes that a restarted `HubNode` has yet to tell of its restart.
 ///
 /// The node may have been the hub, the leader of the other nodes, and cannot know that after a
-/// crash. Its followers would not notice the restart, because they write to their hub only when
-/// they have new values. The node therefore tells every other node, until each has acknowledged.
+/// crash. Followers with nothing to report might not notice the restart. The node therefore tells
+/// every other node, until each has acknowledged.
 struct RestartAnnouncement: Sendable {
     /// The number of nodes that are told at a time, which limits the burst in a large cluster.
     private static let roundSize = 32
