@@ -147,8 +147,8 @@ struct VectorExchange: Sendable {
         // A `tell` does not say which comparison it answers, so cautiously assume the oldest.
         guard let oldest = outstanding.first(where: { $0.peer == peer }) else { return }
 
-        // The peer has had the chance to request the entries in that vector, so exactly those
-        // count as offered.
+        // Unless the `tell` is a push, the peer has had the chance to request the entries in that
+        // vector. Exactly those count as offered.
         self[budgetOf: peer].pushes.setOffered(upTo: oldest.entryCount)
         outstanding.removeAll { $0.peer == peer }
     }

@@ -10,9 +10,9 @@
 /// A suspect is declared dead after a time-out. If further nodes suspect it too, each of them is a
 /// confirmation, which shortens the time-out. These rules follow HashiCorp's memberlist.
 ///
-/// The list stores only the entries that differ from an all-alive cluster, so that large clusters
-/// fit in memory. The lists of all nodes together grow with the square of the cluster's size only
-/// if many nodes are suspected.
+/// The list stores entries only for nodes that have had an update, so that large clusters fit in
+/// memory. The lists of all nodes together grow with the square of the cluster's size only if many
+/// nodes have been suspected at some time.
 ///
 /// Suspicion time-outs use floating point, as memberlist's do. They stay deterministic because they
 /// need only basic IEEE 754 operations and `Int.logarithm`, and are rounded to integers.

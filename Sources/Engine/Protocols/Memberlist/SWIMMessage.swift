@@ -120,7 +120,7 @@ extension SWIMMessage {
             return isIncarnationRaised ? "\(claim) #\(update.incarnation)" : claim
         }
 
-        // Gossip only carries updates, so its label consists of the claims alone.
+        // Gossip says nothing of its own, so its label consists of the claims alone.
         let parts = message == .gossip ? claims : [name] + claims
         return MessageWords(label: parts.joined(separator: ", "))
     }

@@ -49,7 +49,7 @@ extension SWIMNode {
         guard let current = probe else { return }
 
         // With the "buddy system", a ping to a suspect carries the suspicion in place of the queued
-        // updates, so that the suspect can refute it at once.
+        // updates and values, so that the suspect can refute it at once.
         let entry = current.entry
         let shouldTellSuspect = entry.status != .alive && settings.usesBuddySystem
         let piggyback =

@@ -106,8 +106,8 @@ extension SWIMNode {
     /// The member list as a push/pull carries it: this node, and the nodes about which it has
     /// accepted an update. The omitted nodes have been alive from the start.
     ///
-    /// A dead node that this node has forgotten gets a placeholder. If it were omitted, the peer
-    /// would take it for alive.
+    /// A dead node that this node has forgotten gets a placeholder. If it were omitted, a peer that
+    /// has also forgotten it would bring it back as alive.
     private var memberStates: [MembershipUpdate] {
         let others = memberList.updatedEntries.map { node, entry -> MembershipUpdate in
             let isForgotten = !entry.isKnown

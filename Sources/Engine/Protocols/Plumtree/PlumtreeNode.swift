@@ -1,8 +1,8 @@
 /// A Plumtree node, with one epidemic broadcast tree per origin.
 ///
-/// A tree is identified by its *root*, the origin of its values. For each tree, a node divides its
-/// neighbours into *eager* peers, to which it pushes values, and *lazy* peers, to which it only
-/// announces them (`IHave`). At first all peers are eager, so a tree starts as a flood.
+/// A tree is identified by its *root*, usually the origin of its values. For each tree, a node
+/// divides its neighbours into *eager* peers, to which it pushes values, and *lazy* peers, to which
+/// it only announces them (`IHave`). At first all peers are eager, so a tree starts as a flood.
 ///
 /// Each direction of a link is eager or lazy on its own, and the sender keeps that state. The
 /// receiver changes it with a message:
@@ -14,8 +14,8 @@
 /// announcement each way on every lazy link. Links must be bidirectional. A lost announcement is
 /// not sent again, so recovering from a partition also takes anti-entropy.
 ///
-/// The origins cannot share one tree. Two values that spread at the same time could prune the same
-/// cycle of links in two different places, which would split the tree.
+/// If the origins shared one tree, two values that spread at the same time could prune the same
+/// cycle of links in two different places. That would split the tree until a graft repaired it.
 ///
 /// Leitao, Pereira and Rodrigues, "Epidemic broadcast trees", 2007, without the optimization that
 /// moves a tree to faster links.

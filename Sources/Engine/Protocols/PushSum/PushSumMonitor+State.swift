@@ -48,8 +48,8 @@ extension PushSumMonitor {
         var headline = ProtocolState.Headline(
             "largest error in round \(round)", error, "%", notes: [note])
 
-        // A headline's captions replace the map's caption on a small screen. A caption of success
-        // or warning already states the result, so it stays.
+        // A headline's captions replace the map's caption if no statistics pane is shown. A caption
+        // of success or warning already states the result, so it stays.
         let captionStatesResult = mapCaption.tone != .neutral
         if captionStatesResult { return headline }
 
