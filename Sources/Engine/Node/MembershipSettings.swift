@@ -28,7 +28,7 @@ package struct MembershipSettings: Hashable, Sendable {
     /// once. This is Lifeguard's buddy system, which memberlist always uses.
     package var usesBuddySystem = true
     /// True if the detector's timer keeps running at a paused node, as on an overloaded machine.
-    /// The node neither sends nor receives meanwhile, so it suspects others when it resumes.
+    /// The node neither sends nor receives meanwhile, so it may suspect others when it resumes.
     package var timersRunWhilePaused = false
     /// The time for which a dead node still gets gossip, and after which it is forgotten
     /// (`GossipToTheDeadTime`).

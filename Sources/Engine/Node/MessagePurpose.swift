@@ -52,8 +52,8 @@ extension Message.Content {
     /// Returns the purpose that `rule` declares for the message's verb, or else the purpose that
     /// its kind implies.
     ///
-    /// A message may have been sent before the cluster switched to `rule`. So a verb that `rule`
-    /// does not declare is looked up in all built-in rules.
+    /// A message may have been sent before the cluster switched to `rule`. So a built-in verb that
+    /// `rule` does not declare is looked up in all built-in rules.
     package func purpose(under rule: DisseminationRule? = nil) -> MessagePurpose {
         guard kind != .dissemination else { return .dissemination }
 

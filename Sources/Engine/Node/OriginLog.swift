@@ -16,7 +16,7 @@ struct OriginLog: Sendable {
     private var nextNumber: Int?
 
     /// The values of broadcasts with consecutive sequence numbers. A dictionary from numbers to
-    /// values would take ten times the memory.
+    /// values would take several times the memory.
     private struct Segment: Sendable {
         /// The sequence number of `values[0]`.
         let start: Int

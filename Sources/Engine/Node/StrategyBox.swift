@@ -4,7 +4,7 @@
 /// optional box takes one word in each node, where an `any DisseminationStrategy` would take five.
 ///
 /// The box forwards each mutating method to the strategy. A property wrapper would need less code,
-/// but its accessors allocate on each call, which slows a run by 6 to 19 %.
+/// but its accessors allocate on each call.
 struct StrategyBox: Sendable {
     /// Exactly one element. The array provides the heap storage and the copying on write.
     private var storage: [any DisseminationStrategy]

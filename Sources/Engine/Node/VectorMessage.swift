@@ -5,8 +5,8 @@
 enum VectorMessage: Hashable, Sendable {
     /// Starts an exchange with the sender's vector.
     case compare(VersionVector)
-    /// Carries values that the receiver lacks. `request` is the sender's own vector if the sender
-    /// also wants the values that are missing from it, and otherwise nil.
+    /// Carries any values that the receiver may lack. `request` is the sender's own vector if the
+    /// sender also wants the values that are missing from it, and otherwise nil.
     case tell([SequencedValue], request: VersionVector? = nil)
 
     enum Verb: String {

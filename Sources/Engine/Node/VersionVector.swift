@@ -18,8 +18,8 @@ struct VersionVector: Hashable, Sendable {
 
     /// The runs, sorted by origin and number. Two runs of one origin never touch or overlap.
     ///
-    /// All origins share this array. Every exchange copies a vector, and with an array for each
-    /// origin, each copy would cost an allocation per node.
+    /// All origins share this array. Every exchange decodes a vector, and with an array for each
+    /// origin, that would cost an allocation per origin.
     private(set) var runs: [Run] = []
 
     /// Creates the vector of `entries`.

@@ -74,7 +74,7 @@ package struct Marking: Hashable, Sendable {
     package var scale: Scale?
     /// The meaning of a node without a mark; nil to leave it out of the legend.
     package var unmarkedMeaning: String?
-    /// The sentence below the map; nil to keep the dashboard's own sentence.
+    /// The sentence below the map; nil to leave it to the protocol's headline or the dashboard.
     package var caption: Caption?
 
     /// Returns the mark of `node`; nil if it has none. O(groups).

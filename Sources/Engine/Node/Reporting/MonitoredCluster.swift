@@ -31,8 +31,8 @@ struct MonitoredCluster {
     let messagesInFlight: () -> [Message]
     /// True if results count the nodes that are down like live nodes (`--legacy-convergence`).
     let countsDownNodes: Bool
-    /// The nodes that have restarted, but send nothing until their first input. Empty if nodes keep
-    /// their clients' values on disk, because such nodes start by themselves.
+    /// The nodes that have restarted, but whose code has not started yet. Empty if nodes keep their
+    /// clients' values on disk, because such nodes soon start by themselves.
     let dormantNodes: NodeSet
     /// Returns the groups of live nodes that can still exchange messages under permanent faults,
     /// such as the two sides of a lasting partition. O(links).
@@ -46,8 +46,8 @@ struct MonitoredCluster {
     let inFlightCount: Int
     /// True if the run has a `--time-limit`.
     let hasTimeLimit: Bool
-    /// The nodes that were down until the end of the run, and have restarted only so that clients
-    /// can read their values.
+    /// The nodes that were still down when a run without a recovery period came to its final reads.
+    /// They may have restarted since, but only so that clients can read their values.
     let nodesDownUntilFinalReads: NodeSet
 
     // MARK: For a report
@@ -84,8 +84,8 @@ struct MonitoredCluster {
     /// The word for a node in results: `live node` if any node is down. O(nodes).
     var nodeNoun: String { nodeStates.contains(.down) ? "live node" : "node" }
 
-    /// Returns the newest values that have finished spreading since the last change of settings:
-    /// only one or, under load, enough for a steady mean.
+    /// Returns the newest of the `spreadsSinceSettingsChange` that have finished spreading: at most
+    /// one or, under load, up to 50 for a steadier mean.
     func latestValueOrSampleUnderLoad(where isFinished: @escaping (ValueSpread) -> Bool)
         -> [ValueSpread]
     {
