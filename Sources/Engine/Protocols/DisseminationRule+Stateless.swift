@@ -1,5 +1,5 @@
-/// The rules under which a node only passes new values on. They have no messages or state of their
-/// own, and so need no `DisseminationStrategy`.
+/// Simple rules, under which a node at most passes new values on. They have no messages or state of
+/// their own, and so need no `DisseminationStrategy`.
 ///
 /// In their traits, `routing` says which links values take: those of the scenario's topology, or
 /// links to random nodes. `tuning` lists the values that a search for good settings tries.

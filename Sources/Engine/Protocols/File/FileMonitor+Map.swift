@@ -56,7 +56,7 @@ extension FileMonitor {
 
     // MARK: Colours
 
-    /// Returns all marks that nodes have had so far, in the order in which they first appeared.
+    /// Returns the marks in `history` and `census`, in the order in which they first appear there.
     func marksSeenSoFar(including census: NodeCensus) -> [Unicode.Scalar] {
         var seen: [Unicode.Scalar] = []
         for markCount in (history + [census]).flatMap(\.marks) {

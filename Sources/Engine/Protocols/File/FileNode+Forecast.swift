@@ -11,7 +11,7 @@ extension FileNode {
     /// This builds the event and the context that `handle` would, but from copies, so the node does
     /// not change. A wrong forecast only costs time.
     func expect(_ forecast: NodeForecast) {
-        // If connections have changed, the stored context is out of date, so make no forecast.
+        // If connections have changed, the stored context may be out of date, so make no forecast.
         guard forecast.connectionVersion == connectionVersion else { return }
 
         var held = forecast.held

@@ -6,7 +6,8 @@ import HeapModule
 ///
 /// Round trips to Python are slow, so the simulation sometimes *looks ahead*: a throwaway copy of
 /// it runs without handlers, and only lists the events that are already on their way, such as
-/// messages in flight. The runner computes those in one trip. A wrong forecast only costs time.
+/// messages in flight. The runner can compute many of those in one trip. A wrong forecast only
+/// costs time.
 extension FileNode {
     /// Has the runner handle `event`, and performs the effects. A failure stops the host.
     mutating func handle(_ event: NodeEvent, on host: inout some NodeHost) {
@@ -48,7 +49,7 @@ extension FileNode {
     }
 
     /// Updates the list of peers to which the node has no connection, for the handlers to read.
-    /// Closing a connection causes no `NodeEvent`, or one fault would run a handler at every node.
+    /// Closing a connection causes no `NodeEvent`, so a node sees the change at its next event.
     private mutating func updateConnections(on host: inout some NodeHost) {
         connectionVersion = host.connectionVersion
         var disconnected = NodeSet()

@@ -18,8 +18,8 @@ extension DisseminationRule {
     }
 
     /// The way in which nodes send. They decide themselves when to do so, which means that the
-    /// batching settings have no effect. A node checks a value for the `validationTime` before it
-    /// forwards it, and `silentNodes` receive values but pass none on.
+    /// batching settings have no effect. A node checks a peer's value for the `validationTime`
+    /// before it forwards it, and `silentNodes` pass on only the values of their own clients.
     private static var gossipSubSending: ProtocolTraits.Sending {
         ProtocolTraits.Sending(
             hasMesh: true, decidesWhenToSend: true,

@@ -48,8 +48,6 @@ struct GossipSubNode: DisseminationStrategy {
     /// The heartbeats for which an IDONTWANT holds.
     private static let refusalLifetime = 3
 
-    // The state that most events read comes first, so that it shares a few CPU cache lines.
-
     /// The schedule of the heartbeats; nil before the start.
     private var ticker: Ticker?
     private var heartbeatCount = 0

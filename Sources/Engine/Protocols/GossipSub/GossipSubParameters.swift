@@ -31,7 +31,7 @@ struct GossipSubParameters: Sendable {
     /// The budget for flood publishing, with which a node sends a client's value to neighbours
     /// outside its mesh too, as long as all copies fit into this many bytes. 0 turns that off.
     let floodPublishBytes: Int
-    /// The share of the nodes that pass no values on.
+    /// The share of the nodes that pass on only their own clients' values.
     let silentShare: Double
 
     init(_ rule: DisseminationRule) {
@@ -62,8 +62,8 @@ struct GossipSubParameters: Sendable {
     /// True if heartbeats send IHAVE.
     var gossips: Bool { heartbeatsToGossip > 0 && (minGossipPeerCount > 0 || gossipFactor > 0) }
 
-    /// Returns true if `node` passes no values on. Silent nodes are evenly spaced by their numbers:
-    /// with a share of 25 %, they are n3, n7, n11 and so on.
+    /// Returns true if `node` passes on only its own clients' values. Silent nodes are evenly
+    /// spaced by their numbers: with a share of 25 %, they are n3, n7, n11 and so on.
     func isSilent(_ node: NodeID) -> Bool {
         // The number of silent nodes among the first k is k × share, rounded down. A node is silent
         // if counting it raises that number. The share is in millionths, so that this is exact.

@@ -1,8 +1,8 @@
 /// The peers to which a GossipSub node pushes values, and the rules by which they come and go.
 ///
 /// To graft a peer is to add it, and to prune it is to remove it. A pruned peer gets a back-off: a
-/// time for which it may not be grafted again. Both ends of a link must agree on whether it is in
-/// the mesh, so the messages GRAFT and PRUNE travel on a reliable stream.
+/// time for which it may not be grafted again. Both ends of a link should agree on whether it is in
+/// the mesh, so a simulation sends the messages GRAFT and PRUNE on a reliable stream.
 ///
 /// At each heartbeat, `updateConnections` follows any change of connections. Then `maintain`
 /// restores the mesh to `degree` peers if it has fewer than `lowDegree`, or if it is *full*: it has
@@ -68,7 +68,7 @@ struct Mesh: Sendable {
     /// Returns the peers that are back.
     ///
     /// Here we differ from libp2p, which forgets a disconnected peer. With that rule, the two sides
-    /// of a partition would keep their separate meshes after it has healed, because neither side is
+    /// of a partition would keep their separate meshes after it has healed, as long as no node is
     /// short of peers.
     mutating func updateConnections(on host: inout some NodeHost) -> [NodeID] {
         let isFirstUpdate = connectionVersion == nil
@@ -214,9 +214,9 @@ struct Mesh: Sendable {
 
     // MARK: Requests of peers
 
-    /// Accepts a GRAFT, or refuses it with a PRUNE: during the peer's back-off, or if the mesh is
-    /// full. A full mesh still takes an outbound peer, so that peers which connect to this node
-    /// cannot crowd out those that it has chosen.
+    /// Accepts or ignores a GRAFT, or refuses it with a PRUNE: during the peer's back-off, or if
+    /// the mesh is full. A full mesh still takes an outbound peer, so that peers which connect to
+    /// this node cannot crowd out those to which it has connected.
     mutating func handleGraft(
         from peer: NodeID, _ parameters: GossipSubParameters, on host: inout some NodeHost
     ) {
