@@ -58,7 +58,7 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
         // the 128-bit product is then the whole part, which is in `0..<range`.
         var product = next().multipliedFullWidth(by: range)
 
-        // The 2^64 words do not divide evenly among the results: 2^64 mod `range` words are left
+        // The 2^64 words may not divide evenly among the results: 2^64 mod `range` words are left
         // over, and would make some results likelier. Drawing again whenever the low word is below
         // that threshold rejects exactly the surplus. The threshold is less than `range`, so the
         // outer test nearly always saves the slow division.

@@ -15,7 +15,7 @@ public struct Recording: Sendable {
         case number(Int)
     }
 
-    /// The scenario at the start. Its protocol setting is unused, since real nodes bring their own.
+    /// The scenario at the start. Real nodes ignore its protocol setting, and bring their own.
     public let scenario: Scenario
     /// The names of the nodes and services.
     public let names: NodeNames

@@ -1,14 +1,14 @@
-/// The rounding of latencies on the dashboard. The panes share it, so that the latency shown for
-/// one value agrees with a histogram that contains that value.
+/// The rounding of latencies on the dashboard. Most panes share it, so that the latency shown for
+/// one value usually agrees with a histogram that contains that value.
 ///
 /// The network adds jitter, so six hops of 100 ms may be measured as 603 ms. The screen shows the
 /// *nominal* time, a whole number of hops: 600 ms. A time is rounded only if all hops take equally
 /// long, and the difference is within a tolerance for jitter (`Scenario.timeWithoutJitter`).
 ///
-/// Two kinds of times always stay as measured:
+/// The methods below leave two kinds of times as measured:
 ///
-/// * Those of a run with the cluster and load of a *challenge*, a standard test whose limits on
-///   latency include the jitter.
+/// * Those of a run with the cluster and load of *challenges* 3d and 3e, standard tests whose
+///   limits on latency include the jitter.
 /// * Those of a long path on which the value may have waited, such as for a repair. The tolerance
 ///   grows with each hop, so on a long path it could hide the wait.
 extension ClusterSnapshot {

@@ -47,8 +47,8 @@ struct PushSumNode: DisseminationStrategy {
         return true
     }
 
-    /// Raises the input when the user broadcasts at this node by hand. It adds the number of nodes,
-    /// so that the mean of all inputs rises by 1.
+    /// Raises the input when the user broadcasts at this node by hand after time zero. It adds the
+    /// number of nodes, so that the mean of all inputs rises by 1.
     mutating func handleManualBroadcast() {
         input += Double(nodeCount)
         mass.sum += Double(nodeCount)

@@ -101,10 +101,10 @@ struct PushSumSnapshot {
         eventualEstimate = remaining.weight > 0 ? remaining.estimate : nil
     }
 
-    /// Returns true if the estimates in `part`, a connected group of nodes, will hardly change
-    /// again. Only a *sender*, a node whose mass can still be halved, can change an estimate. So
-    /// it is enough that the senders agree, or that all of them are *dormant*: restarted, and idle
-    /// until a message arrives.
+    /// Returns true if `part`, a connected group of nodes, counts as settled. Only a *sender*, a
+    /// node whose mass can still be halved, can change the estimates of others. So it is enough
+    /// that the senders agree, or that all of them are *dormant*: restarted, and idle until a
+    /// message arrives.
     func isSettled(_ part: [NodeID], of cluster: MonitoredCluster) -> Bool {
         let senders = part.filter { id in
             guard let node = cluster.nodes[id.index].strategy(as: PushSumNode.self) else {

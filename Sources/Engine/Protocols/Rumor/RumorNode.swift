@@ -88,7 +88,7 @@ struct RumorNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
-        // Compute the feedback first, because afterwards the node holds all the values.
+        // A value counts as known only if the node held it when the round began.
         let feedback = values.map { value -> Int in
             let wasKnown = host.holds(value) && !learnedThisRound.contains(value)
             return wasKnown ? 1 : 0

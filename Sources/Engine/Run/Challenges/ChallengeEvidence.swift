@@ -90,7 +90,7 @@ package struct ChallengeEvidence {
         // The machine's delays are weighed against the time for which the clients send operations.
         guard let lateness, let workloadDuration = scenario.workload.timeLimit else { return false }
 
-        // If the links alone take longer than the limit, an idle machine would not have helped.
+        // If the links alone take longer than the limit, an idle machine would hardly have helped.
         if excess.metric == .maxStableLatency, let longestPathTime,
             longestPathTime.inMilliseconds > excess.limit
         {

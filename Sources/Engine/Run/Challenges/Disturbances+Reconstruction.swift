@@ -19,8 +19,8 @@ extension Disturbances {
         })
         self = Experiment(idle).run().disturbances
 
-        // A command for a single message, such as dropping it, counts as a fault too. The idle run
-        // may never send that message, so look for such commands in the script.
+        // Dropping or duplicating a single message counts as a fault too. The idle run may never
+        // send that message, so take any scripted command for a single message as a fault.
         for (_, command) in scenario.scriptedCommands {
             if case .message = command { hasFaults = true }
         }
