@@ -150,9 +150,9 @@ public struct RaceReport: Sendable {
         return wasOnlyCutShort ? nil : side
     }
 
-    /// Returns the side that is significantly better in `metric`; nil if neither is. For the reach,
-    /// higher is better, and for any other metric, lower. A side with a lower reach is never
-    /// better, because it may have saved time and messages merely by leaving nodes out.
+    /// Returns the better side in `metric`; nil if neither is. The `sideWithLowerReach` loses in
+    /// reach, and never wins in another metric, because it may have saved time and messages merely
+    /// by leaving nodes out. In those other metrics, the significantly lower side is better.
     package func betterSide(in metric: Metric) -> Side? {
         if metric == .reachedShare { return sideWithLowerReach?.other }
         guard let lower = comparison(by: metric).lower, lower != sideWithLowerReach else {

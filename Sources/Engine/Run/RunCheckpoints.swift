@@ -1,8 +1,8 @@
 /// The stored states of a run, from which `RunHistory` replays to any other moment.
 ///
-/// A checkpoint is added whenever the run is at least `interval` beyond the last checkpoint. If
-/// they become too many or too large, every other checkpoint is dropped and the interval doubles,
-/// so that the remaining checkpoints still cover the whole run:
+/// `RunHistory.advance` adds a checkpoint once the run is at least `interval` beyond the last one.
+/// If they become too many or too large, every other checkpoint is dropped and the interval
+/// doubles, so that the remaining checkpoints still cover the whole run:
 ///
 ///     interval 1 s   0  1  2  3  4  5  6
 ///     interval 2 s   0     2     4     6     8     10

@@ -27,7 +27,7 @@ extension RunHistory {
     }
 
     /// Like `forgetOldest(keeping:)`, but keeps the events that take about `bytes` of memory. Bytes
-    /// are the better limit, because a node's reply can be twenty times as large as another event.
+    /// are the better limit, because events differ greatly in size: some hold a message's body.
     package mutating func forgetOldest(keepingBytes bytes: Int) {
         guard let count = recording?.newestEventCount(filling: bytes) else { return }
         // Discarding takes a replay, so wait until there is an excess of an eighth.

@@ -1,8 +1,8 @@
 /// Stepping back in a history to the latest event of some kind, such as the arrival of a message.
 ///
-/// A run cannot go backwards, and the history has no list of its events. It has *checkpoints*,
-/// stored states from which the run can be replayed. A step back therefore replays the past to find
-/// the *moment* of the event (its time and its count of events), and then goes to that moment.
+/// A run cannot go backwards, but the history has *checkpoints*, stored states from which the run
+/// can be replayed. A step back replays the past to find the *moment* of the event (its time and
+/// its count of events), and then goes to that moment.
 extension RunHistory {
     /// Goes back to the latest event of the kind `milestone`: the arrival of a message, the sending
     /// of a batch, or any event at all.

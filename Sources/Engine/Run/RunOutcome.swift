@@ -3,7 +3,7 @@
 ///
 /// `isValid` means only "not judged invalid". A run *ends early* if its script stops it before it
 /// can be judged, so such a run is valid. It has still failed if it had a *stopped value*, one that
-/// some node lacks and no node spreads any more:
+/// some live node lacks and no node spreads any more:
 ///
 ///     the run                                  isValid   endsEarly   hasFailed
 ///     passed                                   true      false       false
@@ -17,8 +17,8 @@ public struct RunOutcome: Hashable, Sendable {
     public let seed: UInt64
     /// A hash of the run's trace.
     public let digest: UInt64
-    /// False if the run was judged and did not pass. To pass, every value must reach every node,
-    /// and the checker of the test bench Maelstrom must accept the run.
+    /// False if the run was judged and did not pass, for example because a value did not reach a
+    /// node. `RunReport.isValid` has the conditions.
     public let isValid: Bool
     /// True if the scenario's script ended the run before it could be judged.
     package var endsEarly = false
@@ -107,8 +107,8 @@ public struct RunOutcome: Hashable, Sendable {
         Metric.messagesPerOperation.value(in: self) != nil && latency.value(in: self) != nil
     }
 
-    /// True if the run is valid, measured, and below all of `limits`. That alone does not pass the
-    /// challenge, because the run may be shorter or easier than the challenge requires.
+    /// True if the run was judged valid, is measured, and is below all of `limits`. That alone does
+    /// not pass the challenge, because the run may be shorter or easier than the challenge demands.
     public func isWithin(_ limits: ChallengeLimits) -> Bool {
         isValid && !endsEarly && isMeasured && limits.excesses(in: self).isEmpty
     }

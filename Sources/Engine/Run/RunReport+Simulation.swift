@@ -1,9 +1,9 @@
-/// The results that a report on real nodes lacks, because only a simulation knows them: why values
-/// are missing, what the protocol says of itself, and why the run ended.
+/// The results that only a simulation adds to a report, such as why values are missing, what the
+/// protocol says of itself, and why the run ended.
 ///
 /// A *run until convergence* (`endsAtConvergence`) spreads one value and ends when the gossip does.
 /// Normally only its *live* nodes, those that are not down, must get the value
-/// (`convergesOnLiveNodes`). A *partial* run was stopped by its caller or its script.
+/// (`convergesOnLiveNodes`). A *partial* run was stopped early, for example by its script.
 extension RunReport {
     /// Returns the report with the results that only the simulation of `cluster` knows.
     ///
@@ -107,7 +107,7 @@ extension RunReport {
 }
 
 extension SimulatedCluster {
-    /// The report on the run so far. The cluster must have been created with `isMeasured`.
+    /// The report on the run so far. The cluster must have been created with `isTraceMeasured`.
     var report: RunReport {
         let states = valueStates
         var report = RunReport(

@@ -110,7 +110,7 @@ public struct RunReport: Sendable {
 
     // MARK: The verdict
 
-    /// True if every value reached every judged node, and Maelstrom would accept the run.
+    /// True if every judged node holds every value, and Maelstrom's checker finds no value lost.
     ///
     /// Maelstrom itself may overlook a value that only some nodes lack, because a later read at
     /// another node shows it. A protocol with a goal of its own must also meet it: with push-sum,
