@@ -85,10 +85,9 @@ extension Scenario {
     /// The extra time that the member lists may need to agree again; zero if all listed and
     /// scripted faults are lasting crashes.
     ///
-    /// After any other fault, live nodes may still consider each other dead. They mend that by
+    /// After any other fault, live nodes may still consider each other dead. They can mend that by
     /// swapping their whole lists: in a periodic *exchange* with a live node, or in a *rejoin* with
-    /// a node that they consider dead. The time allows for one exchange and two rejoins, because at
-    /// the first rejoin a node may only learn that the others consider it dead.
+    /// a node that they consider dead. The time is one exchange interval plus two rejoin intervals.
     private var membershipRepairTime: TimeSpan {
         let areLastingCrashes = faults.allSatisfy { scheduled in
             guard case .kill = scheduled.fault else { return false }

@@ -86,9 +86,8 @@ public struct Experiment: Sendable {
             preconditionFailure("an experiment needs a workload with a time limit")
         }
 
-        // The run advances in slices: a thousandth of its length, but at most 100 ms. That is short
-        // enough to call `isWanted` often in a large cluster, and long enough to keep a short run
-        // fast. The extra microsecond keeps the slice from being zero.
+        // The run advances in slices, and calls `isWanted` after each. A slice is a thousandth of
+        // the run, but at most 100 ms. The extra microsecond keeps it from being zero.
         let maxSliceMicroseconds: Int64 = 100_000
         let slice = TimeSpan(microseconds: min(length / 1_000 + 1, maxSliceMicroseconds))
 

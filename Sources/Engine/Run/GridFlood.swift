@@ -11,7 +11,7 @@ public struct GridFlood: Sendable {
 
     private static let millisecondsBetweenValues = 10
     /// The step from one value's origin to the next, modulo the number of nodes. It is a prime, so
-    /// all nodes get their turn unless their number is a multiple of it.
+    /// the origins cycle through all nodes unless their number is a multiple of it.
     private static let originStride = 7_919
 
     private var cluster: SimulatedCluster

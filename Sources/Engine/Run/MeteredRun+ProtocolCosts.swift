@@ -4,8 +4,8 @@ extension MeteredRun {
     struct ProtocolCosts: Sendable {
         /// The steps that a node spends on visiting its peers each time one of its timers fires.
         private(set) var peerStepsPerTimer = 0
-        /// The number of times that a node searches its lists when a timer fires: once per
-        /// neighbour if the protocol keeps a mesh of peers, and otherwise never.
+        /// The searches of a node's lists that are charged when a timer fires: the mean number of
+        /// neighbours if the protocol keeps a mesh of peers, and otherwise 0.
         private(set) var searchesPerTimer = 0
         /// True if the nodes keep version vectors, which have an entry for each origin of values.
         private(set) var usesVectors = false

@@ -18,8 +18,8 @@ package struct SettingChange: Hashable, Sendable {
 
     /// Returns the two scenarios to compare: `present`, and `present` with the change undone.
     ///
-    /// `previousScenario` would be an unfair baseline. Since the change, the user may also have
-    /// changed the load or switched anti-entropy on, and both sides must share that.
+    /// `previousScenario` could be an unfair baseline. Since the change, the user may also have
+    /// changed the load, for example, and both sides must share that.
     package func difference(in present: Scenario) -> ScenarioDifference {
         ScenarioDifference(from: previousScenario, to: present)
     }

@@ -136,8 +136,8 @@ struct ValueRecorder: Sendable {
         // Ignore a value that began before the recording, or whose record has been taken.
         guard let index = index(of: value) else { return }
 
-        // In a stream, many values share a batch, so the few that lead batches would bear all the
-        // cost. There, each value pays for the messages sent until the next value begins.
+        // In a stream, many values may share a batch, and the few that lead batches would bear all
+        // the cost. There, each value pays for the messages sent until the next value begins.
         records[conditions.isStream ? newest : index].cost.messageCount += 1
     }
 

@@ -28,8 +28,8 @@ extension Condition {
     /// It is infinite if a quantity was not measured in every run. For `max <= 500`, a value of 400
     /// gives 0.8, and a value of 750 gives 1.5.
     ///
-    /// It uses the worse end of the left side's 95 % confidence interval, so that favourable seeds
-    /// do not decide the result; with `isOptimistic`, the better end. The relations `=` and `~`
+    /// To guard against favourable seeds, it uses the worse end of the left side's 95 % confidence
+    /// interval, if there is one; with `isOptimistic`, the better end. The relations `=` and `~`
     /// (within a tenth) use the typical value.
     package func limitRatio(
         isOptimistic: Bool = false, estimatedBy estimate: (Quantity) -> MeanEstimate

@@ -8,8 +8,8 @@
 ///         .statistics { Double($0.traffic.sentBytes) })   the formula
 ///
 /// The case of the formula says what `$0` is: a run's `.statistics`, its `.report`, or a `.sample`
-/// of the cluster's state at one moment. A row may also name its `Subject` with `of:`, which tells
-/// a run to collect data that it would otherwise skip.
+/// of the cluster's state at one moment. A row may also name its `Subject` with `of:`. Some
+/// subjects, such as `.detector`, tell a run to collect data that it would otherwise skip.
 ///
 /// A *value* is what a client broadcasts, and a node is *live* unless it has crashed. A *run until
 /// convergence* spreads one value and ends when the gossip does; it is judged by the live nodes.

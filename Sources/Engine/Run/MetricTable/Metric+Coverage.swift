@@ -2,8 +2,8 @@
 /// certain share of the live nodes has a value. That share is the *level*, 90 % or 95 %. For
 /// example, the metric `time-to-90` is the time until 90 % of the live nodes have a value.
 extension Metric {
-    /// The rows of all levels. Files of runs have had them since version 0.11.0, and their order is
-    /// part of the format of those files.
+    /// The rows of all levels. `RunTable` has written them as CSV columns since version 0.11.0, so
+    /// their order is part of that format.
     package static let allCoverageMetrics: [Metric] = Coverage.Level.allCases.flatMap(coverage)
 
     /// Returns the time, the rounds and the messages until `level`.

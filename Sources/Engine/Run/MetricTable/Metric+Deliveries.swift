@@ -43,8 +43,9 @@ extension Metric {
     /// except the clients' newest, whose last copies may still be in flight. A value that has just
     /// begun has caused few duplicates yet, and would pull the mean down.
     ///
-    /// This is for values that begin one at a time. If clients send requests at random times
-    /// (`--rate`), all values count. `of: .valueCosts` makes a run count each value's messages.
+    /// This is for values that begin one at a time. All values count if clients send requests at
+    /// random times (`--rate`), if they have stopped, or if no value has settled yet. `of:
+    /// .valueCosts` makes a run count each value's messages.
     package static let settledDuplicates = Metric(
         "settled-duplicates", .decimal, "duplicates per node", of: .valueCosts,
         "The redundant copies per node and value. Unless requests come at a rate, it leaves out "

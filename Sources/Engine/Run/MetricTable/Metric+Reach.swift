@@ -1,19 +1,19 @@
-// Two rules keep a protocol from meeting a goal merely because its values get to few nodes. A
-// *goal* is a condition, such as `latency <= 500`, for which the user seeks the best settings.
+// Two rules keep a protocol from looking good merely because its values get to few nodes. A *goal*
+// is a condition, such as `latency <= 500`, for which the user seeks the best settings.
 //
 // 1. Most latencies cover only the deliveries that have happened, so a protocol that serves just
 //    the nearest nodes would look fast. A goal therefore judges a failed run by the latency's
 //    *variant with misses*, which counts a missing delivery as infinitely late.
-// 2. Other goals, such as a limit on messages, ignore the *reach*, the share of the nodes that the
+// 2. Some goals, such as a limit on messages, ignore the *reach*, the share of the nodes that the
 //    values get to. If the user has only such goals, the search for the best settings considers
-//    only those with the highest reach.
+//    only those within 1 % of the highest reach.
 
 // MARK: - Rule 1: variants with misses
 
 extension RunOutcome {
     /// Returns the quantity by which a goal on `quantity` judges this run. If the run has failed
-    /// its final checks, for example because a value has missed a node, a latency at the end of the
-    /// run is replaced by its variant with misses. Any other quantity is returned as it is.
+    /// its final checks, for example because a value has missed a node, a quantity at the end of
+    /// the run is replaced by its variant with misses, if it has one.
     package func quantityForGoal(_ quantity: Quantity) -> Quantity {
         let isAtEndOfRun = quantity.instant == nil
         guard !isValid, isAtEndOfRun else { return quantity }
@@ -62,7 +62,7 @@ extension Metric {
 }
 
 extension RunReport {
-    /// Returns true if so many values never reached all nodes that the `quantile` of the
+    /// Returns true if so many values never reached all live nodes that the `quantile` of the
     /// values' latencies falls among them. For the maximum, one such value is enough.
     fileprivate func isNeverComplete(at quantile: Double) -> Bool {
         Metric.timeToAllNodes(quantile).value(in: self) == .infinity
@@ -84,8 +84,8 @@ extension RunReport {
 // MARK: - Rule 2: reach
 
 extension Quantity {
-    /// True if a goal on this quantity takes account of the reach, so that the search for the best
-    /// settings need not keep to those with the highest reach.
+    /// True if a goal on this quantity is assumed to take account of the reach. The search for the
+    /// best settings then does not keep to those with the highest reach.
     package var demandsReachAsGoal: Bool {
         // For example, `unreached` and `reached-share`.
         let measuresReach = Metric.reachMetrics.contains(metric)
@@ -98,7 +98,7 @@ extension Quantity {
 }
 
 extension Metric {
-    /// True if this is a time that needs no variant, because it counts a miss as infinitely late.
+    /// True if this time needs no variant: a value that reaches too few nodes counts as infinite.
     fileprivate var isTimeWithMisses: Bool {
         Self.quantilesAboveMinimum.contains { quantile in
             self == Self.timeToAllNodes(quantile) || self == Self.timeToNearlyAllNodes(quantile)

@@ -103,7 +103,7 @@ package struct Metric: Hashable, Sendable {
         if case .scenario(let value) = formula { value(scenario) } else { nil }
     }
 
-    /// Returns the value since the last change of the run's settings.
+    /// Returns the value in the dashboard's `statistics`, which most changes of settings restart.
     package func value(in statistics: RunFigures) -> Double? {
         if case .statistics(let value) = formula { value(statistics) } else { nil }
     }

@@ -21,8 +21,8 @@ extension Quantity {
     /// Returns the value of this quantity in one run. An expression such as `max / median` is
     /// computed from its operands; any other quantity is its own single operand.
     private func valueForGoal(in run: RunOutcome) -> Double? {
-        // A run whose values miss some nodes must not look fast. In such a run, `quantityForGoal`
-        // replaces a latency with one that counts a missing delivery as infinitely late.
+        // A run whose values miss some nodes must not look fast. So in a failed run,
+        // `quantityForGoal` replaces most latencies with ones that count a miss as infinitely late.
         self.value(from: { operand in run.value(of: run.quantityForGoal(operand)) })
     }
 }

@@ -1,8 +1,8 @@
 /// The data that the dashboard and a report have in common, so that a `Metric` needs only one
 /// formula for both.
 ///
-/// A `RunReport` covers the whole run, and the dashboard's `RunFigures` the part since the last
-/// change of settings. A quantile is given as a `share`: 0.5 for the median, and 1 for the maximum.
+/// A `RunReport` covers the whole run, but most changes of settings restart the dashboard's
+/// `RunFigures`. A quantile is given as a `share`: 0.5 for the median, and 1 for the maximum.
 protocol RunStatistics {
     var traffic: TrafficCounts { get }
     /// The number of nodes, without those that never ran.
