@@ -148,7 +148,7 @@ extension DashboardModel {
     }
 
     /// Returns true if the new topology in `difference` needs a drain. It nearly always does,
-    /// because a flood whose links change midway misses nodes.
+    /// because a flood whose links change midway can miss nodes.
     private func needsDrainForTopology(_ difference: ScenarioDifference) -> Bool {
         // The exception is a user who only adds links during a pause. A drain would move the
         // screen away from the paused moment.

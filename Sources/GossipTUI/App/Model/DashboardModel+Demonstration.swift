@@ -4,9 +4,9 @@ import Formats
 
 /// Broadcasting a value that shows the effect of a command: its *demonstration*.
 ///
-/// A new topology or a cut is only visible when a value spreads through it. So after a command, the
-/// dashboard broadcasts an *extra value* at a telling origin. It then *releases* the value that the
-/// map shows: the map stops following it, and at the next update turns to the demonstration.
+/// The effect of a new topology or a cut shows when a value spreads. So after such a command, the
+/// dashboard usually broadcasts an *extra value* at a telling origin. It then *releases* the value
+/// on the map: the map stops following it, and at the next update turns to the demonstration.
 ///
 /// A run that gets a *verdict*, a pass or a fail as in a challenge, accepts no extra values. One of
 /// its clients' values serves as the demonstration.
@@ -92,8 +92,8 @@ extension DashboardModel {
             && spreadsValues && !clusters.isOver
     }
 
-    /// Returns the comparison of the old and the new topology, if the cluster's latest change
-    /// was a new topology; otherwise nil. `snapshot` shows that cluster.
+    /// Returns the comparison of the old and the new topology in the cluster that `snapshot` shows.
+    /// Nil if there is none, for example because the latest change was not a new topology.
     func topologyComparison(at snapshot: ClusterSnapshot) -> TopologyComparison? {
         let detector = ChangeDetector(of: clusters.first, at: snapshot, for: state.run)
         return detector?.latestChange?.topologies

@@ -90,7 +90,7 @@ extension DashboardModel {
     }
 
     /// Ends the pause that playback makes by itself so that a result can be read, unless `action`
-    /// only shows or exports the same moment.
+    /// concerns the views, the display or an output such as an export.
     private mutating func endPauseForReading(at action: Action) {
         switch action {
         case .view, .display, .output: break

@@ -13,7 +13,8 @@ import Text
 ///    *minimal failing run*, if the `shrinker` has reduced a failure to such a small example.
 /// 2. `exitMessage(after:)` gives the command that repeats a simulated run.
 ///
-/// Both describe the user's own run, so they first leave any lesson or other prepared run.
+/// Both describe the user's own run, so they first return to it, if there is one, from a lesson or
+/// another prepared run.
 extension DashboardModel {
     /// Stops real nodes, waits for their results and saves a screenshot in their folder. Returns
     /// lines with their verdict, advice and folder, if there are such nodes, and then the command

@@ -73,7 +73,7 @@ extension DashboardModel {
     /// Moves the selection by `step` rows, upwards if it is negative. Returns a notice, or nil.
     ///
     /// If nothing is selected, it selects the last row. It also does so while the run plays,
-    /// because the diagram has then scrolled away from the old selection.
+    /// because the diagram has then usually scrolled away from the old selection.
     private mutating func moveSelection(by step: Int) -> String? {
         let filter = state.run.messageFilter
         let isPlaying = state.run.clock.playback == .playing
@@ -207,7 +207,7 @@ extension DashboardModel {
                 "\(diagram.countAndTimesText), without \(missing.joined(separator: " and ")) ones."
         }
 
-        // An export may overwrite the files of earlier exports, unless they have been edited since.
+        // The files that this session has exported may be overwritten.
         let export = DiagramExport(
             diagram: diagram, keepsNewest: showsNewest, ownFiles: exportedFiles)
         let receipt = export.write(to: path)

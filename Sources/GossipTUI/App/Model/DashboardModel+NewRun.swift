@@ -71,11 +71,11 @@ extension DashboardModel {
         // A run that ends once its value has spread has no second value to show the new topology.
         if present.endsAtConvergence { return .newRun }
 
-        // A flood whose links change midway misses nodes, but this protocol repairs such losses.
+        // A flood whose links change midway can miss nodes, but this protocol repairs such losses.
         if present.broadcastProtocol.hasFullLossRepair { return .presentRun() }
 
         // Otherwise the values in flight must arrive first. That can fail, so try it on a copy. The
-        // commands will be applied to that copy, so round its time as for any command.
+        // commands may be applied to that copy, so round its time as for any command.
         var trial = clusters
         trial.advanceToRoundedTime(of: state)
         guard let drainedCopy = DrainedClusters(trial) else { return .newRun }

@@ -30,7 +30,7 @@ extension DashboardModel {
     /// 1. The user has asked to run to a waypoint, such as the next delivery: continue towards it.
     /// 2. A pause for reading is under way: wait.
     /// 3. The mode, the kind of screen that is open, wants to skip ahead: run to its waypoint.
-    /// 4. A cut has healed, and nothing moves until anti-entropy repairs the losses: fast-forward.
+    /// 4. In automatic slow motion, values only wait for a repair after a healed cut: fast-forward.
     /// 5. The screen follows paced nodes, which advance the run themselves: measure their speed.
     /// 6. Otherwise, play at the chosen speed.
     ///
@@ -133,8 +133,8 @@ extension DashboardModel {
         return end < sessionEnd ? end : nil
     }
 
-    /// Skips through the wait for a repair, at most to `end`, in steps so short that the repairing
-    /// message is seen from its start.
+    /// Skips through the wait for a repair, at most to `end`, in short steps, so that it stops soon
+    /// after the repair begins.
     private mutating func fastForward(to end: Instant) {
         let deadline = wallClock.now + Self.simulationBudget
         repeat {
