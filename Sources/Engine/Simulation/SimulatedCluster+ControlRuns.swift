@@ -29,8 +29,8 @@ extension SimulatedCluster {
     }
 
     /// Gives each running node the random numbers and the batch timing of the same node in `twin`,
-    /// the run with the new settings. This is called right after the change. Otherwise chance, such
-    /// as a lucky choice of gossip peers, could decide which of the two runs looks better.
+    /// the run with the new settings. This is called right after the change, so that chance, such
+    /// as a lucky choice of gossip peers, has less influence on which run looks better.
     mutating func synchronizeNodes(with twin: SimulatedCluster) {
         for node in twin.nodes.all where !simulation.outages.isPausedOrDown(node.id) {
             simulation.actingNode = node.id

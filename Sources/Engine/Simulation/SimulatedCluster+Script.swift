@@ -3,8 +3,8 @@
 ///
 /// `step` calls `followScript` whenever the run reaches `nextCommandTime`.
 extension SimulatedCluster {
-    /// The course of the script so far. A command to drop, delay or duplicate a message is listed
-    /// as unused until such a message comes.
+    /// The course of the script so far. A command that still waits for a message to drop, delay or
+    /// duplicate is listed as unused.
     var scriptResult: ScriptResult {
         var result = scriptProgress
         result.unusedCommands = simulation.pendingMessageCommands

@@ -28,8 +28,8 @@ extension Simulation {
         // The messages and timers with which the receiver reacts are attributed to the acting node.
         makeActingNode(receiver, of: &nodes)
 
-        // Nearly all messages carry a single value, which `message` holds itself. Any other content
-        // must be taken out of `messageStore`.
+        // `message` itself holds a single new value, as in a flood. Any other content must be taken
+        // out of `messageStore`.
         if let value = message.content.value {
             recordDelivery(of: value, in: message)
             nodes.receive(

@@ -68,8 +68,8 @@ extension Simulation {
         record(.changed(change))
 
         if currentScenario.overlay != previousOverlay {
-            // The messages of a flood travel in a `RelayBatch`, which keeps the links with which it
-            // began. Close it, so that later messages take the new links.
+            // The messages of a flood may travel in a `RelayBatch`, which keeps the links with
+            // which it began. Close it, so that later messages take the new links.
             relayBatches.close()
             buildLinks()
         }
@@ -121,8 +121,8 @@ extension Simulation {
         }
     }
 
-    /// Tells `node` the current protocol. It need not be told a new topology, because it gets its
-    /// neighbours from the simulation.
+    /// Tells `node` the current protocol. This is also called after a change of topology, and the
+    /// node then gets its new neighbours from the simulation.
     mutating func notifyOfProtocol(_ node: NodeID, of nodes: inout some ClusterNodes) {
         // The node may react with messages and timers, which are attributed to the acting node.
         makeActingNode(node, of: &nodes)

@@ -5,7 +5,7 @@
 /// to end.
 extension Simulation {
     /// Returns the ending of a run whose value can get no further because of faults; nil if the
-    /// value may still reach another node, or has reached all live nodes.
+    /// test does not apply, or if the value may still spread or has reached all live nodes.
     ///
     /// The value has died out if no node holds it. The ending is `.unreachable` if its holders
     /// cannot pass it on. The numbered steps are the ways in which the value may still spread.

@@ -95,7 +95,7 @@ extension Simulation {
         let content = messageStore.content(message.content)
         record(.duplicated(Message(message, content)))
 
-        // Delivering or dropping a message frees its stored content, so each copy needs its own.
+        // Delivering or dropping a message releases its stored content, so insert it for each copy.
         var duplicate = message
         duplicate.content = messageStore.insert(content)
         admit(message, due: due + impairment.delay)

@@ -1,8 +1,8 @@
 /// The event loop: `start` queues the first events, and each `step` handles the earliest.
 ///
-/// A flood sends many messages that all arrive at the same instant. To keep the queue short, they
-/// share one entry, a `RelayBatch`. This is purely an optimization: the nodes still get the
-/// messages one by one.
+/// On an ideal network with a constant latency, many messages of a flood arrive at the same
+/// instant. To keep the queue short, they can share one entry, a `RelayBatch`. This is purely an
+/// optimization: the result is the same as with one entry for each message.
 extension Simulation {
     /// Starts the nodes, and schedules everything that the scenario determines in advance.
     mutating func start(_ nodes: inout some ClusterNodes) {

@@ -33,7 +33,7 @@ extension Simulation {
             endFaults(&nodes) { $0.cause == .schedule(number) }
         case .nemesisTurn(let timeline):
             // When the user replaces the nemesis, the old timelines stay at the front of
-            // `nemesisTimelines`. Their turns cannot be taken out of the queue, so ignore them.
+            // `nemesisTimelines`. Their turns stay in the queue, so ignore them.
             let isRetired = timeline < retiredTimelineCount
             if !isRetired { takeTurn(on: timeline, &nodes) }
         }
@@ -102,7 +102,7 @@ extension Simulation {
         connectionVersion += 1
 
         // A cut closes the standing connections of a protocol with a mesh, such as GossipSub. A
-        // node checks them only now and then, so the history keeps each cut that is replaced.
+        // node checks them only now and then, so the history keeps the latest past cuts.
         if currentScenario.broadcastProtocol.traits.sending.hasMesh {
             connectionHistory.recordEnd(of: oldCut, at: connectionVersion)
         }

@@ -116,7 +116,7 @@ extension Simulation {
             if inboxes[receiver.index].withdraw(message) { return }
         }
 
-        // 3. Otherwise, it is in the event queue.
+        // 3. Otherwise, it is in the event queue, or in the relay batch that is arriving.
         removeFirstEvent { event, instant in event == .arrival(message) && instant == due }
     }
 
@@ -124,7 +124,7 @@ extension Simulation {
     /// events move to a new queue, in their order. A relay batch, which is one event for many
     /// messages of a flood, is replaced by its messages, so that each of them can match.
     private mutating func removeFirstEvent(where isMatch: (PendingEvent, Instant) -> Bool) {
-        // The newest batch is still open for further messages. Its event is about to leave the
+        // The newest batch may still be open for further messages. Its event is about to leave the
         // queue, so close it: later messages must begin a new batch.
         relayBatches.close()
         var oldQueue = queue

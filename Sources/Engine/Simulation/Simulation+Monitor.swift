@@ -59,8 +59,9 @@ extension Simulation {
 
     /// Returns the cluster as a monitor sees it.
     func monitoredCluster(_ nodes: some ClusterNodes) -> MonitoredCluster {
-        // A restarted node is *dormant* until a first input starts its code. *Durable* nodes keep
-        // their values on disk and soon start by themselves, so none is reported as dormant.
+        // A restarted node is *dormant* until its code starts, for example at its first input.
+        // *Durable* nodes keep their values on disk and soon start by themselves, so none is
+        // reported as dormant.
         let areNodesDurable = !durableStores.isEmpty
         let reportedDormantNodes = areNodesDurable ? NodeSet() : dormantNodes
 

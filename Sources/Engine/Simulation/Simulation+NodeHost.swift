@@ -64,8 +64,9 @@ extension Simulation: NodeHost {
             && !network.isCut(from: node, to: actingNode)
     }
 
-    /// Returns true if the connection to `node` has closed since `connectionVersion` was `version`.
-    /// That counter rises when links or the states of nodes change.
+    /// Returns true if a crash of `node` or a past cut has closed the connection since
+    /// `connectionVersion` was `version`. That counter rises when links or the states of nodes
+    /// change. A cut that is still in force shows in `isConnected`.
     func hasLostConnection(to node: NodeID, since version: Int) -> Bool {
         connectionHistory.hasClosed(from: actingNode, to: node, since: version)
     }

@@ -2,8 +2,8 @@
 /// faults and clients serve both `SimulatedNodes` and real programs.
 ///
 /// The simulation passes itself as the `host`, through which a node sends messages and sets timers.
-/// A simulated node does so during the call. For real nodes, `RemoteNodes` only notes the input,
-/// and their outputs reach the simulation later.
+/// A simulated node does so during the call. For real nodes, `RemoteNodes` collects the input, and
+/// their outputs reach the simulation later.
 protocol ClusterNodes: Sendable {
     /// Starts `node`.
     mutating func start(_ node: NodeID, at now: Instant, on host: inout some NodeHost)
