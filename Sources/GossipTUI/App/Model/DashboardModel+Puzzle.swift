@@ -5,8 +5,8 @@ import Lessons
 /// Playing a puzzle of a lesson.
 ///
 /// In a puzzle, a key that would change the running cluster is a *move* instead. The moves so far
-/// make an `Attempt`. Every move starts the run again, and the new attempt is graded at once. An
-/// attempt's `line` is its moves as text, separated by commas, which is how it is saved.
+/// make an `Attempt`. Each new attempt is graded at once, and starts the run again. An attempt's
+/// `line` is its moves as text, separated by commas, which is how it is saved.
 extension DashboardModel {
     /// Turns the current attempt into the next attempt. Throws if the puzzle forbids the move.
     private typealias Move = @Sendable (Puzzle, Attempt) throws -> Attempt

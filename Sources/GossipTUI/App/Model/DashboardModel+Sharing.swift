@@ -48,7 +48,7 @@ extension DashboardModel {
             cast: recentScreens.cast, ownFiles: exportedFiles)
         let receipt = path.map(exports.write) ?? exports.writeAll()
 
-        // A later export may overwrite these files, unless they have been edited since.
+        // Note these versions of the files, which a later export may overwrite.
         exportedFiles.formUnion(receipt.versions)
         return Notice(receipt.notice)
     }

@@ -6,7 +6,7 @@ import Lessons
 ///
 /// Such a *step* may take several frames, because each frame spends only a budget of wall time on
 /// it. A simulated cluster is simulated. For *real nodes*, which are programs under test, the step
-/// moves through the recording of their events.
+/// moves through the recording of their events, and may make them run on at its end.
 extension DashboardModel {
     /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
     /// Returns a notice if the step has ended without the event that it waited for.

@@ -56,8 +56,8 @@ extension DashboardModel {
 }
 
 extension Scenario {
-    /// Returns the change that turns this scenario into `target`, which differs in at most one
-    /// setting. Returns nil if the two are equal, or if that would need a restart.
+    /// Returns the change that leads back to `target`, the scenario before a single change. Returns
+    /// nil if the two are equal, or if `liveChanges` cannot express their difference.
     fileprivate func change(toReach target: Scenario) -> LiveChange? {
         target.liveChanges(from: self)?.first
     }

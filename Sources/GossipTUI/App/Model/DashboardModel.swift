@@ -28,8 +28,8 @@ struct DashboardModel: Sendable {
         let copiedText: String?
         /// True if a key asked the program to end.
         let hasQuit: Bool
-        /// The scenario and the commands so far, if the run uses a protocol file; otherwise nil. If
-        /// the user's code in that file never returns, the main loop can still print them on exit.
+        /// The scenario and the commands so far; nil unless the user's own run is shown and has a
+        /// protocol file. If that file's code never returns, the main loop can print them on exit.
         let protocolFileSession: Session?
     }
 

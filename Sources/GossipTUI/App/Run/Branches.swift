@@ -23,9 +23,9 @@ struct Branches: Sendable {
 
     /// The run before the latest rewrite; nil if there is none.
     @Indirect var replaced: ReplacedRun?
-    /// All commands of a run that a mistake in its protocol file has cut short; nil if there was no
-    /// such mistake. The history ends at the mistake, so the next replay takes its commands from
-    /// here.
+    /// All commands of a replay or a loaded session that a mistake in the protocol file has cut
+    /// short. The history ends at the mistake, so the next replay takes its commands from here. Nil
+    /// if there was no such mistake, or after a new command.
     var commandsOfFailedRun: PortableCommands?
 
     /// Prepares for a command at the moment that `history` shows. In the past, that command will

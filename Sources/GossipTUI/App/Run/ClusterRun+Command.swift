@@ -24,8 +24,9 @@ struct SharedCommand {
 
 /// The shell command that repeats a run, which the user can send to someone else.
 ///
-/// If possible, the command's options describe the whole run. Otherwise, the session (the scenario
-/// and its timed commands) is saved to a file, and the command opens that file.
+/// If they can do so briefly, the command's options describe the whole run. Otherwise, the command
+/// opens a file with the session (the scenario and its timed commands), or the results folder of
+/// programs under test.
 extension ClusterRun {
     /// The length of the longest command that still fits into a chat message. The command for the
     /// example in the README needs over 300 characters.

@@ -10,7 +10,7 @@ import Lessons
 /// A *protocol file* is a protocol written in Python, whose mistakes can stop the run. When the
 /// user saves a new version of that file, the run is replayed with it.
 struct ClusterRun: Sendable {
-    /// Everything recorded so far. `history.run` is the cluster's state at the moment shown.
+    /// The recorded run. `history.run` is the cluster's state at the moment shown.
     var history: RunHistory
     /// The real nodes, which are programs under test; nil for a simulated cluster.
     @Indirect var realCluster: RealCluster?
@@ -195,6 +195,6 @@ struct ClusterRun: Sendable {
         comparisonRunner.switchProtocolFile(file)
     }
 
-    /// Discards the run that a change in the past has replaced, so that the charts stop showing it.
+    /// Removes from the charts the run that a replay or a change in the past has replaced.
     mutating func discardEarlierRun() { branches.replaced = nil }
 }

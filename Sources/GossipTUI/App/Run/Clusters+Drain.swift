@@ -25,7 +25,7 @@ extension Clusters {
         static let withoutCommands = DrainResult()
     }
 
-    /// The most steps for draining a cluster. More would take too long for a key press.
+    /// The most steps to wait for spreading values. It limits the delay after a key press.
     private static let maxDrainSteps = 400
     /// The largest cluster that is drained, for the same reason.
     private static let maxDrainedNodeCount = 2_000
