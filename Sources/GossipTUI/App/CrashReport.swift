@@ -6,7 +6,7 @@ import Formats
 ///
 /// The main loop records each event here, and hands the new `text` to the crash handler in advance.
 /// An input gets the simulated time in brackets, unless it came shortly after the last such time.
-/// So `[time] t b` means that the user pressed `t` at that time, and `b` right afterwards.
+/// So `[time] t b` means `t` at that time, and then `b` before the clock had moved much further.
 struct CrashReport {
     /// The bytes of input that are kept. The whole text must fit into the crash handler's buffer.
     private static let maxInputLength = 8_000

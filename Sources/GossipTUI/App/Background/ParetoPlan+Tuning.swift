@@ -141,16 +141,16 @@ extension ParetoPlan {
             scenario.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults
         guard gossipsLikeMemberlist else { return defaultPeriod }
 
-        // Memberlist's nodes keep sending even when idle, which is costly to simulate. A short
-        // period is enough, because its gossip spreads a value within a few rounds or not at all.
+        // Memberlist's probes go on even when idle, which is costly to simulate. A short period is
+        // enough for its gossip, which spreads a value within a few rounds or not at all.
         let roundCount = 15.0
         let margin = TimeSpan.seconds(3)
         let millisecondsForRounds = Int64(roundCount * 1_000 * interval.inSeconds)
         return min(defaultPeriod, margin + .milliseconds(millisecondsForRounds))
     }
 
-    /// Returns the interval at which a node passes values on; zero if it does so at once. Values
-    /// travel in batches or, if the dissemination rule sends nothing, by anti-entropy.
+    /// Returns the interval that is set for passing values on; zero if there is none. It is that of
+    /// the batches or, if the dissemination rule sends nothing, that of anti-entropy.
     private static func sendingInterval(of broadcastProtocol: BroadcastProtocol) -> TimeSpan {
         if broadcastProtocol.rule.sendsNothing, let antiEntropy = broadcastProtocol.antiEntropy {
             return antiEntropy.interval
@@ -159,7 +159,7 @@ extension ParetoPlan {
     }
 
     /// Returns the time for which the clients send requests: enough for a sample of values and for
-    /// several sending intervals. Slow settings send few messages, so their runs can be longer.
+    /// several sending intervals, but at most `maxSeconds`.
     private static func timeLimit(for scenario: Scenario, sendingEvery interval: TimeSpan)
         -> TimeSpan
     {

@@ -92,7 +92,7 @@ extension ChangeDetector {
         if settingChange.start > partitionStart { return true }
 
         // Commands share one time while the clock is paused, so their order matters too. If none
-        // has started a fault since the setting, then the `partition` command came before it.
+        // has started a fault since the setting, then any `partition` command came before it.
         return !commandSummary.hasFaultSinceSetting
     }
 }

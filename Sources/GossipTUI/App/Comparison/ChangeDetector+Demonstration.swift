@@ -9,12 +9,12 @@ import Formats
 /// The map follows the latest of these broadcasts. If there is none, it follows another value:
 ///
 ///     change          value if there is no broadcast
-///     topology        the clients' next value at the node from which spreading is slowest
+///     topology        the clients' next value at the slowest origin of the worse topology
 ///     healing         a value from before the healing, which is now being repaired
 ///     anything else   the clients' next value
 ///
 /// A demonstration's `start` is the time of its command: the broadcast, or else the change. If it
-/// has a `readingTime`, playback pauses for that long once the value has spread.
+/// has a `readingTime`, playback may pause for that long once the value has spread.
 extension ChangeDetector {
     /// Returns the demonstration of the latest `change` or, if that is nil, of a broadcast alone.
     /// Returns nil if there is nothing to follow.
@@ -90,7 +90,7 @@ extension ChangeDetector {
     // MARK: Finding the value
 
     /// Returns the demonstration of the first value since `start`, from `origin` unless that is
-    /// nil. Its `value` is nil until such a value has begun.
+    /// nil. Its `value` is nil until such a value has begun, and once `start` is too long ago.
     private func demonstrationOfFirstValue(since start: Instant, from origin: NodeID?)
         -> Demonstration
     {

@@ -67,7 +67,7 @@ extension ChangeDetector {
 
     /// Returns the old value with which the map shows the repair.
     ///
-    /// The candidates are the `unrepaired` values, and the slowest value that is already repaired.
+    /// The candidates are the `unrepaired` values, and the record's `slowest` repaired value.
     /// The oldest candidate that began during the partition is chosen, or else the oldest of all.
     private func exampleOfRepair(unrepaired: [ValueID], in record: PartitionRecovery) -> ValueID? {
         var candidates = unrepaired

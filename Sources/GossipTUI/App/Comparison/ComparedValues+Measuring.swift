@@ -58,8 +58,8 @@ extension ComparedValues {
 
     /// Takes the paired values of one `side` of an experiment's `result`.
     ///
-    /// The side's period holds just the compared values, none of which has met a fault. So no value
-    /// of that period is omitted, and no fault is in the way.
+    /// The experiment has already left out the values that met a passing fault, such as a
+    /// partition. So nothing more is omitted here, and no fault counts as blocking.
     init(_ side: ControlledResult.SideResult, of result: ControlledResult) {
         self.init(
             period: side.period, selection: .paired, valueCount: result.values.count,

@@ -4,7 +4,7 @@ import Formats
 
 /// Comparing the values before an event with those since, within one run. `ComparisonRunner` does
 /// that when it has no *control run*, a second simulation of the same values without the change.
-/// Partitions have none, and neither do real nodes or very large clusters.
+/// For example, there is none for a partition, for real nodes, or for a very large cluster.
 ///
 /// The two *sides* of such a comparison are the earlier values (`baseline`) and the later ones
 /// (`changed`). A value is *undisturbed* if no fault has held it up.
@@ -59,7 +59,7 @@ extension WatchedRun {
         // is the same under fast and slow settings.
         guard initialLoad.sendsAtRandomTimes else { return false }
 
-        // Clients send to the nodes in turn, so fewer values than nodes leave out some origins.
+        // With fewer values than nodes, the sample would leave out some origins.
         let finishedValueCount = side.valueCount - side.backlog.spreadingValueCount
         return finishedValueCount >= side.scenario.nodeCount
     }

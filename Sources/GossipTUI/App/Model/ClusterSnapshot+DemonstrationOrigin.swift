@@ -19,7 +19,8 @@ extension ClusterSnapshot {
     // MARK: After an edit of links
 
     /// Returns the running node whose eccentricity, the number of hops to its farthest node, has
-    /// changed most since `previous`. In a tie, a node whose own neighbours have changed wins.
+    /// changed most since `previous`. In a tie, a node whose own neighbours have changed wins. In a
+    /// large cluster, that alone decides.
     /// Returns nil if no link was edited, or if the nodes ignore links.
     func nodeMostAffected(byEditOf previous: ClusterSnapshot) -> NodeID? {
         let isEditOfLinks =
