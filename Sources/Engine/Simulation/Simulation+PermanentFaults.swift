@@ -41,7 +41,7 @@ extension Simulation {
     }
 
     /// Returns the nodes that the faults at time zero make unfit as the *origin*, the node at which
-    /// a client broadcasts the run's value. Even a short crash of the origin would lose the value.
+    /// a client broadcasts the run's value. Even a short crash of the origin can lose the value.
     /// A paused origin keeps it and goes on later, so a pause counts only if it is permanent.
     ///
     /// These faults are still in the queue and may choose nodes at random, so a copy of the

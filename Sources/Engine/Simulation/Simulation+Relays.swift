@@ -3,16 +3,16 @@
 ///
 /// There are three ways to send a relay:
 ///
-/// - Separately, if its messages may fare differently: latencies vary, or there is loss, a faulty
-///   link or a bandwidth limit.
+/// - Separately, if its messages may fare differently, for example because latencies vary, or there
+///   is loss, a faulty link or a bandwidth limit.
 /// - Otherwise, on the imitation of Maelstrom's network, straight into each receiver's `Inbox`.
 /// - Otherwise, on an *ideal* network, which has no inboxes, as a part of a `RelayBatch`.
 ///
 /// A batch holds many relays, and is a single event in the queue. There are then fewer events, but
 /// the messages arrive in exactly the same order.
 ///
-/// Nearly every event of a flood is a node receiving and relaying a single value. That path is
-/// therefore written to avoid allocations and reference counting.
+/// Nearly every event of a flood is a node receiving a single value, which it relays if it is new.
+/// That path is therefore written to avoid allocations and reference counting.
 extension Simulation {
     /// Sends `value` from the acting node to all its neighbours except `source`.
     mutating func relay(_ value: ValueID, excluding source: NodeID?) {
@@ -70,7 +70,7 @@ extension Simulation {
 
     // Each sends the `count` messages of a relay, and adds them to `messageCount`.
 
-    /// Sends each message on its own, because latency, loss or faults may differ between them.
+    /// Sends each message on its own, because they may arrive at different times, or not at all.
     @inline(__always)
     private mutating func sendSeparately(_ relay: Relay, _ count: Int) {
         forEachMessage(of: relay) { simulation, message in

@@ -59,7 +59,8 @@ extension Simulation {
 
     /// Returns true if the broadcast of `value` has ended, no message is in flight, and none of the
     /// `live` nodes will send the value in a later round. The run waits for this, because the cost
-    /// of a value includes the messages after the last node has learned it.
+    /// of a value includes the messages after the last node has learned it. Permanent faults
+    /// allow the two exceptions below.
     private func isQuiet(
         about value: ValueID, among live: some Sequence<Int>, of nodes: some ClusterNodes
     ) -> Bool {
@@ -71,8 +72,8 @@ extension Simulation {
         let hasRounds = currentScenario.broadcastProtocol.rule.roundInterval != nil
         guard hasRounds else { return messagesInFlight().messages.isEmpty }
 
-        // A node may stop its rounds only when replies tell it to. Under permanent faults, a node
-        // that can reach no running peer might thus send for ever, so the run does not wait for it.
+        // In some protocols, a node sends until replies tell it to stop. Under permanent faults, a
+        // node that can reach no running peer might send for ever, so the run does not wait for it.
         let areFaultsPermanent = self.areFaultsPermanent
         for index in live where nodes.all[index].hasYetToSendOrResend(value) {
             let isIsolatedForGood = areFaultsPermanent && !canReachPeer(NodeID(index))

@@ -8,8 +8,8 @@
 /// `LiveSimulation` with real programs. This file has the state. The event loop is in
 /// `Simulation+EventLoop.swift`, and the handlers are in the other extensions.
 ///
-/// The network, the workload, the choice of faults and their effects on messages each have their
-/// own random stream, so that changing one does not shift the random numbers of the others.
+/// Parts such as the network, the workload and the choice of faults each have their own random
+/// stream, so that a draw by one does not shift the random numbers of the others.
 ///
 /// There are two kinds of events. A `PendingEvent` waits in `queue`, and counts in `eventCount`
 /// once handled. A `RunEvent` records something that has happened. The sequence of those records,
@@ -40,7 +40,7 @@ struct Simulation: Sendable {
     // MARK: Network
 
     var network: Network
-    /// True if each message travels independently of the others. Otherwise the network imitates
+    /// True if each message is delivered as soon as it is due. Otherwise the network imitates
     /// Maelstrom's, where the messages to a node queue in its `Inbox`.
     let isNetworkIdeal: Bool
     /// True if the nodes are real processes. They reply asynchronously, and take real time to
@@ -110,8 +110,8 @@ struct Simulation: Sendable {
     // MARK: Clients
 
     var clients: Clients
-    /// The time of the next operation. Events cannot be cancelled, so `operate` ignores a queued
-    /// `.operation` with any other time.
+    /// The time of the next operation. Events cannot be cancelled, so `beginDueOperation` ignores a
+    /// queued `.operation` with any other time.
     var nextOperationTime: Instant?
     /// The schedule of values that are sent one at a time; nil if requests come at random times.
     var pacer: ValuePacer?

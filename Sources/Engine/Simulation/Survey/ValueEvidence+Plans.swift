@@ -65,8 +65,8 @@ extension ValueEvidence {
                 if let obstacle = obstacle(towards: receiver) {
                     raise(index, to: .blocked(by: obstacle))
                 } else if plan.skippedPeers.contains(receiver) {
-                    // The plan may or may not still skip this peer when its timer fires. The
-                    // survey therefore reports such a value as unknown, and not as stopped.
+                    // The plan may or may not still skip this peer when its timer fires. Without
+                    // another sign of progress, the survey reports the value as unknown.
                     _ = valuesForSkippedPeers.insert(entries[index].value)
                 } else {
                     // One open way is enough.
