@@ -7,9 +7,9 @@ struct ValuePacer: Sendable {
     private enum Mode {
         /// Each value follows the previous value after this time. There are no bursts.
         case fixedInterval(TimeSpan)
-        /// The pacer waits until the latest value has reached every live node, and then pauses. If
-        /// nodes collect values into batches, it sends a *burst* of several values each time, since
-        /// a single value would leave nothing to batch.
+        /// The pacer waits until the latest value has reached every live node, and then pauses; see
+        /// also `timeout`. If nodes collect values into batches, it sends a *burst* of several
+        /// values each time, since a single value would leave nothing to batch.
         case afterSpread(pause: TimeSpan)
     }
 

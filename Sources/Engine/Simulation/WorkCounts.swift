@@ -1,6 +1,6 @@
 /// The counts of the things in a simulation that can cost much more than an ordinary event.
-/// `MeteredRun` estimates the work of a run from them, so that a limit on work is the same on every
-/// machine.
+/// `MeteredRun` uses such counts to estimate the work of a run, so that a limit on work is the same
+/// on every machine.
 struct WorkCounts: Sendable {
     /// The total length of the lists in all messages: lists of values and, in control messages,
     /// lists of numbers.

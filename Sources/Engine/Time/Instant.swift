@@ -1,5 +1,6 @@
 /// A point in time, in whole microseconds since the start. In a simulation, that is the start of
-/// the run. For a node that runs as a real process, it is the zero of the machine's clock.
+/// the run. Elsewhere it may differ: a node that runs as a real process, for example, counts from
+/// the zero of the machine's clock.
 public struct Instant: Hashable, Comparable, Sendable {
     /// Microseconds since the start.
     public var microseconds: Int64

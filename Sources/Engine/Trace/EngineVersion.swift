@@ -2,7 +2,8 @@
 /// to replay that run, and whether to compare its *digest*, the hash of its events.
 ///
 /// The number increases with a change that would give a stored run other events or another digest,
-/// such as a new meaning of a protocol's options. A bug fix in one protocol does not count.
+/// unless the earlier behaviour is kept as a `LegacyModel`. A bug fix in one protocol does not
+/// count.
 ///
 ///     engine   first release   change from the engine before
 ///     1        0.4.0

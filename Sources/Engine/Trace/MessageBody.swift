@@ -1,4 +1,4 @@
-/// The JSON body of a message that a real node (a program under test) has sent, such as
+/// The JSON body of a message that a real node (a program under test) has sent or received, such as
 /// `{"type":"broadcast","message":7}`. It is kept so that a user can inspect the message.
 package struct MessageBody: Hashable, Sendable {
     /// The maximum number of bytes that are kept. The whole body is in the run's log.
@@ -27,7 +27,7 @@ package struct MessageBody: Hashable, Sendable {
     /// The value of the body's field `type`, such as `broadcast`; nil if it is missing or not a
     /// string. Escape sequences are not decoded.
     ///
-    /// The bytes are scanned and not parsed, so this also works for a truncated body.
+    /// The bytes are scanned and not parsed, so a truncated body works too, if it includes `type`.
     package var type: String? {
         // The bytes before the value: "type":" with no spaces, since the text is compact.
         let typePrefix = Array(#""type":""#.utf8)

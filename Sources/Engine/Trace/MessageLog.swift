@@ -5,7 +5,7 @@
 /// learns from it.
 ///
 /// There are two kinds of numbers. A *message number* counts the messages between nodes. An *event
-/// number* counts all events, so it also orders the clients' requests and replies among those
+/// number* usually counts all events, and also orders the clients' requests and replies among those
 /// messages. Queries that return both sorts of records therefore take event numbers.
 ///
 /// Records are kept in copy-on-write pages, so a checkpoint (a copy of the run) shares most of

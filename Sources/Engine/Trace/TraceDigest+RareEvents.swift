@@ -1,6 +1,6 @@
-/// The hashing of a run's rare events, such as faults and changes of settings. An event passes its
-/// fields to the digest one by one, as it would to the writer of a trace file. The digest *folds*
-/// each field, which means that it mixes it into the hash. The keys are not hashed.
+/// The hashing of a run's rare events, such as faults and changes of settings. Most of them pass
+/// their fields to the digest one by one, as they would to the writer of a trace file. The digest
+/// *folds* each field, which means that it mixes it into the hash. The keys are not hashed.
 ///
 /// Digests are stored in files, so a change to what is folded needs a new `EngineVersion`.
 extension TraceDigest: TraceEventWriter {

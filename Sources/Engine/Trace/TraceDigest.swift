@@ -1,5 +1,6 @@
 /// A running hash of a trace, the sequence of a run's events. The same run has the same digest on
-/// every platform, so a stored digest shows whether a run has been repeated exactly.
+/// every platform, so a stored digest serves to check a replay. It omits some details of the
+/// events.
 ///
 /// To *fold* something is to mix it into the hash, in a way that depends on the order. There are
 /// three ways to hash an event:

@@ -1,6 +1,6 @@
 /// Decides whether the *holders* of a value, the nodes that have it, can pass it to any other node
 /// while the faults stay as they are. A `ValueSurvey` creates it for one moment of a run. It caches
-/// its answers, since many values have the same holders.
+/// its costly answers, since many values have the same holders.
 ///
 /// There are two tests:
 ///
@@ -152,7 +152,7 @@ final class ValueReachability {
             case .push: senderIsHolder
             // The reply carries the peer's values.
             case .pull: !senderIsHolder && canReply
-            // Both carry values, so without a reply this is a push.
+            // Both carry values, so without a reply this is a push, unless it needs TCP.
             case .pushPull: canReply || (senderIsHolder && !needsConnection)
             // The first message only summarizes the sender's values.
             case .pushPullDigest: canReply || (senderIsHolder && fallsBackToPush)

@@ -1,6 +1,6 @@
 /// Decides why each incomplete value has not reached all nodes: it is in flight, waits for a timer,
-/// is blocked by a fault, has died out, and so on (`ValueState`). Snapshots and reports get their
-/// states from here. It is the only place that decides them, and it uses no time-outs.
+/// is blocked by a fault, has died out, and so on (`ValueState`). Snapshots and reports of
+/// simulated runs get their states from here. It uses no time-outs.
 ///
 /// A survey looks at one moment of a run. It first collects evidence from the messages in flight
 /// and from the nodes' *plans*, the values that they will send on a timer. It then weighs that
