@@ -1,6 +1,6 @@
 /// Commands that a cluster gets at fixed times, such as `--do 'kill 30%@0s'`, or the commands of a
-/// stored session of the dashboard. A script is a part of the `Scenario`, so any code that runs a
-/// scenario also follows its script.
+/// stored session of the dashboard. A script is a part of the `Scenario`, and the
+/// `SimulatedCluster` that runs the scenario follows it.
 ///
 /// A script keeps the commands as they were typed, and is the same for every seed. Each run
 /// *resolves* them for itself, in `Scenario.scriptedCommands`:
@@ -34,10 +34,10 @@ package struct Script: Hashable, Sendable {
     /// The time after which the run treats the faults of commands as permanent; nil if it never
     /// does. A run that waits for a value to spread then stops waiting for those faults to end.
     ///
-    /// It is initially the time of the last step, since no later command can heal a fault. It is
-    /// nil for a script with an `end`, such as a stored session of the dashboard: the user could
-    /// have healed a fault at any time, so the session kept waiting, and its replay must do the
-    /// same. `RunFile` also sets nil when it loads a session that kept waiting.
+    /// It is initially the time of the last step, since no later command can heal a fault. A script
+    /// that is created with an `end` starts with nil. A session of the dashboard keeps waiting,
+    /// because the user may heal a fault at any time, and its replay must do the same.
+    /// `Session.replayed` and `RunFile` adjust the value to match the stored run.
     package var faultsPermanentAfter: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {

@@ -11,8 +11,8 @@ extension Workload {
         case interval(TimeSpan)
     }
 
-    /// The longest interval that counts as rapid. At the default latency, a value takes several
-    /// hops of 100 ms, so it is still spreading when the next value begins.
+    /// The longest interval that counts as rapid. At the default latency, a hop takes 100 ms, so a
+    /// value that needs more than two hops is still spreading when the next value begins.
     private static let longestRapidInterval = TimeSpan.milliseconds(200)
 
     /// The schedule of the broadcasts; nil for requests at random times.

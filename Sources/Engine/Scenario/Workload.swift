@@ -26,12 +26,13 @@ public struct Workload: Hashable, Sendable {
     /// The pause between a value reaching every node and the next broadcast; nil for requests at
     /// random times.
     ///
-    /// If set, clients broadcast one value at a time and never read. The rate is then ignored,
-    /// except that clients stay silent while it is 0. If the nodes send their values in batches,
-    /// clients send several values at a time to one node, so that there is something to batch.
+    /// If set, clients broadcast one value at a time, and make no reads before the final ones. The
+    /// rate is then ignored, except that clients stay silent while it is 0. If the nodes send their
+    /// values in batches, clients send several values at a time to one node, so that there is
+    /// something to batch.
     package var pauseAfterSpread: TimeSpan?
     /// The time from one broadcast to the next, each at a random running node; nil for requests at
-    /// random times. Clients then never read, and the rate is ignored as with `pauseAfterSpread`.
+    /// random times. Reads and the rate are then treated as with `pauseAfterSpread`.
     package var valueInterval: TimeSpan?
     /// The time before the first operation, in which the protocol can settle.
     package var warmUp = TimeSpan.zero

@@ -5,8 +5,7 @@ import HeapModule
 /// It is a timing wheel (Varghese and Lauck, "Hashed and hierarchical timing wheels", 1987). Time
 /// is divided into numbered buckets of about a millisecond. An event in the next second or so is
 /// simply appended to its bucket, which is sorted only when it becomes the current bucket. The
-/// other events go through heaps. A binary heap for all events is several times slower when many
-/// messages are in flight.
+/// other events go through heaps.
 ///
 /// With c for `currentBucket`, the events are kept as follows:
 ///

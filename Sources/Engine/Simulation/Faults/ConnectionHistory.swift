@@ -2,8 +2,8 @@
 ///
 /// A node that keeps connections to its peers checks them only now and then, so it would miss a
 /// fault that is over by then. It therefore remembers `Simulation.connectionVersion`, a counter
-/// that rises with each change of links or nodes, and later asks what has happened since that
-/// version.
+/// that rises when the topology, the blocked links or the nodes' states change, and later asks what
+/// has happened since that version.
 struct ConnectionHistory: Sendable {
     /// The number of past cuts that are kept. A node misses a cut only if the blocked links change
     /// more often than this between two of its checks.

@@ -2,9 +2,10 @@
 /// most handlers, so this type finds coming events that the `ProtocolRunner` can compute in a
 /// single round trip.
 ///
-/// It is the lookahead of conservative parallel simulation. With a latency of 100 ms, nothing that
-/// a handler sends now can change the events of the next 99 ms. A *prefetch* finds such events and
-/// has them computed. It copies the whole run, so prefetches become rarer while they find few.
+/// It is the lookahead of conservative parallel simulation. With a constant latency of 100 ms,
+/// nothing that a handler sends now arrives in less than 99 ms. A *prefetch* finds the events that
+/// are certain until then, and has them computed. It copies the whole run, so prefetches become
+/// rarer while they find few.
 ///
 /// Two things are counted. The runner computes *calls* of the protocol's handlers.
 /// `Simulation.eventCount` counts events of all kinds, each of which may make any number of calls.
@@ -20,7 +21,7 @@ struct ClusterLookahead: Sendable {
     private(set) var eventCountAtEndOfPrefetch = 0
     /// The number of events to skip after a prefetch that has not paid for its copy of the run.
     private var backoffEventCount = 0
-    /// True if `requestPrefetchIfDue` has returned true, and `prefetch` has not been called since.
+    /// True if the latest `requestPrefetchIfDue` returned true, and no `prefetch` has followed.
     private(set) var isPrefetchPending = false
     /// The number of calls that the next prefetch looks for.
     private var wantedCallCount = 256
@@ -63,8 +64,8 @@ struct ClusterLookahead: Sendable {
             backoffEventCount = min(2 * backoffEventCount + 2, maxBackoffEventCount)
         }
 
-        // The runner stops early if a handler sets a timer or changes links. If it computed all
-        // calls, look twice as far next time; otherwise, about twice as far as it got.
+        // The runner may stop early, for example if a handler sets a timer or changes links. If it
+        // computed all calls, look twice as far next time; otherwise, about twice as far as it got.
         let hasComputedAll = computedCallCount == certain.calls.count
         let baseCallCount =
             hasComputedAll ? wantedCallCount : max(computedCallCount, worthwhileCallCount)
@@ -95,7 +96,8 @@ extension Simulation {
         }
 
         // On Maelstrom's network, messages wait for each other in the inboxes. All nodes must run,
-        // and the network must be unimpaired: no loss, faulty link or bandwidth limit.
+        // and the network must be unimpaired: no loss, faulty link, bandwidth limit or pending
+        // `MessageCommand`.
         guard !outages.areAnyPausedOrDown, let latency = network.unimpairedConstantLatency else {
             return nil
         }

@@ -3,11 +3,11 @@
 /// next request to Python, and keeps the results until the events happen. That saves round trips. A
 /// wrong prediction only costs time, because its result is not used.
 ///
-/// It works on the imitation of Maelstrom's network. There, a message enters the `Inbox` of its
-/// receiver as soon as it is sent. An inbox without messages is *idle*. A *busy* inbox has taken
-/// one message, and sleeps until it delivers that message at its `wakeTime`. All other messages
-/// wait meanwhile, even those with a shorter latency. So that node's next message is known,
-/// whatever other nodes do.
+/// It works on the imitation of Maelstrom's network. There, a message normally enters the `Inbox`
+/// of its receiver as soon as it is sent. An inbox without messages is *idle*. A *busy* inbox has
+/// taken one message, and sleeps until it delivers that message at its `wakeTime`. The other
+/// messages in the inbox wait meanwhile, even those with a shorter latency. So that node's next
+/// message is known, unless a `MessageCommand` interferes.
 ///
 /// The methods take the simulation as `inout` only to avoid copying it.
 struct NodeLookahead: Sendable {
@@ -168,8 +168,8 @@ extension Simulation {
         nodes.all[node.index].strategy?.base.expect(forecast)
     }
 
-    /// Returns the message that the inbox of `node` has taken, if delivering it makes exactly one
-    /// call of a Python handler; nil otherwise, and for a client's request.
+    /// Returns the message that the inbox of `node` has taken, if it is of a kind that makes
+    /// exactly one call of a Python handler; nil otherwise, and for a client's request.
     ///
     ///     the message is                            handler calls    announced
     ///     a single value that the node lacks        one              yes
