@@ -64,8 +64,8 @@ public struct SweepReport: Sendable {
 
     // MARK: Trade-offs
 
-    /// The latency by which combinations are compared: the maximum stable latency for the
-    /// challenges, and otherwise the true maximum time until all nodes have a value.
+    /// The default latency by which combinations are compared: the maximum stable latency if the
+    /// limits of 3d and 3e apply, and otherwise the true maximum time until all nodes have a value.
     package var latencyMetric: Metric {
         isChallenge ? .maxStableLatency : .maxLatency
     }

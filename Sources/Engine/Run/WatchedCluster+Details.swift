@@ -3,7 +3,8 @@
 private enum CostStatus {
     /// The value was accepted before the start, or not at all. It is not part of the mean.
     case outOfScope
-    /// It has caused only some of its messages. It is left out, or it would lower the mean.
+    /// It has caused only some of its messages, and would lower the mean. It is left out until the
+    /// run ends.
     case spreading
     /// It has reached all live nodes, and they have had time to send it on. It counts as finished.
     case settled
@@ -24,7 +25,7 @@ private enum CostStatus {
 /// The statistics that the dashboard shows, computed in the same way for simulated and real nodes:
 /// the cost per value, and which nodes hold which values.
 extension WatchedCluster {
-    /// The statistics since the last change of settings, including the cost per value.
+    /// The statistics since the last change of settings or load, including the cost per value.
     var statistics: RunFigures { statistics(valueStates) }
 
     /// Returns the same statistics for a caller that already has the `states` of the values.
@@ -36,8 +37,9 @@ extension WatchedCluster {
 
     // MARK: Cost per value
 
-    /// Returns the cost per value of `traffic`, the messages and broadcasts since `start`. Values
-    /// that are still spreading are left out, because only a part of their messages has been sent.
+    /// Returns the cost per value of `traffic`, the messages and broadcasts since `start`. Until
+    /// the run ends, values that are still spreading are left out, because only a part of their
+    /// messages has been sent.
     func valueCost(of traffic: TrafficCounts, since start: Instant, _ states: ValueStates)
         -> ValueCost?
     {
@@ -45,8 +47,8 @@ extension WatchedCluster {
         // A cut is a fault that blocks links.
         let hasActiveCut = measurements.faults.cuts.last?.period.end == .distantFuture
 
-        // The last nodes to learn a value still forward it with their next batch. So a value has
-        // caused all its messages only if it reached those nodes at least one batch interval ago.
+        // The last nodes to learn a value may still forward it with their next batch. So a value
+        // counts as settled only if it reached those nodes at least one batch interval ago.
         let batchInterval = current.broadcastProtocol.batching.interval ?? .zero
         let oneBatchAgo = now - batchInterval
 

@@ -8,8 +8,8 @@ extension WatchedRun {
     /// Returns the approximate number of bytes that the run does not share with `previous`, an
     /// earlier state of it. O(values + nodes + messages in flight).
     ///
-    /// The constants are measured sizes. The protocol's state counts in full, since most of it
-    /// changes between two checkpoints.
+    /// The constants are measured sizes. The protocol's state counts in full, as if none of it were
+    /// shared.
     func estimatedBytes(notSharedWith previous: WatchedRun) -> Int {
         let measurements = cluster.measurements
         let nodeCount = scenario.nodeCount

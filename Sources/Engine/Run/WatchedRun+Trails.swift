@@ -26,8 +26,8 @@ package struct MessageTrail: Hashable, Sendable {
     /// The number of values that a repair has brought; 0 for any other result.
     package var repairedCount = 0
 
-    /// Returns true if both trails would be drawn as the same line. Each direction between two
-    /// nodes has two lines: one for spreading new values, and one for all other messages.
+    /// Returns true if both trails count as the same line. Each direction between two nodes counts
+    /// as two lines: one for spreading new values, and one for all other messages.
     fileprivate func hasSameLine(as other: MessageTrail) -> Bool {
         source == other.source && destination == other.destination
             && (kind == .dissemination) == (other.kind == .dissemination)
@@ -47,8 +47,8 @@ package struct TrailTimes: Hashable, Sendable {
         self.life = life
     }
 
-    // The next two kinds of trails live longer, because they are rare, and have labels that the
-    // user must be able to read.
+    // The next two kinds of trails live longer, because they may have a caption that the user must
+    // be able to read.
 
     /// The life of the trail of a repair that a cut has blocked.
     var blockedRepairLife: TimeSpan { life * 3 }

@@ -22,7 +22,7 @@ extension WatchedRun {
         var undisturbed = period.completeUndisturbedValues
 
         // Add the incomplete values, but only those since the latest change of settings. An older
-        // one that is still incomplete was spreading during that change.
+        // one was spreading during that change, or a restart has made it incomplete again.
         let valuesSinceChange = cluster.measurements.periods.firstValueOfSettings..<Int.max
         let candidates = period.values.clamped(to: valuesSinceChange)
         let timelyLatencyBuffer = cluster.measurements.timelyLatencyBuffer

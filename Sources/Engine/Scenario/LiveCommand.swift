@@ -1,8 +1,9 @@
 /// A command to a running cluster, as the dashboard and scripts give it.
 ///
 /// It has the cases of the public `ClusterCommand`, which describes them in full. In addition, it
-/// can change to any topology, and can affect a single message. Programs may switch over a public
-/// enum, so `ClusterCommand` cannot get new cases, and the package uses this enum instead.
+/// can change to any topology, set the clients' pace, and affect a single message. Programs may
+/// switch over a public enum, so `ClusterCommand` cannot get new cases, and the package uses this
+/// enum instead.
 package enum LiveCommand: Hashable, Sendable {
     /// Makes a client broadcast a new value at the node.
     case broadcast(at: NodeID)

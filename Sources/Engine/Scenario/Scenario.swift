@@ -75,8 +75,8 @@ public struct Scenario: Hashable, Sendable {
     }
 
     /// True if only the nodes that are live (not crashed) at the end must have the value, as is
-    /// normal in a run that `endsAtConvergence`. In any other run, all nodes restart before the
-    /// final reads.
+    /// normal in a run that `endsAtConvergence`. In any other run, the crashed nodes restart before
+    /// the final reads.
     package var convergesOnLiveNodes: Bool { endsAtConvergence && !workload.hasLegacyConvergence }
 
     /// True if clients send requests. With `--rate 0` they do not, unless the run spreads a single
