@@ -47,7 +47,8 @@ package struct Outcome: Hashable, Sendable {
     }
 
     /// Creates the result so far of a simulated run. An unfinished run reports its progress rather
-    /// than a verdict, unless it has already failed, or its faults or load rule the challenge out.
+    /// than a verdict, unless it has already failed, or its cluster, load or faults rule the
+    /// challenge out.
     init(of snapshot: ClusterSnapshot, in challenge: BroadcastChallenge) {
         let result = challenge.result(of: [ChallengeEvidence(snapshot)])
         let verdict = result.overallVerdict

@@ -43,11 +43,11 @@ struct ModeTraits {
     /// True if a lesson's text explains the picture. Among the consequences:
     ///
     /// * The map follows a value even at a speed that is otherwise too high for that.
-    /// * In a run without values, the map shows the failure detector.
+    /// * In a run without values, the map shows the failure detector, if there is one.
     /// * The panes leave out some details, which the text does not explain.
     var isNarrated = false
     /// True while a lesson's question is unanswered. The picture must not give the answer away, so
-    /// it predicts neither when a value will arrive nor whether it will.
+    /// the map's legend has no times, for example, and its caption names no obstacle.
     var withholdsAnswer = false
     /// The kind of latency that a lesson's question is about; nil if there is none.
     var latencyMeasure: LatencyMeasure?

@@ -38,8 +38,8 @@ extension RaceMode {
         return Speed.all.first { $0.simulatedSpan(of: wallTime) >= simulatedTime } ?? Speed.all.last
     }
 
-    /// Returns true if the latest heat is over, and its winner has not won before. The rest after
-    /// such a heat plays in slow motion, so that the user has time to read the result.
+    /// Returns true if the latest heat has finished in all clusters, and its winner has not won
+    /// before. The rest after such a heat plays in slow motion, to give time to read the result.
     private func isFirstWin(at now: Instant) -> Bool {
         guard let heat = race.course.heats.last, heat.isFinishedInAllClusters,
             let outcome = heat.outcome(at: now), outcome != .tie

@@ -87,8 +87,8 @@ extension RaceMode {
 
     // MARK: The header
 
-    /// Returns "race", and then those phrases of the `first` cluster that hold for all clusters.
-    /// The clients' load is left out, because the race starts the values itself.
+    /// Returns the race's title, and then those phrases of the `first` cluster that hold for all
+    /// clusters. The clients' load is left out, because the race starts the values itself.
     func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in cluster: ClusterState)
         -> [ScenarioPhrase]
     {
@@ -109,9 +109,9 @@ extension RaceMode {
         return title + shared
     }
 
-    /// Returns the length of the rounds, as in "100 ms rounds", if values spread only by
-    /// anti-entropy, the periodic exchange with random peers. Nil if values also spread otherwise,
-    /// or if the clusters have no common length.
+    /// Returns the length of the rounds, as in "100 ms rounds", if the first cluster spreads values
+    /// only by anti-entropy, the periodic exchange with random peers, and all clusters use the same
+    /// synchronous rounds. Nil otherwise.
     private func roundsPhrase(in cluster: ClusterState) -> String? {
         let forwardingRule = cluster.snapshot.scenario.broadcastProtocol.rule
         guard forwardingRule.sendsNothing, let roundLength = cluster.snapshots.commonRoundLength

@@ -63,7 +63,7 @@ extension ShownValue {
             return max(timeByHops, snapshot.scenario.estimatedGossipTime)
         }
 
-        // Double the longest estimate until it covers the time that values have taken so far.
+        // Double the longest estimate until it covers the median time of values that met no fault.
         let medianMeasuredTime = cluster.details.medianFaultFreeLatency
         return ArrivalMap.doubling(estimates.reduce(.zero, max), covering: medianMeasuredTime)
     }

@@ -36,7 +36,7 @@ struct ShownValue {
     // MARK: The values for results
 
     /// The shown value if it has reached every node, or else an earlier value that stands in for
-    /// it; nil if there is neither.
+    /// it; nil if there is neither. Recent values from earlier settings count only if selected.
     var finishedValue: ValueID? {
         guard let value else { return nil }
 

@@ -4,8 +4,8 @@ import Engine
 /// The state of the *spread*, the view that draws the tree along which one value reached the nodes.
 /// It can take the place of the map.
 ///
-/// `SpreadPane` lays the tree out from a forecast of all the value's arrivals, so that the picture
-/// stays steady while the value is still spreading.
+/// `SpreadPane` usually lays the tree out from a forecast of the value's arrivals, so that the
+/// picture stays steady while the value is still spreading.
 struct SpreadState: Hashable {
     /// The arrivals that the shown value will have in one cluster.
     struct Forecast: Hashable {

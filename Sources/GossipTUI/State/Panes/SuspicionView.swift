@@ -30,9 +30,9 @@ struct SuspicionView {
         return 2 * wronglyDoubtedCount > states.count
     }
 
-    /// The node whose list the map shows if the nodes disagree widely, as in a partition; nil
-    /// otherwise. The worst statuses would then say little: in a split brain, for example, every
-    /// node is dead to some other node, so all nodes would be red.
+    /// The node whose list the map shows if a link is cut or the nodes disagree widely; nil
+    /// otherwise. The worst statuses may then say little: in a split brain, for example, every node
+    /// is dead to some other node, so all nodes would be red.
     private var observer: NodeID? {
         guard isSplitBrain || hasCut || isMajorityWronglyDoubted else { return nil }
 
@@ -95,7 +95,7 @@ struct SuspicionView {
 
         if let rumor, !isSplitBrain { return rumor.caption(hasTime: givesResult) }
 
-        // A split brain outlasts the cut, because nodes do not probe those that they think dead.
+        // A split brain can outlast the cut: nodes do not probe those that they think dead.
         if isSplitBrain, !hasCut {
             return StyledText("No cut, but nobody probes the dead.", .fail)
         }
