@@ -3,12 +3,12 @@ import Engine
 
 /// The facts about a run that the panes need beyond its `ClusterSnapshot`.
 ///
-/// `ClusterRun.details(for:)` fetches them for the panes on the screen and for the selection, so a
-/// field may be empty only because nothing shows it. The *shown value* is the value on the map, and
+/// `ClusterRun.details(for:)` fetches most of them, some only for the panes on the screen, so a
+/// field may be empty just because nothing shows it. The *shown value* is the value on the map, and
 /// its *arrivals* record when each node got it, and from where.
 ///
-/// A race or a chapter of a lesson shows several clusters. The clusters after the first are its
-/// *rivals*. A field is about the first cluster unless it says otherwise.
+/// A race shows several clusters, and so may a chapter of a lesson. The clusters after the first
+/// are its *rivals*. A field is about the first cluster unless it says otherwise.
 struct RunDetails: Hashable {
     // MARK: Events and messages
 

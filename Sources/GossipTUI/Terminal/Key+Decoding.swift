@@ -86,8 +86,8 @@ extension Key {
         "[3~": .delete, "[5~": .pageUp, "[6~": .pageDown,
     ]
 
-    /// The sequences that are always decoded here. Terminfo entries disagree about their meaning,
-    /// so `CursesScreen` tells curses to pass them on undecoded.
+    /// The sequences that are always decoded here: `CursesScreen` tells curses to pass them on
+    /// undecoded. Terminfo entries disagree about some of them, such as those of the keypad.
     static let overriddenSequences: [String: Key] = [
         // Left and Right with Alt (3), Control (5) or Meta (9), which move by words.
         "[1;3D": .alt("b"), "[1;5D": .alt("b"), "[1;9D": .alt("b"),

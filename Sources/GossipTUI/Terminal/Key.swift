@@ -69,8 +69,8 @@ extension Key {
         self = .character(Character(scalar))
     }
 
-    /// Returns the key for Control and a letter. Terminals send the same byte for Ctrl-H as for
-    /// Backspace, and for Ctrl-J and Ctrl-M as for Enter, so those are the same keys.
+    /// Returns the key for Control and a letter. The byte of Ctrl-H is read as Backspace, and those
+    /// of Ctrl-J and Ctrl-M as Enter, so those are the same keys.
     private static func control(with letter: Character) -> Key {
         switch letter {
         case "h": .backspace

@@ -27,15 +27,16 @@ extension KeyReader {
         return keys
     }
 
-    /// Returns true if a paste is in progress whose end marker seems to be lost, because `inputs`,
-    /// which follow a `pause`, look typed. Without this test, that paste would swallow all keys.
+    /// Returns true if a paste is in progress whose end marker seems to be lost: the `pause` before
+    /// `inputs` is too long, or they look typed. Without this test, that paste would swallow all
+    /// keys.
     func isPasteAbandoned(before inputs: Inputs, after pause: Duration) -> Bool {
         guard isPasting else { return false }
         if pause > Paste.maxGap { return true }
         guard pause > Paste.typingGap else { return false }
 
-        // Pasted text arrives in large chunks, so a single key after a pause was typed, unless it
-        // is the end marker itself.
+        // Pasted text usually arrives in large chunks, so a single key after a pause counts as
+        // typed, unless it is the end marker itself.
         let isSingleKey = inputs.count == 1 || Self.lengthOfFirstKey(in: inputs) == inputs.count
         return isSingleKey && !inputs.elementsEqual(Paste.endMarker)
     }

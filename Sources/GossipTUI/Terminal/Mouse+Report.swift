@@ -1,8 +1,8 @@
 /// Decoding the mouse reports that a terminal sends, for `KeyReader`.
 ///
-/// They are in the SGR format, which all current terminals support: `Esc [ < button;column;row`,
-/// and then `M` for a press or `m` for a release. Columns and rows count from 1, so
-/// `Esc [<0;12;3M` is a press of the left button in the dashboard's column 11 and row 2.
+/// They are in the SGR format, which most terminals support: `Esc [ < button;column;row`, and then
+/// `M` for a press or `m` for a release. Columns and rows count from 1, so `Esc [<0;12;3M` is a
+/// press of the left button in the dashboard's column 11 and row 2.
 extension Mouse {
     /// The sequences that switch three modes of the terminal on and off: reports of the buttons
     /// (1000), reports of drags (1002), and the SGR format (1006).

@@ -116,7 +116,7 @@ final class Terminal {
 
     /// Puts `text` on the clipboard, if the terminal supports it.
     func copyToClipboard(_ text: String) {
-        // The Linux console does not know the escape sequence for that, and would print it as text.
+        // The Linux console does not support the escape sequence for that.
         if isOpen && Environment.value(of: "TERM") != "linux" { screen.copyToClipboard(text) }
     }
 
@@ -197,8 +197,8 @@ final class Terminal {
         var events: [TerminalEvent] = []
         var hasResumed = false
         var wasResized = false
-        // If Ctrl-Z was pressed twice, the pipe has two SIGTSTP before the SIGCONT that ends the
-        // stop. The second must not stop the program again.
+        // If Ctrl-Z was pressed twice, the pipe may have two SIGTSTP before the SIGCONT that ends
+        // the stop. The second must not stop the program again.
         var awaitsSIGCONT = false
 
         var byte: UInt8 = 0

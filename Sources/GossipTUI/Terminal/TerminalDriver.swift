@@ -5,8 +5,8 @@ import Platform
 enum TerminalDriver {
     /// Switches off two habits of the driver that would interrupt the picture:
     ///
-    /// * On Ctrl-C or Ctrl-Z, it drops all queued input and output. The terminal would get half a
-    ///   frame and keep its colours, and a read would wait for a key that has been dropped.
+    /// * On Ctrl-C or Ctrl-Z, it drops all queued input and output. The terminal could get half a
+    ///   frame and keep its colours, and a read could wait for a key that has been dropped.
     /// * On Ctrl-S, it stops all output (flow control), which would freeze the screen.
     static func keepOutputFlowing(of terminal: Int32) {
         var modes = termios()

@@ -40,11 +40,11 @@ enum TerminalEncoding {
         localeName.contains(".") && !localeName.contains("utf")
     }
 
-    /// True if the program runs inside a terminal multiplexer that would garble UTF-8 output.
+    /// True if the program seems to run inside a terminal multiplexer that would garble UTF-8.
     ///
     /// This is asked only if the user's locale is C or is not installed. With such a locale, GNU
-    /// screen garbles UTF-8. Tmux looks only at the locale's name, and so passes UTF-8 on if that
-    /// name has "utf" in it.
+    /// screen usually garbles UTF-8. Tmux goes by the locale's name, and so passes UTF-8 on if that
+    /// name says UTF-8.
     private static var isInASCIIMultiplexer: Bool {
         // GNU screen sets `STY`.
         let isInScreen = Environment.value(of: "STY") != nil
