@@ -112,8 +112,8 @@ struct PlaybackClock: Hashable {
     // MARK: Steps through an uplink
 
     // Under a bandwidth limit, a node's *uplink* sends the *copies* of a value to its neighbours
-    // one after another. It is busy too briefly to be caught by pausing, so the steps go from copy
-    // to copy:
+    // one after another. It is often busy too briefly to be caught by pausing, so the steps go from
+    // copy to copy:
     //
     //     ── idle ──┤ copy │ copy │ copy ├── idle ──▶ time
     //         uplink.start           uplink.end

@@ -83,7 +83,7 @@ struct Preferences: Hashable {
     }
 
     /// Returns the measure that the histogram shows: that of a lesson's question, or else the
-    /// user's choice, or else the default for the run.
+    /// user's choice, or else the default for the run. A measure that is unavailable is replaced.
     func measure(of cluster: ClusterState, in mode: Mode) -> LatencyMeasure {
         // The summary of a partition is about deliveries to single nodes, so they are its default.
         let isAboutPartition = cluster.comparison?.change.isCutOrHealing ?? false

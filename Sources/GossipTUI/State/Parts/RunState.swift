@@ -58,8 +58,8 @@ struct RunState: Hashable {
         return !isValueMoving
     }
 
-    /// The speed at which *real nodes*, which are programs and not simulated, must run, in
-    /// thousandths of real time.
+    /// The speed at which *real nodes*, which are programs and not simulated, are asked to run, in
+    /// thousandths of real time. Nodes that can only run in real time ignore it.
     ///
     /// It is 0 while the screen shows the past or time stands still. It is nil while playback heads
     /// for the end of a step or a jump; the caller then sets no speed.

@@ -42,7 +42,7 @@ extension Selection {
                 return
             }
 
-            // Only a new demonstration replaces another value, or it would keep undoing step 4.
+            // Otherwise it replaces another value only when new, or it would keep undoing step 4.
             let mayReplaceFocus = focus == nil || demonstration != previous
             let isRecent = Self.isRecent(
                 demonstration, acceptedAt: spread.acceptedAt, now: cluster.snapshot.now)

@@ -26,8 +26,8 @@ struct Selection: Hashable {
 
     /// The selected node, on which the keys for broadcasting, killing and pausing act.
     var node: NodeID
-    /// True if pictures highlight `node`. They do so once the user has selected a node or acted on
-    /// it.
+    /// True if pictures highlight `node`, for example after the user has selected a node or acted
+    /// on it.
     var isNodeHighlighted = false
     /// The value that the dashboard has chosen for the map; nil for none.
     var focus: ValueID?

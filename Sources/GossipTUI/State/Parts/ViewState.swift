@@ -38,7 +38,7 @@ struct ViewState: Hashable {
         return next
     }
 
-    /// The open view. Setting it also ends the zoom, so that all panes of the view are shown.
+    /// The open view. Setting it also ends the zoom.
     var current: ViewKind {
         get { mainPane.view }
         set {

@@ -4,8 +4,9 @@ import Engine
 /// broadcast since.
 ///
 /// A new topology or a cut is visible only when a value spreads through it. So the dashboard
-/// broadcasts a value after such a command, and the map follows that value. `ChangeDetector` finds
-/// the demonstration in the history, and `Pacing` pauses playback when its picture is finished.
+/// usually broadcasts a value after such a command, and the map follows that value.
+/// `ChangeDetector` finds the demonstration in the history, and `Pacing` may pause playback when
+/// its picture is finished.
 struct Demonstration: Hashable {
     /// The wall time for which playback pauses on the finished picture after a new topology.
     static let floodReadingTime = TimeSpan.seconds(6)

@@ -3,10 +3,10 @@ import Engine
 
 /// The two exceptions to the playback speed. They change only the wall time, and never the run.
 ///
-/// - Playback *pauses for reading* when a `Demonstration` has finished spreading. That is the value
-///   that shows the effect of the user's latest command. Without the pause, the next value would
-///   replace its picture before the user has read it.
-/// - Playback *fast-forwards* after a cut in the network has healed, while the values that some
+/// - Playback may *pause for reading* when a `Demonstration` has finished spreading. That is the
+///   value that shows the effect of the user's latest command. Without the pause, the next value
+///   could replace its picture before the user has read it.
+/// - Playback may *fast-forward* after a cut in the network has healed, while the values that some
 ///   nodes have missed only wait for the next repair, so that there is nothing to see.
 ///
 /// `DashboardModel` calls `plan(for:)` after the state has changed, and sets `readingPauseEnd` when

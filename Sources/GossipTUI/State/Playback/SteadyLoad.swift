@@ -7,11 +7,11 @@ import Text
 ///
 /// The dashboard opens with clients that send one value at a time or, if nodes batch, bursts of
 /// eight values. That *opening load* cannot show what a longer batch interval saves, because a
-/// burst fits into one or two batches at any interval. Batching pays only if values keep coming.
+/// burst lasts only 35 ms. An interval longer than that pays only if values keep coming.
 ///
-/// So when the user chooses a new batch interval, the dashboard also switches the clients to the
-/// steady load, with a recorded command. The opening load returns when batches are off, or when the
-/// cluster no longer `suits` the steady load.
+/// So when the user chooses a new batch interval, the dashboard may replace the opening load with
+/// the steady load, by a recorded command. The opening load returns when batches are off, or when
+/// the cluster no longer `suits` the steady load. A pace that the user has chosen is left alone.
 enum SteadyLoad {
     /// The load with which the dashboard opens.
     private static let opening = Scenario.playground.workload
@@ -21,9 +21,8 @@ enum SteadyLoad {
         return workload
     }()
 
-    /// The largest cluster in which an unoptimized build can simulate this load in time, together
-    /// with the second run that it is compared with. The links count because a flood sends about
-    /// one message along each one-way link.
+    /// The largest cluster that gets this load, which limits the work of simulating it. The links
+    /// count because a flood sends about one message along each one-way link.
     private static let limit = (nodeCount: 100, oneWayLinkCount: 200)
 
     /// Returns the pace that the clients should take up when the settings change from `previous` to

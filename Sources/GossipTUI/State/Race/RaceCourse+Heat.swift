@@ -130,8 +130,8 @@ extension RaceCourse.Heat {
 
     /// Returns true if, by `time`, the value had made its last arrival and the next heat had begun.
     ///
-    /// The race waits for a value to finish or stop before it begins the next heat. So this heat
-    /// had a result by then, even if the user has skipped ahead and no update has scored it.
+    /// The race itself begins the next heat only once a value has finished or stopped. So this heat
+    /// is taken to have had a result by then, even if no update has scored it, as after a skip.
     private func hadRaceMovedOn(by time: Instant, _ later: LaterEvents) -> Bool {
         latestArrivalTime <= time && later.nextHeatStart <= time
     }

@@ -14,7 +14,7 @@ import Formats
 /// A heat is *scored*, and counts in the results, once the value has finished or stopped in every
 /// cluster, unless a fault has interrupted it. `Heat` has the exact rules.
 ///
-/// The heats are derived only from the simulations, so that they stay correct after seeking.
+/// The heats are measured from the simulations. A rewind drops those that have not started yet.
 struct RaceCourse: Hashable {
     /// The result of a heat.
     enum Outcome: Hashable {
@@ -66,9 +66,9 @@ struct RaceCourse: Hashable {
         return worstCase
     }
 
-    /// Returns true if values travel over all links of the topology, so that it predicts the worst
-    /// origin. Other protocols choose their own peers, or use a *mesh*, a subset of the links. For
-    /// a protocol from the user's file, it is not known.
+    /// Returns true if values may take any link of the topology, which is then used to predict the
+    /// worst origin. Other protocols have their own peers or topology, or use a *mesh*, a subset of
+    /// the links. For a protocol from the user's file, it is not known.
     private static func usesAllLinks(_ scenario: Scenario) -> Bool {
         let broadcastProtocol = scenario.broadcastProtocol
         return broadcastProtocol.routing == .scenarioTopology
@@ -116,7 +116,7 @@ struct RaceCourse: Hashable {
     // MARK: Score
 
     /// Returns true if the times differ by at most a twentieth (5 %) of the longer time. A tie
-    /// needs such a margin, because jitter makes even equal paths differ a little.
+    /// needs such a margin, because jitter can make even equal paths differ a little.
     static func areTied(_ one: TimeSpan, _ other: TimeSpan) -> Bool {
         let longer = max(one, other)
         let shorter = min(one, other)
