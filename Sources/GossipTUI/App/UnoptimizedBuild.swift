@@ -42,13 +42,13 @@ enum UnoptimizedBuild {
     static func noteScreenOpened() { screenHasOpened.signal() }
 
     /// Replaces the process with the script, which builds and starts an optimized program, if one
-    /// of `scenarios` is large. Otherwise, or if no script has started the program, it returns.
+    /// of `scenarios` is large. It may return even then, for example if there is no script.
     static func relaunchOptimized(ifLarge scenarios: [Scenario]) {
         guard !isOptimized, let script else { return }
         guard let count = scenarios.map(\.nodeCount).max(), count > maxNodeCount else { return }
 
-        // Stay if an argument names a pipe: this program has already read it, so the next program
-        // would find it empty. A path may be only a part of an argument, as in `--scenario=path`.
+        // Stay if an argument names a pipe: if this program has read it, the next program would
+        // find it empty. A path may be only a part of an argument, as in `--scenario=path`.
         let arguments = Swift.CommandLine.arguments.dropFirst()
         let possiblePaths = arguments.flatMap { argument in
             argument.split { $0 == " " || $0 == "=" }.map(String.init)

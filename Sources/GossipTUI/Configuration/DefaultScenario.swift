@@ -88,7 +88,7 @@ extension DefaultScenario {
         if scenario.needsAntiEntropy { return false }
 
         // `--fanout` is the number of nodes to send to. If the protocol's rule has no such number,
-        // as in flooding, the option is meant for anti-entropy, which must then be on.
+        // as in flooding, the option is usually meant for anti-entropy, which must then be on.
         let isFanoutForAntiEntropy =
             options.given.contains(Setting.fanout.name)
             && scenario.broadcastProtocol.rule.fanout == nil

@@ -24,8 +24,8 @@ struct CurveTable {
 
     /// Creates the table; nil if there are no samples.
     ///
-    /// `clusters` has the curves of each cluster, or nil for a cluster that records none. In a
-    /// race, `names` has the name of each cluster; otherwise it is empty.
+    /// `clusters` has the curves of each cluster, or nil for a cluster that records none. `names`
+    /// has their names if several are shown, as in a race or some lessons; otherwise it is empty.
     init?(_ clusters: [RecordedCurves?], names: [String]) {
         let isRace = !names.isEmpty
 

@@ -6,7 +6,7 @@ import JSON
 
 /// The files that the dashboard can export, with everything that goes into them.
 ///
-/// `write(to:)` writes one file, and `writeAll()` writes every `Kind`, as `gossip-1.json`,
+/// `write(to:)` writes one `Kind`, and `writeAll()` all that the run has, as `gossip-1.json`,
 /// `gossip-1.csv` and so on. Neither throws: the `Receipt` tells the user what happened.
 ///
 /// A session is the scenario and the user's commands, from which a run can be repeated. In a race,
@@ -43,7 +43,7 @@ struct Exports {
         var versions: [FileVersion] { files.compactMap(FileVersion.init(path:)) }
     }
 
-    /// Writes one file; its name decides the kind.
+    /// Writes the kind that the name in `path` asks for. A CSV file gets any `curves` beside it.
     func write(to path: String) -> Receipt {
         guard let kind = Kind.allCases.first(where: { path.hasSuffix(".\($0.rawValue)") }) else {
             let kinds = Kind.allCases.map { ".\($0.rawValue)" }.joined(separator: ", ")
@@ -70,7 +70,7 @@ struct Exports {
             notice: "wrote \(path)\(writtenCurves.clause)", files: [path] + writtenCurves.files)
     }
 
-    /// Writes all kinds under the first free name: `gossip-1`, `gossip-2` and so on.
+    /// Writes all kinds that the run has, under the first free name: `gossip-1`, `gossip-2` etc.
     func writeAll() -> Receipt {
         let maxNumber = 999
         guard let number = (1...maxNumber).first(where: { Self.isFree("gossip-\($0)") }) else {

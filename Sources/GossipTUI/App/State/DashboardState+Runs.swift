@@ -155,8 +155,8 @@ extension DashboardState {
         do {
             let edited = try snapshot.scenario.removingNode(node)
 
-            // Select a neighbour of the removed node, or else the node that takes its number. The
-            // nodes after the removed node move down by one: without n2, n3 becomes n2.
+            // Select a neighbour of the removed node, or else a node next to it in the order. The
+            // later nodes keep their names, but their indices move down by one.
             let neighbor = snapshot.neighbors[node.index].first { $0 != node } ?? node
             let renumbered = neighbor > node ? NodeID(neighbor.index - 1) : neighbor
             let last = NodeID(edited.nodeCount - 1)

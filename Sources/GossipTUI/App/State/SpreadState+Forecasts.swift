@@ -12,9 +12,9 @@ extension SpreadState {
     /// Looks ahead at the tree of the shown value, once for each value and after each command.
     ///
     /// The place of each node in the drawn tree depends on the leaves, so the picture would shift
-    /// with every hop. A copy of the run therefore plays the value to its end, and the finished
-    /// tree sets the layout. Large clusters and running programs have no such forecast, so their
-    /// trees rearrange as they grow.
+    /// with every hop. A copy of the run therefore plays ahead, usually to the value's end, and
+    /// its tree sets the layout. Large clusters have no forecast, and that of real nodes ends with
+    /// the recording so far, so their trees may rearrange as they grow.
     mutating func updateForecasts(from clusters: Clusters, for shown: ShownValue) {
         let nodeCount = shown.cluster.snapshot.nodeStates.count
         guard nodeCount <= Self.maxForecastNodes else { return }
