@@ -79,7 +79,7 @@ extension ClusterSnapshot {
 
     /// Returns a clause to append to a notice about the new topology of `scenario`, or else an
     /// empty string. It has the first of these warnings: the topology is not connected, an edit has
-    /// no effect, or the file of an unedited topology has a flaw.
+    /// no effect, or, if there are no edits, the topology's file or the latency map has a flaw.
     func topologyWarning(in scenario: Scenario) -> String {
         let isNewTopology = scenario.overlay != self.scenario.overlay
         guard isNewTopology else { return "" }

@@ -59,8 +59,8 @@ extension ClusterCommands {
         return clauses.joined(separator: "; ")
     }
 
-    /// Returns advice if the user has typed `restart` without nodes while no node is down, and so
-    /// may have wanted to restart the run. That line becomes a command for each node, from n0 on.
+    /// Returns advice if `commands` look like `restart` typed without nodes, which restarts each
+    /// node from n0 on, and none of their nodes is down. The user may have meant the run.
     func adviceOnUselessRestart(_ commands: [LiveCommand]) -> String? {
         let looksLikeRestartOfAll = commands.count > 1 && commands[0] == .restart(NodeID(0))
         guard looksLikeRestartOfAll, commands.allSatisfy({ unmetRequirement(of: $0) != nil })

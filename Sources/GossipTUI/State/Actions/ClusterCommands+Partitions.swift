@@ -95,7 +95,7 @@ extension ClusterCommands {
         return isPartitioned ? .healPartitions : .healAllLinks
     }
 
-    /// True if `togglePartition` would try to heal, and false if it would partition the cluster.
+    /// True if `togglePartition` would heal or refuse to heal; false if it would partition.
     var toggleHeals: Bool { toggleMeaning != .cutInHalves }
 
     /// Partitions the cluster in halves, or heals it, according to `toggleMeaning`.

@@ -19,7 +19,7 @@ struct Comparison: Hashable {
     @Indirect private(set) var controlRunResult: ControlledResult?
 
     /// True if the screen shows this comparison in place of the *earlier run*, the run as it went
-    /// before a rewind. That run had other values, so it is the less fair baseline.
+    /// before a rewind.
     var isShownInsteadOfEarlierRun: Bool { measuredSides != nil && !change.isCutOrHealing }
 
     /// The values from before the cut, if the change is a cut or a healing; nil if not measured.

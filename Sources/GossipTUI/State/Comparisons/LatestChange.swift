@@ -7,11 +7,12 @@ import Formats
 /// change. `ComparisonRunner` then measures it, which gives a `Comparison`.
 ///
 /// A change of settings is measured against a *control run*, a second simulation that repeats the
-/// same broadcasts with the old settings. Real programs and very large clusters have no control
-/// run. For them, the values broadcast before the change are compared with those broadcast since.
+/// same broadcasts with the old settings. That is not always possible, for example with real
+/// programs, a script or a very large cluster. Then the values broadcast before the change are
+/// compared with those broadcast since.
 struct LatestChange: Hashable {
-    /// The subject of the change. A *cut* blocks links, and so partitions the cluster until it is
-    /// *healed*.
+    /// The subject of the change. A *cut* blocks links until it is *healed*. It counts as a change
+    /// here if it partitions the cluster.
     enum Kind: Hashable {
         /// Another topology, which is compared with the previous topology.
         case topology(TopologyComparison)
@@ -59,8 +60,8 @@ struct LatestChange: Hashable {
     /// The change of settings that the control run leaves out; nil for a cut or a healing.
     var settingChange: SettingChange?
     /// The latest time at which a command switched on anti-entropy, the periodic repair of lost
-    /// values; zero if none has. Values from before this time cannot be compared with later ones,
-    /// because the effect of anti-entropy would be mistaken for that of the change.
+    /// values; zero if none has, and for a cut or a healing. Values from before this time are not
+    /// compared with later ones, or its effect would be mistaken for that of the new settings.
     var antiEntropyStart = Instant.zero
 
     /// The time at which the change was made.

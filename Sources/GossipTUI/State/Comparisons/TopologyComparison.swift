@@ -22,7 +22,7 @@ struct TopologyComparison: Hashable {
         self.graphs = graphs
         winningSide = graphs.changed.rank <= graphs.baseline.rank ? .changed : .baseline
 
-        // An origin must exist in both topologies, so they must have the same nodes.
+        // An origin is chosen only if both topologies have the same number of nodes.
         if graphs.baseline.nodeCount != graphs.changed.nodeCount {
             slowestFlood = nil
         } else {

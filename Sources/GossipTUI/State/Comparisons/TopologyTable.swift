@@ -50,8 +50,6 @@ struct TopologyTable: Hashable {
     /// The user's own entry in the cycle of topologies that the key `t` steps through; nil until a
     /// topology is loaded or edited. A loaded graph is added to the cycle. An edited grid replaces
     /// the plain grid, and becomes the plain grid again if the user discards the edits.
-    ///
-    /// It is noted here because the table sees every topology that the user tries.
     private(set) var extraTopologyInCycle: Overlay?
     /// All topologies so far, without repetitions, and with the present seed. Those that do not fit
     /// the table size have no row.
@@ -68,8 +66,9 @@ struct TopologyTable: Hashable {
 
     /// Adds the topologies of the run up to the moment that `runHistory` shows.
     ///
-    /// `predecessor` is the scenario of the run that this run has replaced, if any. Its topology is
-    /// added first, because the table of a reopened session starts empty, and would lack it.
+    /// `predecessor` is the scenario of the run that this run has replaced, if the two are
+    /// compared. Its topology is added first, because the table of a reopened session starts empty,
+    /// and would lack it.
     mutating func update(from runHistory: RunHistory, after predecessor: Scenario?) {
         let scenario = runHistory.run.currentScenario
         let starts = [predecessor?.overlay, runHistory.run.scenario.overlay].compactMap(\.self)
