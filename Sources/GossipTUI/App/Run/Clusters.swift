@@ -17,7 +17,7 @@ struct Clusters: Sendable {
     /// The load test of the clusters of a race; nil until its statistics are shown.
     var loadTest: RaceLoadTest?
     /// The moment that the latest `replay` aimed for, if a protocol file failed before it;
-    /// otherwise nil. The next replay aims for that moment again.
+    /// otherwise nil. The next replay aims for it again, unless a command has cleared it.
     var unreachedMoment: Instant?
 
     init(_ first: ClusterRun, against rivals: [ClusterRun] = []) {

@@ -5,7 +5,7 @@ import Engine
 ///
 /// If the topology changes while a value is being flooded, the value can miss nodes. And a value
 /// that meets two topologies, or two batch intervals, measures neither of them. So before such a
-/// change, the cluster is *drained*: it runs on without new values until those in flight arrive.
+/// change, the cluster is usually *drained*: it runs on until no value is spreading.
 ///
 ///     ────┬──────────────────────────┬────▶ simulated time
 ///       rate 0                  the change, and the commands

@@ -96,7 +96,7 @@ struct PortableCommands: Sendable {
     /// 2. The first message that carries one of the same values.
     /// 3. If `old` had no values, the first message without values.
     ///
-    /// Otherwise it is the next message on that link.
+    /// Otherwise it is the oldest message in flight on that link, or else the next one sent there.
     private static func target(like old: MessageRecord, in run: WatchedRun) -> MessageCommand.Target
     {
         // Only the messages are needed, so the snapshot lists none of the newest values.

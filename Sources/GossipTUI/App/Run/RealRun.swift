@@ -81,7 +81,7 @@ package protocol RealRun: Sendable {
     /// unattended run is also repeated if the machine was too busy for its limits to be judged.
     func repeated() -> (run: any RealRun, notice: String)?
     /// Searches for a minimal run that fails in the same way, while `shouldContinue` returns true.
-    /// That closure gets the number of runs tried so far, or nil before the first.
+    /// That closure gets the number of runs tried so far, or nil while the search is being set up.
     func shrunk(while shouldContinue: @escaping @Sendable (_ runCount: Int?) -> Bool)
         throws(NoMinimalRun) -> (nodes: any RealRun, run: MinimalRun)
 

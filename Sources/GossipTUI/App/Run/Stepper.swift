@@ -169,7 +169,7 @@ struct Stepper: Sendable {
 
 extension RunHistory {
     /// The time in which the messages of one wave arrive: a quarter of the shortest mean latency,
-    /// so that the next hop is not included, but at least 1 ms.
+    /// but at least 1 ms. That usually leaves out the next hop.
     var waveDuration: TimeSpan {
         let hop = run.currentScenario.network.meanLatencies.lowerBound
         return max(.milliseconds(1), .microseconds(hop.microseconds / 4))

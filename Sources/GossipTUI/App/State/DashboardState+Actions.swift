@@ -63,8 +63,8 @@ extension DashboardState {
 
     // MARK: Closing
 
-    /// Closes one thing: a popup, an unfinished link, the selected message, or else a part of the
-    /// view.
+    /// Closes one thing: a popup, an unfinished link, the selected message, or a part of the
+    /// view. If none of these is open, the mode decides: a race ends, for example.
     private mutating func close() -> ActionResult {
         if input.popup.isOpen {
             input.popup = .closed

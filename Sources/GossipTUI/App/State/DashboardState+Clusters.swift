@@ -53,8 +53,8 @@ extension DashboardState {
     /// The most values that a row of the screen can show: one in each column.
     private var drawableValueCount: Int { columns }
 
-    /// The number of newest values that reaches back to the demonstration; 0 if that is no longer
-    /// needed. Under load, newer values would otherwise push it out of the snapshot.
+    /// The number of newest values that reaches back to the demonstration, up to a limit; 0 if that
+    /// is no longer needed. Under load, newer values would otherwise push it out of the snapshot.
     private var valueCountToIncludeDemonstration: Int {
         guard let demonstration = run.cluster.demonstration, let value = demonstration.value
         else { return 0 }
@@ -169,7 +169,7 @@ extension DashboardState {
         // `fileStatus` is a copy-on-write box, which even an equal assignment may copy.
         if printed != run.cluster.fileStatus.printed { run.cluster.fileStatus.printed = printed }
 
-        // A trail marks a message that took less than a frame, and so was never seen in flight.
+        // A trail marks a message that took less than a frame, and so may not be seen in flight.
         let times = run.clock.pictureSpeed.trailTimes
         let value = run.selection.value
         run.cluster.details.trails = clusters.all.map {

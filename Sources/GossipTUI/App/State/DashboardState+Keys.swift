@@ -53,7 +53,7 @@ extension DashboardState {
         case (_, .mouse(let mouse)): run.mode.behavior.action(for: mouse, in: self)
         // No popup is open. The mode decides, and by default it calls `usualAction`.
         case (.closed, _): run.mode.behavior.action(for: key, in: self)
-        // In a popup, a key that would quit only closes the popup. Ctrl-C still quits.
+        // Unless text is being typed, a key that would quit closes the popup. Ctrl-C still quits.
         case _ where global == .quit && !isSearchingHelp: key == .control("c") ? .quit : .close
         case (.menu, _): Self.menuActions[key] ?? (run.mode.traits.hasMainKeys ? global : nil)
         case (.help(let browser), _): browser.action(for: key, usually: global)

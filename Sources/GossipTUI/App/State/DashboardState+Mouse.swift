@@ -45,8 +45,8 @@ extension DashboardState {
         return .done
     }
 
-    /// Highlights the selected node, unless the pointer is over a value. A highlighted node gets a
-    /// row in the pane of values, so the rows would shift under the pointer during a click.
+    /// Highlights the selected node, unless the pointer is over a value. A highlighted node may
+    /// get rows in the pane of values, which would shift the values during a click.
     private mutating func highlightSelectedNode(unlessOverValue mouse: Mouse) {
         let isOverValue = geometry.value(at: mouse.point) != nil
         if !isOverValue { run.selection.isNodeHighlighted = true }
