@@ -74,7 +74,7 @@ struct DashboardState: Hashable {
 
     private func challenges(for scenario: Scenario) -> [BroadcastChallenge] {
         // Only 3d and 3e have limits for latency and messages. They prescribe the same cluster and
-        // load, so a scenario that fits one is judged in both.
+        // load, so a scenario that fits one is judged in both, unless the user has chosen another.
         let chosen = preferences.challenge
         let choseChallengeWithoutLimits = chosen != nil && chosen?.limits == nil
         if !choseChallengeWithoutLimits, ChallengeLimits.areMeant(for: scenario) {
@@ -97,6 +97,7 @@ struct DashboardState: Hashable {
     }
 
     /// The verdicts so far: those on the real programs, or else one for each of the `challenges`.
+    /// A protocol file that has failed gets a single error instead.
     var outcomes: [Outcome] {
         guard getsVerdict else { return [] }
         if let realNodes = run.cluster.realNodes { return realNodes.outcomes }

@@ -5,7 +5,7 @@ import Formats
 ///
 /// A `CommandGuesser` guesses freely at what was meant, such as `partition n3,n4` for
 /// `isolate 3 4`. That is safe because each guess is tried on the present cluster before the user
-/// sees it. If no guess works, the notice offers an example of the command instead.
+/// sees it. If no guess works, the notice may offer an example of the command instead.
 struct CommandCorrection {
     private let context: ActionContext
     private let line: String

@@ -14,7 +14,7 @@ extension CommandGuesser {
         let isCommandGuessed = TypedCommand.named(verb) == nil
         if isCommandGuessed && !arguments.isEmpty { return [] }
 
-        // `race` needs no example, because its errors already suggest a cluster to race against.
+        // `race` gets no example. Its error for an unknown rival already says what to type.
         guard let name = likelyCommandNames.first, name != "race",
             let command = TypedCommand.named(name)
         else { return [] }

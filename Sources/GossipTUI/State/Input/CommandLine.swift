@@ -94,8 +94,8 @@ struct CommandLine: Hashable {
         if case .character = key { return true }
         if case .paste = key { return true }
 
-        // The error for an unknown command tells the user to press Tab for a list of commands. That
-        // list needs an empty line, so Tab discards an unknown command that it cannot complete.
+        // The error for an unknown command may tell the user to press Tab for a list of commands.
+        // That needs an empty line, so Tab discards an unknown command that it cannot complete.
         guard key == Self.tab, candidates.isEmpty else { return false }
         let firstWord = text.prefix { $0 != " " }
         return TypedCommand.named(firstWord) == nil

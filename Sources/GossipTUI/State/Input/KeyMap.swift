@@ -1,8 +1,8 @@
 /// The key bindings in effect: the defaults of `KeyTable` with the user's configuration applied.
 ///
-/// Each binding is a *row* with a name, such as `pause`. If the user gives a row a key that another
-/// row has by default, the other row loses that key. So a default key that a later release adds
-/// cannot conflict with an existing configuration file.
+/// Each binding of the main screen is a *row* with a name, such as `pause`. If the user gives a row
+/// a key that another row has by default, the other row loses that key. So a default key that a
+/// later release adds cannot conflict with an existing configuration file.
 struct KeyMap: Hashable {
     static let standard = KeyMap()
 

@@ -38,7 +38,7 @@ struct Parameter: Hashable {
         // The seed has no list of steps, but the menu can count it up and down.
         let steppable = Setting.all.dropFirst().filter { !$0.steps.isEmpty || $0.name == "seed" }
 
-        // The topology comes first, because most people change it.
+        // The topology comes first, directly below the preset.
         let topologyFirst =
             steppable.filter { $0.name == "topology" } + steppable.filter { $0.name != "topology" }
 

@@ -10,7 +10,7 @@ import Lessons
 /// *puzzle*, in which the user's actions on the cluster are *moves*, and are graded.
 ///
 /// The mode is a value that is stored in `state.run.mode`, so its methods do not mutate `self`.
-/// They call `updateChapter`, which stores a changed copy there.
+/// They store a changed copy there, usually through `updateChapter`.
 ///
 /// `LessonMode+Navigation.swift` has the actions that go forward and back, and leave the lesson.
 struct LessonMode: ModeBehavior, Hashable {

@@ -6,7 +6,7 @@ import Search
 /// run that still fails as the user's run did.
 ///
 /// The run comes with `timelineEntries`: lines of text that describe its events. Playback pauses
-/// briefly at each line, so that it can be read.
+/// briefly at each line, so that it can be read, unless the user has raised the speed.
 ///
 /// The user's own run waits on the stack of previous runs, and `.popRun` returns to it.
 struct MinimalRunMode: ModeBehavior, Hashable {
@@ -41,7 +41,8 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     func close(in state: inout DashboardState) -> ActionResult { .perform(.popRun()) }
 
     /// Returns true if this playback goes onto the stack of previous runs when `effect` replaces
-    /// it. A replay does not put it there, so that one `.popRun` still leads to the user's own run.
+    /// it. Playing the minimal run from the start does not put it there, so that one `.popRun`
+    /// still leads to the user's own run.
     func keepsRun(after effect: Effect) -> Bool {
         if case .showMinimalRun = effect { false } else { true }
     }
