@@ -2,10 +2,10 @@ import Drawing
 
 /// The dashboard's screens of the last minute, which the user can export as an asciicast recording.
 ///
-/// An event holds only the changes since the previous screen, so old events cannot simply be
-/// dropped. The events are therefore kept in parts of about five seconds. Each part also stores its
-/// first screen in full, as a *keyframe*. The oldest part is dropped as a whole, and the recording
-/// then begins at the next keyframe.
+/// An event usually holds only the changes since the previous screen, so old events cannot simply
+/// be dropped. The events are therefore kept in parts of about five seconds. Each part also stores
+/// its first screen in full, as a *keyframe*. The oldest part is dropped as a whole, and the
+/// recording then begins at the next keyframe.
 ///
 ///     screens    A  B  C │ D  E  F │ G  H
 ///     keyframes  A       │ D       │ G
@@ -33,8 +33,7 @@ struct RecentScreens {
     private static let maxParts = 12 + 1
     /// The limit for all parts together, in bytes of output; the oldest are dropped first.
     private static let maxBytes = 20_000_000
-    /// The shortest time between two recorded screens, in seconds. Computing the changes of every
-    /// screen that the dashboard draws would be too slow.
+    /// The shortest time between two recorded screens, in seconds.
     private static let frameSeconds = 0.1
 
     private var encoder = Asciicast()

@@ -131,7 +131,7 @@ struct ScreenSVG {
     private mutating func moveToPastLayers(
         cellsReplacedBy next: Canvas, replacesAllCells: Bool, at newFrame: Int
     ) {
-        // The dictionary is swapped out of `self` meanwhile, to avoid copying it for each cell.
+        // `addCell` reads `self`, so it cannot be given `&pastLayers`. Swapping avoids a copy.
         var layers: [LayerKey: Layer] = [:]
         swap(&layers, &pastLayers)
         for row in 0..<latestCanvas.rows {

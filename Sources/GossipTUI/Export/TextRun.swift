@@ -7,8 +7,8 @@ import Drawing
 ///
 /// Each character must land in its own cell of the screen's grid. SVG can enforce that with
 /// `textLength`, or with a position for each character, but some viewers, such as librsvg, ignore
-/// both and leave the spacing to the font. So a run holds only characters that any monospaced font
-/// makes one cell wide: ASCII, or one box-drawing or block character repeated. Every other
+/// both and leave the spacing to the font. So a run holds only characters that are usually one cell
+/// wide in a monospaced font: ASCII, or one box-drawing or block character repeated. Every other
 /// character has a run of its own.
 struct TextRun {
     /// The distance from the top of a cell to the baseline, in pixels.

@@ -9,8 +9,8 @@ import Lessons
 extension ChapterState {
     /// The view that determines which pane is shown beside the chapter's picture.
     ///
-    /// A question about *stable* latency, which is estimated from the clients' reads, gets the
-    /// histogram of `latency`, because `spread` shows when a value really arrived at each node.
+    /// `latency` replaces `spread` if the question is about *stable* latency. That is estimated
+    /// from the clients' reads, whereas `spread` shows when a value really arrived at each node.
     var paneView: Chapter.View {
         let needsLatencyPane = chapter.view == .spread && latencyMeasure == .stable
         return needsLatencyPane ? .latency : chapter.view

@@ -88,8 +88,8 @@ struct GossipTUI: ParsableCommand {
     // MARK: Reading the options
 
     mutating func validate() throws {
-        // `words` are the arguments without an option's name, such as `heap`. A command among them
-        // is misplaced: `main` would have run it if it had come first.
+        // `words` are the arguments without an option's name, such as `heap`. If they begin with a
+        // command, it is misplaced: `main` would have run it if it had been the first argument.
         if let word = sessionOptions.words.first,
             FirstWordCommands.commands.contains(where: { $0.word == word })
         {

@@ -6,7 +6,7 @@ import Lessons
 /// The output of `gossip-tui lesson --print`: a picture or a recording of one chapter.
 extension PrintOptions {
     /// The frames per second at which a chapter is played for a picture. Only the last frame is
-    /// drawn, so a higher rate would only take more steps.
+    /// drawn, so the rate can be low.
     private static let stillFrameRate: Int64 = 4
     /// The time for which a recording rests on its last screen.
     private static let finalPauseSeconds: Int64 = 3

@@ -7,8 +7,8 @@ import Engine
 /// Frame n of a recording has the playback time n / rate, and the speed converts that to simulated
 /// time: at 10 frames a second and a speed of 0.25, each frame is 25 ms later in the cluster.
 ///
-/// A *control run* is a hidden simulation without the user's latest change, with which the screen
-/// compares the run. It must finish before a state is drawn.
+/// A *control run* is a hidden simulation without the latest change of settings, with which the
+/// screen compares the run. It must catch up before a state is drawn.
 struct RunPlayer {
     /// The state with which playback begins.
     let initial: DashboardState
@@ -25,8 +25,9 @@ struct RunPlayer {
 
     /// Returns the screen of `run` as a terminal would show it.
     ///
-    /// The map stays with one value from frame to frame while that value spreads. So the state
-    /// first sees the last 2.5 s of the run, in steps. Otherwise it would pick the newest value.
+    /// The map stays with one value from frame to frame while that value spreads, so its choice
+    /// depends on earlier frames. Unless the cluster is large, the state therefore first sees the
+    /// last 2.5 s of the run, in steps.
     func screen(following run: ClusterRun) -> Canvas {
         var state = initial
         if run.scenario.nodeCount <= Self.maxReplayedNodeCount {
