@@ -48,7 +48,7 @@ extension BroadcastService {
         of id: NodeID, among names: NodeNames
     ) throws(RequestError) -> [NodeID] {
         // The default is all nodes rather than none, because Maelstrom sends no `topology` request
-        // to a restarted node. If it sent to nobody, its neighbours would miss values.
+        // to a restarted node. If it sent to nobody, its neighbours could miss values.
         let topology = settings.overlay ?? .total
 
         // A topology such as a grid or a tree is built for a cluster of any size.

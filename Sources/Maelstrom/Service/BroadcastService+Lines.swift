@@ -96,7 +96,7 @@ extension BroadcastService {
     /// Carries out the request in `packet`, whose line has `lineLength` bytes. If it throws,
     /// nothing has changed.
     ///
-    /// Returns the reply that the caller must send. It is nil for a broadcast or a read, because
+    /// Returns the reply, without sending it. It is nil for a broadcast or a read, because
     /// `broadcast` and `read` see to their own replies.
     private mutating func serve(
         _ packet: Packet, lineLength: Int, at now: Instant
@@ -173,8 +173,8 @@ extension BroadcastService {
 
     /// Passes gossip on to the node.
     ///
-    /// If the sender is not a node of the cluster, its values are treated as a client's broadcasts,
-    /// so that none is lost. Such a sender gets no values in return, even if it asks for them.
+    /// If the sender is not a node of the cluster, its values are treated as a client's broadcasts.
+    /// Such a sender gets no values in return, even if it asks for them.
     private mutating func deliverGossip(_ gossip: Gossip, from source: String, at now: Instant) {
         let message = gossip.message(&host.interner)
         guard let sourceID = host.identity?.names.number(of: source) else {

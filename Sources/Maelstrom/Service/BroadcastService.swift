@@ -4,8 +4,8 @@ public import Engine
 /// The service does no I/O itself: it is given lines and the time, and produces lines.
 ///
 /// It runs the same `HostedNode` as the simulator, and adds the names of nodes, requests and
-/// replies. An invalid request changes nothing: its sender gets an error if it asked for a reply;
-/// otherwise the error goes to `ServiceOutput.report(_:)`.
+/// replies. An invalid request changes nothing: its sender gets an error if the line is a valid
+/// `Packet` that asks for a reply; otherwise the error goes to `ServiceOutput.report(_:)`.
 ///
 /// The caller passes each line to `receive(_:at:)`, calls `fireTimers(at:)` when `nextDeadline` has
 /// come, and calls `flush()` before it waits for more input. The service goes through three stages:
@@ -93,7 +93,7 @@ public struct BroadcastService: Sendable {
         }
 
         // The node's own timers. The loop reads `host.deadlines` directly: this method runs for
-        // every line, and a call of `nextDeadline` would copy the whole service.
+        // every batch of input, and a call of `nextDeadline` would copy the whole service.
         while let deadline = host.deadlines.earliest, deadline <= now,
             let timer = host.deadlines.firstIndex(of: deadline)
         {
@@ -110,7 +110,7 @@ public struct BroadcastService: Sendable {
     /// early. Requests arrive only when all nodes are up.
     ///
     /// A node with stored values also starts at `startDeadline`, without a request. It may hold the
-    /// only copy of those values, which would otherwise never spread.
+    /// only copy of those values, and a request may never come.
     mutating func advanceAndStartIfNeeded(to now: Instant) {
         host.now = now
         if hasStarted { return }

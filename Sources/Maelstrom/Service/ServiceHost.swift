@@ -38,7 +38,7 @@ struct ServiceHost: Sendable {
 
     /// The sender of the request that the node is serving; nil if no reply is expected.
     private var client: Packet.Sender?
-    /// The number of requests so far, which is also the ID of the request that is being served.
+    /// The number of calls of `register` so far, which is also the ID of the latest request.
     private var requestCount = 0
 
     // MARK: The state of the output
@@ -158,8 +158,8 @@ struct ServiceHost: Sendable {
     mutating func writeLines() {
         guard failure == nil, !lines.isEmpty else { return }
         do {
-            // Sync first: the lines may acknowledge or forward new values, which must be on the
-            // disk by then. One sync covers all requests since the last write (group commit).
+            // Sync first: the lines may acknowledge or forward clients' values, which must be on
+            // the disk by then. One sync covers all requests since the last write (group commit).
             try valueStore?.synchronize()
             try output.write(lines)
         } catch {

@@ -11,8 +11,8 @@
 /// hexadecimal digits, a space, and the text. The header and blank lines are *separators*: each
 /// begins a *segment*, a group of values. `ValueStore` uses segments to mark a node's restarts.
 ///
-/// A crash may leave the last line incomplete. Such a torn write is dropped. A damaged line
-/// anywhere else is an error, because a client may have been told that its value is stored.
+/// A crash may leave the last line incomplete. Such a torn write is dropped. Any other damaged
+/// line is an error, because a client may have been told that its value is stored.
 enum ValueFileFormat {
     static let header = "values of maelstrom-broadcast, format 1"
     static let lineBreak = UInt8(ascii: "\n")
@@ -49,7 +49,7 @@ enum ValueFileFormat {
         /// The length of the valid part, in bytes. Anything after it is a torn write.
         var validLength: Int
         /// The bytes that the file lacks before a value can be appended: the header in a new file,
-        /// a line break if the last line has none, and otherwise nothing.
+        /// a line break if the last intact line has none, and otherwise nothing.
         var missingBytes: [UInt8]
 
         /// The contents of a file that has no header yet.
