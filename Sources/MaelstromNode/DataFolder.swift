@@ -18,7 +18,7 @@ final class DataFolder: ServiceStorage {
         folder = path
         try Folder.create(path)
 
-        // A new directory survives a power failure only if its parent is synced too. Any directory
+        // A power failure may lose a new directory unless its parent is synced too. Any directory
         // on the path may be new, so for `a/b`, sync `a/b/..` and then `a/b/../..`.
         var ancestor = path
         for _ in path.split(separator: "/") {
@@ -56,7 +56,7 @@ final class DataFolder: ServiceStorage {
             file = nil
             file = try LockedFile(appendingTo: path(of: node))
 
-            // A new file survives a power failure only if its directory is synced too.
+            // A power failure may lose a new file unless its directory is synced too.
             Folder.synchronize(folder)
             return try file?.readRest() ?? []
         }

@@ -12,7 +12,7 @@ import Formats
 ///     --topology heap          plain flood    0 ms             none
 ///     --batch-interval 200ms   plain flood    200 ms           none
 ///     --gossip-mode push       plain flood    0 ms             push
-///     --protocol hub           hub alone      0 ms             none
+///     --protocol hub           hub alone      0 ms             only the hub's own repair
 ///
 /// Anti-entropy is the periodic repair of losses, and `vectors` and `push` are two of its modes.
 /// The default node is a hub with batches and anti-entropy. In a flood, each node forwards new

@@ -9,7 +9,7 @@ import Maelstrom
 /// that results. The node parses all of the simulator's options. An option that it has no use for
 /// is either
 ///
-/// - *refused*, with an error, as the simulator would refuse it for the chosen protocol; or
+/// - *refused*, with an error, usually because it does not fit the chosen protocol; or
 /// - *ignored*, with a warning, such as `--latency`.
 ///
 /// Where it can, a message ends in "Try:" and a whole command line, which comes from one of these:

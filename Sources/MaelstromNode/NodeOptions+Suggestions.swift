@@ -9,9 +9,9 @@ import Formats
 /// two:
 ///
 /// - The default node (the preset `default-node`), with a batch interval of at most a second.
-/// - The tested push: every second, each node sends all its values to four random peers. These
-///   pushes alone reach every node in time, so they can be added to the user's *design*, which is
-///   the preset, protocol or topology that the user has named.
+/// - The tested push: every second, each node sends all its values to four random peers. In tests
+///   with 5 and 25 nodes, these pushes alone reach every node in time. So they can usually be added
+///   to the user's *design*, which is the preset, protocol or topology that the user has named.
 ///
 /// If the user names no design, the node runs the default node, unless an option such as
 /// `--batch-interval` or `--gossip-mode push` switches it to a flood.

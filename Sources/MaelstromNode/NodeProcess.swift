@@ -100,7 +100,7 @@ struct NodeProcess {
     // MARK: Time
 
     /// The time on a clock that all processes of the machine share. Nodes that gossip in
-    /// synchronous rounds therefore begin each round at the same moment.
+    /// synchronous rounds therefore begin each round at about the same moment.
     private var now: Instant { Instant(microseconds: MonotonicClock.microseconds) }
 
     /// The longest backoff. Firing timers can take arbitrarily long, if the process is suspended or

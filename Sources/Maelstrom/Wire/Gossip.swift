@@ -13,7 +13,7 @@ import Engine
 /// |---|---|
 /// | `"repair": true` | `messages` are values that the receiver may have missed |
 /// | `"pull": true` | the same, and the receiver replies with all its values |
-/// | `"digest": [...]` | the values that the sender holds; the receiver replies with `wanted` |
+/// | `"digest": [...]` | the values that the sender holds; the receiver may reply with `wanted` |
 /// | `"wanted": [...]` | the values that the sender lacks; `messages` has what the digest lacked |
 ///
 /// With each of the last three keys, our nodes also send `"repair": true`, so that a node that does

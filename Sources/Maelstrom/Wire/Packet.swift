@@ -65,9 +65,10 @@ public struct Packet: Hashable, Sendable {
 
     /// True if the packet is a reply, which a node ignores.
     ///
-    /// A known type decides, whatever other keys the body has: `read` is a request, and `read_ok`
-    /// a reply. With an unknown type, the packet is a reply if its `in_reply_to` is set. A type
-    /// that is not a string counts as a request, so that `Request` reports the error.
+    /// A type of `Request` or `Reply` decides, whatever other keys the body has: `read` is a
+    /// request, and `read_ok` a reply. With any other string, the packet is a reply if its
+    /// `in_reply_to` is set. A type that is not a string counts as a request, so that `Request`
+    /// reports the error.
     var isReply: Bool {
         guard let type = body["type"], case .string = type else { return false }
         let isKnownRequest = Request.Kind(type) != nil

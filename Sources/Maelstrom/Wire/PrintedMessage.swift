@@ -4,7 +4,7 @@
 ///     {"src":"n0","dest":"c1","body":{"type":"broadcast_ok","in_reply_to":1}}
 ///
 /// Maelstrom is strict about the envelope (the outer object), which must have `src`, `dest` and
-/// `body`, may have `id`, and must have no other key. It does not look inside the body.
+/// `body`, may have `id`, and must have no other key. The body's keys are not checked here.
 package struct PrintedMessage: Sendable {
     /// The address of the sender, as the node gave it.
     package let source: String
