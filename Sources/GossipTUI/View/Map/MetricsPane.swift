@@ -79,7 +79,7 @@ struct MetricsPane: Pane {
         return area.topRows(endRow).bottomRows(costRows)
     }
 
-    /// Returns the result in large digits if they fit, or else in one line; empty if there is none.
+    /// Returns the result in large digits if possible, or else in one line; empty if there is none.
     private func resultLines(in area: Rect) -> [StyledText] {
         guard let number = headline.number, let result else { return [] }
         let large = LargeNumber(number: number, unit: headline.unit, glyphs: glyphs)

@@ -100,8 +100,8 @@ extension ScreenLayout {
 
     // MARK: Two columns
 
-    /// Places the map over the verdict, beside the other panes. Which panes stand beside the map
-    /// has no effect on its size, so the nodes keep their places when such a pane comes or goes.
+    /// Places the map over the verdict, beside the other panes. The map keeps its size when a pane
+    /// beside it comes or goes during a run, so the nodes keep their places.
     private mutating func layOutTwoColumns() {
         let isJudged = content.outcomeRows > 0  // Only a judged run has a bar for its outcome.
         let verdictFits = body.rows - content.verdictRows >= Self.minRowsAboveVerdict

@@ -113,7 +113,7 @@ extension ScreenLayout {
 
     /// Returns the share of the statistics in `rows`: about a third, up to their usual height. In a
     /// very high column they grow further, because the summary of a change can take their place,
-    /// and uses such rows for a plot.
+    /// and may use such rows for a plot.
     private static func wantedStatisticsRows(among rows: Int) -> Int {
         let usualRows = 9
         let maxRows = 16
@@ -124,9 +124,9 @@ extension ScreenLayout {
 
     // MARK: Columns of competing claims
     //
-    // The panes take rows from a `RowBudget` in the order of importance. Each step names the height
-    // that a pane should reach, and gets as many of those rows as are still spare. A pane grows in
-    // several steps, so that the others get their turns in between.
+    // The panes take rows from a `RowBudget` in the order of importance. A pane opens only if its
+    // least height fits. It may then grow in several steps, so that the others get their turns in
+    // between. Each step names a height, and gets as many of the missing rows as are still spare.
 
     /// The height to which the latency grows before the statistics get a pane.
     private static let preferredLatencyRows = minLegibleChartRows + 1

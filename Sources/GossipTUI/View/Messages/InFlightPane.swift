@@ -87,8 +87,8 @@ struct InFlightPane: Pane {
         return start.padded(to: columns - tail.columns, style: .plain) + tail
     }
 
-    /// Returns the route, such as `n1→n6`, padded as if both ends had the name of the last node. Of
-    /// the default names, none is longer, so the payloads line up.
+    /// Returns the route, such as `n1→n6`, padded as if both ends had the name of the last node. No
+    /// node's default name is longer, so the payloads usually line up.
     private func route(of message: InFlightMessage) -> String {
         let names = snapshot.names
         let route = names[message.source] + glyphs.arrow + names[message.destination]

@@ -67,7 +67,7 @@ struct MessageBox {
         let lines = details.lines(columns: wholeColumn.columns - borderColumns, rows: maxLineCount)
         let neededRows = lines.count + borderRows
 
-        // The lower edge of a frame stays uncovered, since it belongs to the next pane as well.
+        // The lower edge of a frame stays uncovered, since it may belong to the next pane as well.
         func withoutLowerEdge(_ frame: Rect) -> Rect { frame.topRows(frame.rows - 1) }
         if let pane = frames.map(withoutLowerEdge).first(where: { $0.rows >= neededRows }) {
             return pane

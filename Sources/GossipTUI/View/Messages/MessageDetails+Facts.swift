@@ -10,7 +10,7 @@ import Text
 /// new to n4: {3}; it had {1 2}; waited 50 ms for its batch
 /// ```
 ///
-/// `record` is the message's history so far. While it is in flight, `forecast` predicts the rest.
+/// `record` is the message's history so far. A `forecast`, if there is one, predicts the rest.
 extension MessageDetails {
     /// The name of the sending node. It is meaningful only if `isBetweenNodes`.
     private var senderName: String { snapshot.names[record.source] }

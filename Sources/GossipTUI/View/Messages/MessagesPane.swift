@@ -124,11 +124,11 @@ struct MessagesPane: Pane {
             + "Rewind with :seek \(suggestedSecond)."
     }
 
-    /// The lifelines that are drawn even if no visible message touches them. Otherwise lifelines
-    /// would appear and disappear as the diagram scrolls, and shift the others sideways.
+    /// The lifelines that are drawn, if there is room, even if no visible message touches them.
+    /// Otherwise they would come and go as the diagram scrolls, and shift the others sideways.
     private var lifelines: [SequenceDiagram.Participant] {
-        // A filter of several nodes shows the messages between them. A filter of one node shows its
-        // messages to and from any node, so it needs all lifelines.
+        // A filter of several nodes hides their messages with other nodes. A filter of one node
+        // shows its messages to and from any node, so it needs all lifelines.
         if case .nodes(let nodes) = window.filter, nodes.count > 1 {
             return [.clients] + nodes.prefix(Self.maxIdleLifelines).map { .node($0) }
         }

@@ -83,8 +83,9 @@ extension MessagesView {
         }
     }
 
-    /// Selects the next message in flight in the order of sending if `step` is positive, or else
-    /// the previous one. The selection wraps around at both ends.
+    /// Selects the next of the snapshot's messages in the order of sending if `step` is positive,
+    /// or else the previous one. It wraps around at both ends. A first selection prefers useful
+    /// ones.
     private static func selectOnMap(_ step: Int, in run: RunState) -> ActionResult {
         let numbers = run.cluster.snapshot.messages.map(\.number).sorted()
         guard let first = numbers.first, let last = numbers.last else {

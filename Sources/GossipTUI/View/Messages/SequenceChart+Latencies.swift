@@ -39,8 +39,8 @@ extension SequenceChart {
         drawScale(cellTime: .microseconds(cellMicroseconds), above: area, on: &canvas)
 
         func cellCount(_ span: TimeSpan) -> Int {
-            // Jitter must not make equal latencies look different, so a time within 5 % of the
-            // median is drawn as the median. The length is rounded to the nearest cell.
+            // To hide small jitter, a time within about 5 % of the median is drawn as the median.
+            // The length is rounded to the nearest cell.
             let isNearMedian = RaceCourse.areTied(span, latencies.median)
             let drawnSpan = isNearMedian ? latencies.median : span
             return Int((drawnSpan.microseconds + cellMicroseconds / 2) / cellMicroseconds)

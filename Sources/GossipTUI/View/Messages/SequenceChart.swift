@@ -136,8 +136,9 @@ struct SequenceChart {
             canvas.write(note, column: noteColumn, row: row, style: look.style)
         }
 
-        // The arrow of a slow message continues down its receiver's lifeline. These *descents* come
-        // last, because they leave out the cells that hold the tails, heads and labels of arrows.
+        // The arrow of a slow message may continue down its receiver's lifeline. These *descents*
+        // come last, because they leave out the cells that hold the tails, heads and labels of
+        // arrows.
         drawDescents(
             of: latencies, lifelineIndices: lifelineIndices, firstRow: nameRows, on: &canvas)
     }

@@ -91,7 +91,7 @@ struct LoadPane: Pane {
         ColumnChart(heights: bars.map(\.sentCount), peak: peak, barColumns: barColumns, gap: gap)
             .draw(on: &canvas, in: plot, style: .bar)
 
-        // A bar is named after the first of its nodes, unless that would touch the previous name.
+        // A bar is named after the first of its nodes, if there is room for the name.
         var firstFreeColumn = 0
         for bar in bars.indices {
             let name = snapshot.names[NodeID(bar * nodesPerBar)]
