@@ -65,9 +65,9 @@ extension TopologyExplanation {
         let heapWins = prediction.winner.overlay == .heap && !prediction.isTie
         guard heapWins, prediction.areGraphsComparable, hasEqualLinks else { return [] }
 
-        // The map of a large heap already shows how the reach doubles, so the sentence compares the
-        // growth instead. With n nodes, the grid needs about 2√n hops, and the heap log₂ n from its
-        // root.
+        // The map of a large heap already shows how the reach doubles, so against the grid the
+        // sentence compares the growth instead. With n nodes, the grid needs about 2√n hops, and
+        // the heap log₂ n from its root.
         let mapShowsDoubling = snapshot.isLargeTreeTopology
         if mapShowsDoubling, prediction.loser.overlay == .grid {
             return [

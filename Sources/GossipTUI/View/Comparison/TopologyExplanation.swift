@@ -37,7 +37,7 @@ struct TopologyExplanation {
     var graphs: Pair<TopologyTable.Row> { prediction.graphs }
     /// The sentences that say which graph is the `winner` of the prediction.
     var verdict: TopologyVerdict { TopologyVerdict(ranking: prediction, snapshot: snapshot) }
-    /// True if all links have the same latency, so that fewer hops mean less time.
+    /// True if all links have the same mean latency, so that fewer hops usually mean less time.
     var hasEqualLinks: Bool { scenario.network.hasSingleMeanLatency }
     /// True if the nodes really flood, as the prediction assumes.
     private var protocolFloods: Bool { scenario.broadcastProtocol.rule.floods }
@@ -50,7 +50,7 @@ struct TopologyExplanation {
     /// True if the sides differ in more than their links.
     var hasOtherSettings: Bool { measurement.change.difference.changesSeveralSettings }
 
-    /// True if both sides flood and differ only in their links, so that the graphs predict
+    /// True if both sides flood and differ only in their links. The graphs then usually predict
     /// which side is faster.
     var areFloodsComparable: Bool { protocolFloods && !hasOtherSettings }
 

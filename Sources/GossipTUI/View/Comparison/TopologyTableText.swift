@@ -114,8 +114,8 @@ struct TopologyTableText {
 
     private func entry(of row: TopologyTable.Row, hasUnits: Bool) -> Entry {
         let profile = row.profile
-        // In a large graph, floods are computed from only a few nodes, so `+` marks the figures as
-        // lower bounds.
+        // In a large graph, floods are computed from only a few nodes, so `+` marks the diameter
+        // and the time as lower bounds.
         let bound = profile.isExact ? "" : "+"
         let hops = profile.diameter.map { count -> String in
             // The blank after `hop` keeps the numbers aligned.

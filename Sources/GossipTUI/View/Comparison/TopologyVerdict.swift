@@ -40,8 +40,8 @@ struct TopologyVerdict: Equatable {
     /// True if the protocol is the flood that the figures are computed for.
     private var protocolFloods: Bool { scenario.broadcastProtocol.rule.floods }
 
-    /// The start of the main sentence, except in a tie. If the protocol is not a flood, the
-    /// topology with the shorter paths need not be faster, so the text does not say "beats".
+    /// The usual start of the main sentence. If the protocol is not a flood, the topology with the
+    /// shorter paths need not be faster, so the text does not say "beats".
     private var opening: String {
         protocolFloods ? "\(winnerName) beats \(loserName)" : "\(winnerName) has shorter paths"
     }

@@ -49,8 +49,8 @@ struct ChapterText {
     /// Returns the text of a chapter that asks nothing: the introduction, and at the end of the run
     /// the explanation if there is one.
     private func linesWithoutQuestion(at stage: ChapterState.Stage, width: Int) -> [StyledText] {
-        // `PuzzleBoard` normally writes a puzzle's text, so a puzzle gets here only if it cannot be
-        // run. Its explanation would give away the solution.
+        // `PuzzleBoard` normally writes a puzzle's text. A puzzle gets here if it has no results,
+        // for example after an interrupted run. Its explanation would give away the solution.
         let isPuzzle = chapterState.chapter.puzzle != nil
         let explanation = explanation(width: width)
         let showsExplanation = stage == .answered && !explanation.isEmpty && !isPuzzle

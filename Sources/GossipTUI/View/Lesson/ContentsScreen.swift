@@ -110,8 +110,8 @@ struct ContentsScreen {
             + StyledText(chapter.title, isSelected ? .selected : .plain)
     }
 
-    /// Returns `✓` for a solved puzzle or a correct answer, `·` for any other chapter that the user
-    /// has watched, and otherwise a blank.
+    /// Returns `✓` for a solved puzzle or a correct answer, `·` for any other chapter that is done,
+    /// and otherwise a blank.
     private func mark(for chapter: Chapter, of lesson: Lesson) -> StyledText {
         // A puzzle is done once it is solved, and any other chapter once it has been watched.
         let record = catalog.progress[chapter, of: lesson]

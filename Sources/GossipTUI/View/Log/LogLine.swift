@@ -60,7 +60,7 @@ struct LogLine {
         }
     }
 
-    /// The description of a message or request in a workload without values; otherwise nil.
+    /// The description in a workload without values; nil if the `usualText` will do.
     private var textWithoutValues: StyledText? {
         guard !hasValues else { return nil }
         switch entry.event {

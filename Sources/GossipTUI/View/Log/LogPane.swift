@@ -16,7 +16,7 @@ struct LogPane: Pane {
     /// The events that pass the `filter`, oldest first.
     let entries: [NumberedEvent]
     let filter: LogFilter
-    /// The number of newer events that are scrolled out of view, and so not among the `entries`.
+    /// The number of events by which the user has scrolled back, which the title shows.
     let offset: Int
     let glyphs: GlyphSet
     var keys = KeyMap.standard

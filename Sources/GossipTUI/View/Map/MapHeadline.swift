@@ -46,8 +46,8 @@ struct MapHeadline {
     /// The time that the last complete value took to reach every live node. That value is the one
     /// on the map, or an earlier one while the map's is spreading. Nil if there is no time to show.
     private var valueHeadline: ProtocolState.Headline? {
-        // Under load, values finish so often that this time would change too fast to be read. It
-        // stays still if the user has chosen one value to follow.
+        // Under load, values may finish so often that this time would change too fast to be read.
+        // It is then shown only if the user has asked to follow a value.
         let isReadable =
             selection.followedValue != nil || !snapshot.scenario.workload.mayOverlapValues
         guard isReadable, !snapshot.hasHiddenValues,
@@ -153,7 +153,7 @@ struct MapHeadline {
     }
 
     /// Returns the largest latency since the last change of settings, as the histogram shows it:
-    /// the measured time if the run `hasVerdict`, and otherwise the nominal time.
+    /// usually the nominal time, but always the measured time if the run `hasVerdict`.
     private func maximum(_ measure: LatencyMeasure) -> TimeSpan? {
         guard let measured = snapshot.statistics.latencies(measure).maximum else { return nil }
         return hasVerdict ? measured : snapshot.roundedToWholeHops(measured)

@@ -68,7 +68,7 @@ extension MapView {
         }
 
         // A histogram of *stable* latencies is estimated from the clients' reads, and the exact
-        // latency would seem to contradict it. So it is left out, unless the user chose the value.
+        // latency would seem to contradict it. So it is left out, unless the user follows a value.
         let isChosenByUser = state.run.selection.followedValue != nil
         if !isChosenByUser, state.latencyMeasure == .stable { return false }
 
@@ -114,8 +114,8 @@ extension MapView {
         guard let lastArrival = pane.arrivals?.arrivals.last, lastArrival.at < lastChange
         else { return false }
 
-        // A value that the user has chosen stays in focus, and so keeps the remark. Otherwise the
-        // remark only bridges the wait for the first delivery under the new settings.
+        // A value that the user follows keeps the remark. Otherwise the remark only bridges the
+        // wait for the first delivery under the new settings.
         let isChosenByUser = state.run.selection.followedValue != nil
         let hasNoDeliverySinceChange = statistics.deliveryLatencies.count == 0
         return isChosenByUser || hasNoDeliverySinceChange

@@ -28,7 +28,7 @@ extension MapView {
         pane.transition = run.views.transition  // The animation after a change of topology.
 
         if let layout {
-            // The number of messages in flight appears once: in the counter, or else on the map.
+            // The map shows the number of messages in flight only if the counter does not.
             pane.showsMessageCount = layout.trafficCounterArea == nil
             pane.caption = caption(of: pane, state, in: layout)
         }
@@ -132,8 +132,8 @@ extension MapView {
 
     /// Marks the selected node and message, and the link that the user is drawing.
     private static func addSelection(of run: RunState, to pane: inout ClusterPane) {
-        // A map with too many links draws only those of the selected node, so it needs that node
-        // even while it is not highlighted.
+        // If nodes choose their own peers, a dense map draws only the links of the selected node.
+        // It then needs that node even while it is not highlighted.
         let selection = run.selection
         pane.selectedNode =
             pane.snapshot.showsLinksOfOneNodeOnly ? selection.node : selection.highlightedNode
