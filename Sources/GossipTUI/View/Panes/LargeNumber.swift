@@ -4,7 +4,7 @@ import Text
 /// A result in large digits, with its unit beside the last digit.
 ///
 /// A digit is five pixels wide and seven high, with two pixels in each cell. In a coarser font, 505
-/// would read as SOS.
+/// can look like SOS.
 ///
 /// ```
 /// █▀▀▀▀ ▄▀▀▀▄ █▀▀▀▀

@@ -133,8 +133,8 @@ struct RaceCommentary {
         return centredCluster.map { "in the middle of the \($0.overlay.title)" }
     }
 
-    /// Returns true if `node` is in the middle of the cluster's topology. The topology does not
-    /// count if values ignore its links, for example because they go to random nodes.
+    /// Returns true if `node` is in the middle of the cluster's topology. Returns false in a tiny
+    /// cluster, and if values ignore the links, for example because they go to random nodes.
     private static func isInMiddle(_ node: NodeID, of cluster: ClusterSnapshot) -> Bool {
         let nodeCount = cluster.neighbors.count
         guard nodeCount >= minNodesWithMiddle, !cluster.valuesIgnoreOverlayLinks else {

@@ -67,8 +67,8 @@ extension RaceLayout {
 
         /// Divides `frame` from the bottom up.
         ///
-        /// `plannedRows` decides the form and the height of the histogram. It is the same for all
-        /// lanes of a race, so that they look alike. The frame has at least that many rows.
+        /// `plannedRows` decides the height of the histogram and, with the frame's width, the form.
+        /// It is the same for all lanes of a race. The frame has at least that many rows.
         init(in frame: Rect, plannedRows: Int) {
             let form = Form(rows: plannedRows, columns: frame.columns)
             let hasDivider = form == .tall || form == .medium

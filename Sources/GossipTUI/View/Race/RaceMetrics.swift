@@ -91,7 +91,8 @@ struct RaceMetrics {
     private func title(within columns: Int) -> String {
         let valueCount = race.loadTests.map(\.valueCount).max() ?? 0
         let rate = race.loadTestScenarios.first?.workload.rate.grouped ?? "0"
-        // The load tests lack the faults that the user has added to the race. The title says so.
+        // The load tests lack the faults that the user has added to the race. The title says so,
+        // unless the scenario has faults or losses of its own.
         let isScenarioFaultless =
             race.loadTestScenarios.first.map { !$0.hasFaults && $0.network.loss == 0 } ?? false
         let hasUserFaults = cluster.snapshot.disturbances.hasFaults && isScenarioFaultless

@@ -2,7 +2,7 @@ import Engine
 import Formats
 import Text
 
-/// The sentences about all values of a race so far: the wins, the slowest values and the losses.
+/// The sentences about all values of a race so far, such as the wins and the losses.
 /// `RaceScreen` writes them after "All values:", as in `heap was first 20 times, grid once, with 4
 /// ties.`
 ///

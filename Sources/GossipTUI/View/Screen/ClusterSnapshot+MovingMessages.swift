@@ -39,7 +39,7 @@ extension ClusterSnapshot {
             spread(of: shownValue)?.holderCount == later.spread(of: shownValue)?.holderCount
         if hasAsManyHolders { return later.messages }
 
-        // A search would be slow, and in such a crowd nobody misses the new messages.
+        // There are too many messages to search in every frame, so keep the old ones.
         if messages.count > Self.maxSearchedMessages { return messages }
 
         // Take the messages with the shown value from the old list, and all others from the later.

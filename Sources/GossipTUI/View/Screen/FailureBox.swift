@@ -20,7 +20,7 @@ struct FailureBox {
 
     private var cluster: ClusterState { state.run.cluster }
 
-    /// The width from which the box stands beside the map. In a narrower box, most lines of code
+    /// The width from which the box stands beside the map. In a narrower box, many lines of code
     /// would wrap.
     private static let minColumnsBesideMap = 44
     /// The columns of the border and the padding, on both sides together.

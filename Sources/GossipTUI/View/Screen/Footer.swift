@@ -82,7 +82,7 @@ extension Footer {
         // The mode chooses the keys, and may give some of them other `words` than usual.
         var keys = state.run.mode.behavior.footer(in: state)
 
-        // Keys that toggle something are named after what they would do now.
+        // The keys that pause and partition also resume and heal, so their words may change.
         let hasUsualPauseWord = keys.words[.time(.togglePause)] == nil
         if state.run.clock.playback == .paused, hasUsualPauseWord {
             keys = keys.relabeling(.time(.togglePause), "resume")

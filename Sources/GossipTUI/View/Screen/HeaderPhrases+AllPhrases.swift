@@ -17,7 +17,7 @@ import Text
 ///     .load             100 requests/s
 ///     .seed             seed 7
 ///
-/// A narrow header drops phrases from the end, so important ones are moved forward.
+/// A narrow header usually drops phrases from the end, so important ones are moved forward.
 extension HeaderPhrases {
     /// Returns the phrases that describe the scenario, most important first. A brief description
     /// counts the faults instead of naming them.
