@@ -264,8 +264,7 @@ private struct OpenContainer {
         isEmpty = false
     }
 
-    /// Makes room for four values. Most containers are that small, and growing them from nothing
-    /// would take three allocations.
+    /// Makes room for four values, so that a small container need not grow step by step.
     private mutating func reserveCapacity() {
         if isObject { object.reserveCapacity(4) } else { elements.reserveCapacity(4) }
     }

@@ -47,7 +47,8 @@ struct ChallengePane: Pane {
         canvas.write(text, wrappedIn: area, style: .label)
     }
 
-    /// The explanation: of missing values, of excesses, of gaps, or else that all is well.
+    /// The first explanation that applies: of missing values, of excesses, of a lack of
+    /// measurements, of gaps, or else that all is well.
     private var text: String {
         if let textOnMissingValues { return textOnMissingValues }
 
@@ -143,7 +144,7 @@ struct ChallengePane: Pane {
         return "The run is not judged: \(firstGapText)."
     }
 
-    /// The text for a run against which nothing speaks so far.
+    /// The text for a run with no missing value, no excess and no gap worth naming.
     private var textWhileAllIsWell: String {
         guard hasLimits else {
             return "This challenge has no limits: every node must have every value in the end."

@@ -17,8 +17,8 @@ struct LatencyFigureOptions {
     var isBrief = false
     /// True if the pane stands beside a lesson's text.
     var isInLesson = false
-    /// True to give only the maximum. It is set while a lesson waits for the user to answer a
-    /// question, because the median of the lesson's few values could be mistaken for the answer.
+    /// True to give only the maximum. It is set while a lesson without a steady load waits for an
+    /// answer, because the median of its few values could be mistaken for that answer.
     var omitsMedian = false
     /// True if the statistics count per delivery of a value to a node, and not per client
     /// operation. A histogram of deliveries then gets its mean too.

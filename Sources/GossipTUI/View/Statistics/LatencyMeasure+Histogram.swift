@@ -57,7 +57,7 @@ extension Scenario {
 
 extension ClusterSnapshot {
     /// The stable latencies: for each value, the time after which no read of a client misses it.
-    /// Nil until a read has missed a value, because they are all zero before that.
+    /// Nil while none is above zero, as when no read has missed a value.
     var stableLatencies: LatencyHistogram? {
         guard let maximum = statistics.stable.maximum, maximum > .zero else { return nil }
         return statistics.stable

@@ -63,8 +63,8 @@ extension LatencyPane {
 
     /// Returns the quantiles of the histogram, and the number of deliveries that a fault delayed.
     private func quantilesAndLateCount(width: Int) -> StyledText {
-        // A lesson's text quotes the median of the true latencies. A median of the deliveries
-        // would put a different number beside it.
+        // A lesson's text may quote the median of the true latencies. A median of the deliveries
+        // could put a different number beside it.
         let medianWouldContradictLesson = figureOptions.isInLesson && measure == .delivery
         // `omitsMedian` is set while a median could pass for the answer to a lesson's question.
         let showsOnlyMaximum = figureOptions.omitsMedian || medianWouldContradictLesson
@@ -90,8 +90,8 @@ extension LatencyPane {
     // MARK: Before there are quantiles
 
     // The *first values* are those since the start of the run or the latest change of the settings.
-    // Until one of them has reached every node, only the quickest deliveries have happened, so
-    // quantiles would be too low. After that, `progressOfFirstValues` is nil.
+    // While they are all still spreading, the slowest deliveries are yet to come, so quantiles
+    // would be too low. Once one has reached every node, `progressOfFirstValues` is nil.
 
     /// The line that stands in for the quantiles of the deliveries; nil if there is none.
     var outstandingDeliveriesLine: StyledText? { blockedDeliveriesLine ?? pendingDeliveriesLine }
@@ -149,8 +149,8 @@ extension LatencyPane {
 
     // MARK: Missing values
 
-    /// Returns a warning about values that have failed to reach every node, and so have no true
-    /// latency; nil if there are none.
+    /// Returns a warning about values that are missing or held up, and so have no true latency; nil
+    /// if there are none.
     private func missingValuesWarning(within width: Int) -> StyledText? {
         let groups = snapshot.missingValues
         guard let largest = groups.first else { return nil }

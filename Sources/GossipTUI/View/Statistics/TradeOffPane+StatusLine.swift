@@ -39,8 +39,8 @@ extension TradeOffPane {
         let shortName = StyledText.metric(combination.label)
         let name = fits([fullName] + figures) ? fullName : shortName
 
-        // The chart shows the name too, so the line drops the name if that makes room for the
-        // verdicts.
+        // The chart labels the selected point with its short name, so the line drops the name if
+        // that makes room for the verdicts.
         let withName = progress + [name] + findings
         let withoutName = progress + findings
         let hasVerdicts = !combination.results.isEmpty

@@ -60,8 +60,8 @@ struct TradeOffPane: Pane {
     /// The position of the point "now"; nil until both figures are above zero, as the logarithmic
     /// axes require.
     var currentRunTradeOff: TradeOff? {
-        // Stable latency depends on how often clients read, so it is comparable with the limits
-        // only under the load of the challenges. Any other run is placed by its true latency.
+        // Stable latency depends on how often clients read, so it is used only if the chart has
+        // limits and the run has the load of the challenges. Otherwise the true latency is used.
         let usesStableLatency = showsLimits && runHasChallengeLoad
         let statistics = snapshot.statistics
         let latencies = usesStableLatency ? statistics.stable : statistics.propagation

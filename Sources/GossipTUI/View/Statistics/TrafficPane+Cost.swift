@@ -87,8 +87,8 @@ extension TrafficPane {
         return .metric("\(percent.whole) %") + .label(" useful")
     }
 
-    /// True if the protocol has values, and the workload spreads them. Otherwise every message
-    /// would have the same outcome, so outcomes are not shown.
+    /// True if the protocol has values, and the workload spreads them. Otherwise no message can
+    /// bring a new value, so outcomes are not shown.
     private var spreadsValues: Bool {
         snapshot.protocolState.hasValues && snapshot.hasSpreadingWorkload
     }

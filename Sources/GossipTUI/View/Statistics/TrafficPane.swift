@@ -33,8 +33,8 @@ struct TrafficPane: Pane {
     /// The rows that the usual form needs besides one for each kind, if it is to show the table of
     /// kinds: one for the heading, and three for the chart of the rate.
     private static let rowsBesideKinds = 4
-    /// The least room for the number before the chart of the rate, so that the chart stays in place
-    /// when the number gains a digit.
+    /// The least room for the number before the chart of the rate. It keeps the chart in place for
+    /// rates up to 99,999/s.
     private static let minRateColumns = 9
 
     var statistics: RunFigures { snapshot.statistics }

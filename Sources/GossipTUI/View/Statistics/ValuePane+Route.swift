@@ -11,8 +11,8 @@ import Text
 ///  gossiped at 0:09.19, after 40 ms
 /// ```
 extension ValuePane {
-    /// Returns the three lines, or only the first if all hops took equally long. Returns none if
-    /// the last node is the origin, so that there is no route.
+    /// Returns the three lines, or only the first if all hops would be shown with the same time.
+    /// Returns none if the last node is the origin, so that there is no route.
     func routeLines(of arrivals: ValueArrivals, within columns: Int) -> [StyledText] {
         guard let lastNode = arrivals.arrivals.last?.node else { return [] }
         let validationTime = snapshot.scenario.broadcastProtocol.validationTime

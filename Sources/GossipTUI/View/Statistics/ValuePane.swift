@@ -171,7 +171,7 @@ struct ValuePane: Pane {
         let filled = min(barColumns, Int((share * Double(barColumns)).rounded(.up)))
         let bar = String(repeating: haveValue ? "■" : "░", count: filled).padded(to: barColumns)
 
-        // The name, the count and the time have fixed widths, so that the lines form a table.
+        // The name, the count and the time are padded, so that the lines usually form a table.
         let time = latency.map { "\($0.wholeMilliseconds) ms" } ?? ""
         let start =
             .label(name.padded(to: 7)) + StyledText(bar, haveValue ? .bar : .faint)

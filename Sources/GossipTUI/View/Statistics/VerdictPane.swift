@@ -50,8 +50,8 @@ struct VerdictPane: Pane {
         let report = report(in: area)
         let hint = rerunHint.map { [$0] } ?? []
 
-        // Hand out the rows by importance: first to the advice, which must leave one row for the
-        // finding, then to the finding, and the rest to the evidence.
+        // Hand out the rows that the hint leaves: first to the advice, which must leave one row for
+        // the finding, then to the finding, and the rest to the evidence.
         let room = max(0, area.rows - hint.count)
         let advice = report.advice.abridged(toRows: room - 1)
         let finding = report.finding.abridged(toRows: room - advice.count)
