@@ -24,7 +24,7 @@ extension MessageDetails {
         }
 
         // In a protocol that computes a result, such as an average, broadcast values only ride
-        // along. They do not make the message redundant, so they are mentioned only if one was new.
+        // along. They are not why the message was sent, so they are mentioned only if one was new.
         let rule = snapshot.scenario.broadcastProtocol.rule
         let isForComputation = record.content.purpose(under: rule) == .computation
         if record.wasUseful || !isForComputation { facts += valueFacts(setColumns: setColumns) }
