@@ -18,8 +18,8 @@ import Text
 ///     grid · flood
 ///     grid
 ///
-/// A bandwidth limit is never dropped, because it explains most of the latency. With such a limit,
-/// the topology is dropped before the dissemination:
+/// Every form keeps a bandwidth limit, which can dominate the latency. With such a limit, the
+/// topology is usually dropped before the dissemination:
 ///
 ///     grid · flood · 100 ms per link · 50 Mbit/s per node
 ///     grid · flood · 50 Mbit/s per node

@@ -70,8 +70,8 @@ struct HelpLayout {
 
     // MARK: Distributing the blocks
 
-    /// Distributes the blocks over two or three strips, so that a beginner finds the basics
-    /// without scrolling. With three strips:
+    /// Distributes the blocks over two or three strips, with the basics at the top, where a
+    /// beginner sees them first. With three strips:
     ///
     ///     tops:     │ main keys │ nodes and the mouse │ next group of keys │
     ///               │           │ commands to type    │                    │

@@ -90,7 +90,7 @@ struct OutcomeBar {
     }
 }
 
-/// The styles of an outcome's word, by the state of the limit that the run had to keep.
+/// The styles of an outcome's word, by its status: still open, passed or failed.
 extension LimitStatus {
     fileprivate var largeLetterStyle: Style {
         switch self {

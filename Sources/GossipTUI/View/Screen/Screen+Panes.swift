@@ -5,8 +5,8 @@ import Text
 /// The panes of the `Screen`. `ScreenLayout` gives each `PaneKind` either a *slot*, which has a
 /// frame, or on a small screen one line for a summary. The kind `.cluster` is the map.
 extension Screen {
-    /// The screen widths at which the row of views also names the key for the next view, because
-    /// the map's footer may have no room for it. Narrower screens go without this extra hint.
+    /// The screen widths at which the map's row of views also names the key for the next view,
+    /// because the footer may have no room for it. Narrower screens go without this extra hint.
     private static let widthsWithKeyInViewBar = 80..<89
     /// The least width that a pane is offered for its summary. A shorter line cuts the summary off.
     private static let minSummaryColumns = 12

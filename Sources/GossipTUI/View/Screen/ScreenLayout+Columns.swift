@@ -75,7 +75,7 @@ extension ScreenLayout {
 
     // MARK: The heights in a stack
 
-    /// A pane that has got a place in its stack, with its inner height so far.
+    /// A pane of a stack, with the inner height that it has got so far.
     private struct Grant {
         let pane: PaneKind
         var rows: Int

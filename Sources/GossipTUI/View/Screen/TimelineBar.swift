@@ -48,8 +48,8 @@ struct TimelineBar {
                 + .key(keys.label(for: .time(.goLive)), "back to now")
         }
 
-        // The header already shows the time. A second clock here would change in every frame, and
-        // so add to the output for the terminal.
+        // The header usually shows the time. A second clock here would keep changing, and so add
+        // to the output for the terminal.
         return switch clock.pacing {
         case .usual: .faint("live")
         case .autoPaused: .label("auto-paused")

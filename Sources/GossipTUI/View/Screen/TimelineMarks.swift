@@ -20,7 +20,7 @@ struct TimelineMarks {
         return marks
     }
 
-    /// The user's broadcasts. A race has none, because its values start by themselves.
+    /// The user's broadcasts. None are marked in a race, which starts values by itself.
     private var broadcasts: [TimedCell] {
         let hasSingleCluster = cluster.rivals.isEmpty
         guard hasSingleCluster else { return [] }
@@ -37,8 +37,8 @@ struct TimelineMarks {
         for mark in timeline.marks {
             switch mark.event {
             case .changed(let change) where change.changesLoad:
-                // The dashboard itself changes the clients' load when the user switches the
-                // topology or the batches, so such a change gets no mark.
+                // No change of the clients' load gets a mark, because the dashboard may make one
+                // itself, for example when the user switches the topology.
                 break
             case .changed(.broadcastProtocol(let next)) where next.batching != batching:
                 batching = next.batching

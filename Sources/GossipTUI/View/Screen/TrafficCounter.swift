@@ -10,7 +10,7 @@ import Text
 /// ```
 struct TrafficCounter {
     let snapshot: ClusterSnapshot
-    /// False to leave out the cost, because a pane on the screen has it.
+    /// False to leave out the cost, for example because the statistics already show it.
     var showsCost = true
 
     /// The cost in messages per value or operation; nil if the workload spreads no values, or
@@ -18,7 +18,7 @@ struct TrafficCounter {
     private var cost: (number: String, unit: String)? {
         guard snapshot.hasSpreadingWorkload else { return nil }
 
-        // The Fly.io challenges limit the messages per client operation, so their runs count those.
+        // Fly.io's challenges 3d and 3e limit the messages per operation, so such runs count those.
         let isChallenge = ChallengeLimits.areMeant(for: snapshot.scenario)
         if isChallenge {
             guard let perOperation = OperationCost(snapshot) else { return nil }

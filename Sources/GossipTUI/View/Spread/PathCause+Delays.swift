@@ -6,7 +6,8 @@ import Text
 /// value to 6 other peers`. `PathCause` builds its sentences from them.
 ///
 /// A value is *pushed* if the protocol's usual forwarding brings it. Otherwise a *repair* does,
-/// such as anti-entropy, the periodic gossip between nodes.
+/// such as anti-entropy, the periodic gossip between nodes. Gossip that spreads all values by
+/// itself does not count as a repair.
 extension PathCause {
     /// Returns a clause that says why the message of `hop` stood in a queue.
     func causeOfQueue(before hop: ValuePath.Hop) -> String {

@@ -12,7 +12,7 @@ import Text
 ///     waiting      the sender keeps it, for example until its next batch
 ///     queue        the message waits behind others, because bandwidth is limited
 ///     upload       the sender transmits the message
-///     flight       the message crosses the link
+///     flight       the message crosses the link, and waits in the receiver's inbox
 ///     pause        the message waits for a paused receiver
 ///
 /// The main sentence names the part with the largest sum over the path, and then its cause. A

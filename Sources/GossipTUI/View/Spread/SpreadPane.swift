@@ -11,16 +11,15 @@ import Text
 struct SpreadPane: Pane {
     /// The picture; nil if there is no tree to show.
     private let picture: SpreadPicture?
-    /// The tree of each cluster on the screen as it will be once the value has spread or, if that
-    /// is not known, the tree so far.
+    /// For each picture on the screen, the tree that is forecast, or else the tree so far.
     private let finalTrees: [SpreadTree]
     private let value: ValueID?
     /// The reason why there is no picture; empty if there is a picture.
     private let placeholder: String
     /// The sentence below the picture.
     var caption = StyledText.empty
-    /// The most rows for the hops; unlimited by default. `MapView` sets it to the height of the
-    /// shortest picture on the screen, so that all pictures get the same scale.
+    /// The most rows for the hops; unlimited by default. In a race, `MapView` sets it to the height
+    /// of the shortest picture, so that all pictures get the same scale.
     var maxTreeRows = Int.max
 
     /// The most hops that the summary considers. It shows those of them that fit into its line.
@@ -111,7 +110,7 @@ extension SpreadPane {
             return makePicture(of: shown, arrivals: arrivals, forecast: forecast, on: map(side))
         }
 
-        // Pictures beside each other must take the same form, so each is given all final trees.
+        // Clusters of equal size should be drawn in one form, so each picture gets all final trees.
         let finalTrees = pictures.compactMap { $0?.finalTree }
         if finalTrees.count > 1 {
             for side in pictures.indices { pictures[side]?.comparedFinalTrees = finalTrees }
@@ -133,8 +132,8 @@ extension SpreadPane {
         var markedMap = map
         markedMap.selectedNode = shown.selection.highlightedNode
 
-        // A forecast includes the arrivals still to come, so that nodes keep their places as the
-        // tree grows. It is used only if it agrees with the arrivals so far.
+        // A forecast includes the arrivals still to come, so that nodes usually keep their places
+        // as the tree grows. It is used only if it agrees with the arrivals so far.
         var expected: ValueArrivals?
         if let forecast, forecast.agrees(with: arrivals) { expected = forecast.arrivals }
 
