@@ -47,7 +47,7 @@ extension ChangeSummary {
             reasonWordings = tradeoff.messageEffectWordings
         }
 
-        // If the user must act first, the last sentence says so: "Broadcast a value … to compare."
+        // Any advice takes the place of the last sentence: "Broadcast a value … to compare."
         let advice = comparison.nextStepAdvice(
             to: ["see the effect of batches", "compare"], with: commands)
         if advice.isEmpty {

@@ -3,9 +3,9 @@ import Engine
 import Formats
 import Text
 
-/// The summary of a partition that has healed. The title says whether the nodes agree again, and
-/// the sentences how the missing values get across the former cut. The bars compare the slowest
-/// value before the cut with the slowest value since.
+/// The summary of a partition that has healed. The title usually gives the time of the repair,
+/// and the sentences say what becomes of the missing values. The bars compare the slowest value
+/// before the cut with the slowest value since.
 ///
 /// The sentences follow `healing.exampleValue`, one of the values that some nodes lacked at the
 /// healing. Each `[String]` is one text in several lengths, longest first. *Gossip* is the screen's
@@ -143,8 +143,8 @@ extension ChangeSummary {
 
     // MARK: Across the former cut
 
-    /// Returns the remark that gossip picks random peers, if the `arrival` came by gossip from a
-    /// node that the map does not link to the receiver. Otherwise the remark is empty.
+    /// Returns the remark that gossip picks random peers, if values usually follow the links but
+    /// gossip brought the `arrival` from an unlinked node. Otherwise the remark is empty.
     private static func gossipRemark(
         on arrival: ValueArrivals.Arrival?, in snapshot: ClusterSnapshot
     ) -> [String] {

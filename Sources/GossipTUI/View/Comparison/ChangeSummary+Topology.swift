@@ -81,7 +81,7 @@ extension ChangeSummary {
     }
 
     /// Names the one or two `sidesWithMisses` in the title, and shows a word in place of their
-    /// times. Such a time covers only the nodes that were reached, and would look too fast.
+    /// times. Such a time leaves out the missed deliveries, and could look too fast.
     private mutating func reportMisses(
         on sidesWithMisses: [ComparisonSide], measured: Pair<ComparedValues>,
         bars measuredBars: Pair<Bar>

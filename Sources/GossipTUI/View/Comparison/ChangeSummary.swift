@@ -51,8 +51,8 @@ extension ChangeSummary {
     ///
     /// - Parameters:
     ///   - shown: The cluster, together with the broadcast value whose spread its map shows.
-    ///   - map: The frame of the map on the screen. The sides of a partition are called left and
-    ///     right if the map shows them so.
+    ///   - map: The frame of the map on the screen. The sides of a partition may be called left
+    ///     and right after their places on it.
     init(_ shown: ShownValue, measure: LatencyMeasure, map: Rect?, commands: ClusterCommands) {
         self.init()
         guard let comparison = shown.cluster.comparison else { return }
@@ -94,7 +94,7 @@ extension Comparison {
 
 extension ClusterCommands {
     /// The user's next step towards a comparison, which needs a new value that meets no fault: end
-    /// a fault if there is one, or else broadcast a value. Nil if the clients will send such a
+    /// a fault that is in the way, or else broadcast a value. Nil if the clients will send such a
     /// value by themselves, or if the run is over.
     fileprivate var stepToComparison: String? {
         guard !context.cluster.isOver else { return nil }

@@ -19,7 +19,7 @@ struct ChangeSummaryPane: Pane {
     /// The columns that a long label tries to leave for its bar.
     private static let shortestBarColumns = 8
     /// The height from which the pane adds the plot and the large digits. In a lower pane, these
-    /// would appear and vanish whenever the sentences change their length.
+    /// could appear and vanish as the sentences change their length.
     private static let minRowsForExtras = 13
 
     /// The bars and the texts. Each text is a list of wordings, longest first.

@@ -53,8 +53,8 @@ extension ComparisonHeading {
         return showsValuesSincePartition && compared.hasDisturbedDeliveries
     }
 
-    /// The latencies from which the times are taken; nil if there are none, or if the slowest have
-    /// not arrived, so that a maximum would be too low.
+    /// The latencies from which the times are taken; nil if there are none, or if it is too early
+    /// for a maximum, as while the first value is still spreading.
     private var finishedLatencies: LatencyHistogram? {
         let latencies: LatencyHistogram
         if timesIncludeLateSamples {

@@ -130,7 +130,7 @@ struct HistogramPairPane: Pane {
         let hasNetworkChanged = sides.baseline.scenario.network != snapshot.scenario.network
         if hasNetworkChanged { expectations.hopTime = .zero }
 
-        // After a change of topology, the axis must cover the longest path in either graph.
+        // After a change of topology, allow for the larger diameter of the two graphs.
         if let graphs = comparison.change.topologies?.graphs {
             let diameter = graphs.both.compactMap(\.profile.diameter).reduce(0, max)
             let longestPathTime = unbatched.expectedPropagationTime(knownHops: diameter)

@@ -5,8 +5,9 @@ import Text
 /// The live nodes of a partitioned cluster in two groups, named as the user sees them. With more
 /// than two sides, the groups are the side of a value's origin and all other sides.
 ///
-/// A group is called `left` or `right` if the map shows it there. Otherwise it is named by its
-/// members or, if their list is too long, by the first of them, as in `n0's side`.
+/// Two sides are called `left` and `right` if the map of a small cluster clearly shows them so.
+/// Otherwise a side is named by its members or, if their list is too long, by the first of them, as
+/// in `n0's side`. A group of several sides is called `the others`.
 struct PartitionSides {
     /// One of the two groups.
     struct Side {
