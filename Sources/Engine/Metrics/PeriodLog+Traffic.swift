@@ -8,8 +8,8 @@ extension PeriodLog {
         case ended(index: Int)
     }
 
-    // The two `periodID` methods change nothing. They are marked `mutating` so that the compiler
-    // does not copy the log for each message.
+    // The two `periodID` methods change nothing. They are marked `mutating` to use the log in
+    // place, because they are called for each message.
 
     /// Returns the period in which `value` was broadcast.
     @inline(__always)

@@ -1,8 +1,9 @@
 /// The *undisturbed* values among those that were broadcast in a `RunPeriod`, a stretch of a run.
-/// A value is undisturbed if both of these hold:
+/// A value is undisturbed if all of these hold:
 ///
 /// - All its deliveries so far are *timely*: no fault has delayed its arrival at any node.
-/// - It has not been spreading during a change of settings.
+/// - It has not become complete merely because the last nodes without it crashed.
+/// - It has not been spreading during a change of settings, other than the clients' load.
 package struct UndisturbedValues: Hashable, Sendable {
     /// The number of these values, including those that some live node still lacks.
     package fileprivate(set) var count: Int

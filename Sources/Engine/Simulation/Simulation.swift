@@ -34,7 +34,7 @@ struct Simulation: Sendable {
     /// True if the run is shown on the dashboard, so that `watchLog` also receives the trace.
     private(set) var isObserved: Bool
     var watchLog: WatchLog
-    /// The buffered trace that has not been taken yet; it grows only if `isMeasured` is false.
+    /// The buffered trace that has not been taken yet; it grows only without `isTraceMeasured`.
     var bufferedTrace: [TimedEvent] = []
 
     // MARK: Network

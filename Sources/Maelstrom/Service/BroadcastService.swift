@@ -122,7 +122,7 @@ public struct BroadcastService: Sendable {
 
     // MARK: Requests
 
-    // In these methods, `client` is nil if the request has no `msg_id`, and so gets no reply.
+    // In these methods, `client` is nil if no reply is due, as for a request without a `msg_id`.
 
     /// Gives the node a value from `client`. The node sends the reply.
     mutating func broadcast(_ value: ValueID, for client: Packet.Sender?, at now: Instant) {

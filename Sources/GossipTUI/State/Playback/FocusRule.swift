@@ -14,7 +14,8 @@ struct FocusRule {
     private let snapshot: ClusterSnapshot
     /// The time of the value's latest arrival at a node; nil if unknown.
     private let lastArrival: Instant?
-    /// The time for which a complete value stays on the screen, so that the user can read the map.
+    /// The least time for which a complete value stays on the screen, so that the user can read the
+    /// map. It does not apply if the clients pause between values.
     private let readingTime: TimeSpan
     /// The time of the command that the value demonstrates; nil for an ordinary value. For example,
     /// when the user chooses a new topology, the dashboard broadcasts a value to show its effect.
