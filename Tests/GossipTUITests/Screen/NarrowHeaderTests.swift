@@ -13,4 +13,12 @@ struct NarrowHeaderTests {
 
         #expect(header.contains("push-sum") && !header.contains("gossip"))
     }
+
+    @Test func `a fault matters more than the words on repair`() throws {
+        let player = try Player(options: "--protocol push-sum --nemesis kill", columns: 76)
+
+        let header = try #require(render(player.state).text.split(separator: "\n").first)
+
+        #expect(header.contains("nemesis") && !header.contains("repair"), "\(header)")
+    }
 }
