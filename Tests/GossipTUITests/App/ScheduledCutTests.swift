@@ -1,3 +1,4 @@
+import Drawing
 import Engine
 import Formats
 import Testing
@@ -55,5 +56,13 @@ struct ScheduledCutTests {
         player.press("t")
 
         #expect(try player.text(of: .changeSummary).contains("Wait for the fault to end"))
+    }
+
+    @Test func `the footer offers neither to heal nor to partition`() throws {
+        let screen = render(Self.playerDuringCut().state).text
+
+        let footer = try #require(screen.split(separator: "\n").last)
+
+        #expect(footer.contains("t topology") && !footer.contains(/p (heal|partition)/))
     }
 }

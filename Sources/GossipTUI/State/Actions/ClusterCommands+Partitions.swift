@@ -95,8 +95,11 @@ extension ClusterCommands {
         return isPartitioned ? .healPartitions : .healAllLinks
     }
 
-    /// True if `togglePartition` would heal or refuse to heal; false if it would partition.
-    var toggleHeals: Bool { toggleMeaning != .cutInHalves }
+    /// True if `togglePartition` would heal.
+    var toggleHeals: Bool { toggleMeaning != .cutInHalves && !toggleRefuses }
+
+    /// True if `togglePartition` would only explain that it cannot heal.
+    var toggleRefuses: Bool { toggleMeaning == .refuseToHeal }
 
     /// Partitions the cluster in halves, or heals it, according to `toggleMeaning`.
     ///

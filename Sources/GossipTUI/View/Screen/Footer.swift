@@ -89,6 +89,8 @@ extension Footer {
         }
         if state.clusterCommands.toggleHeals {
             keys = keys.relabeling(.cluster(.togglePartition), "heal")
+        } else if state.clusterCommands.toggleRefuses {
+            keys = keys.hiding(.cluster(.togglePartition))
         }
 
         let rewordedBindings = keys.applyingWords(state.context.activeBindings)
