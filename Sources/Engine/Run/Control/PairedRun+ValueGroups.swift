@@ -5,7 +5,7 @@
 /// Each side keeps a `ValueRecord` for each of its values, oldest first. The baseline repeats the
 /// requests of the changed side, so the records at the same index are those of the same value. Once
 /// the oldest records are final on both sides, they are removed and become a `ValueGroup`. They
-/// are omitted instead if one has met a fault, or if the baseline ended before it got them all.
+/// are omitted instead if one has met a fault, or if the baseline ended before their requests.
 ///
 /// The first `costForecast.groupCount` groups are the *forecast*, from which the screen predicts
 /// the messages per value.

@@ -115,7 +115,7 @@ extension ClusterCommands {
             let nothingToHealNote = noOpReason(of: [.heal])
             return .notice(nothingToHealNote ?? Self.scheduledCutNote)
         case .healBesideScheduledCut:
-            return request([.heal], notice: "your faults are healed; \(Self.scheduledCutNote)")
+            return request([.heal], notice: "your links are healed; \(Self.scheduledCutNote)")
         case .healPartitions:
             return requestHealing(
                 by: commandsToHealPartitions, leavesFaults: healingPartitionsLeavesFaults)

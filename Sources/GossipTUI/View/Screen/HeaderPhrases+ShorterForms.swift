@@ -91,7 +91,7 @@ extension HeaderPhrases {
     /// Returns `form` with a bare `gossip` in place of `gossip to 5 peers every 5 s`.
     private func withBareGossip(_ form: Form) -> Form {
         // Without anti-entropy, this topic has a text such as `no repair of lost mass`, which has
-        // no short form.
+        // no short form and is dropped.
         guard snapshot.scenario.broadcastProtocol.antiEntropy != nil else {
             return form.filter { $0.topic != .antiEntropy }
         }
