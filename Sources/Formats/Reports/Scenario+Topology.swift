@@ -41,9 +41,8 @@ extension Scenario {
     package var editWarning: String? {
         let edits = overlay.ineffectiveEdits(nodeCount: nodeCount)
         guard let (edit, neighbors) = edits.first else { return nil }
-        let (node, others) = (
-            "n\(edit.editNumbers[0])", neighbors.map { "n\($0)" }.listed(atMost: 6)
-        )
+        let node = "n\(edit.editNumbers[0])"
+        let others = neighbors.map { "n\($0)" }.listed(atMost: 6)
         let reason =
             if case .link = edit {
                 "the link exists, and '~\(edit.description.dropFirst())' would remove it"

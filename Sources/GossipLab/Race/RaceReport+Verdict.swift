@@ -41,10 +41,10 @@ extension RaceReport {
                 + "\(self[side].name), and \(shares[1]) % with \(self[side.other].name), so their "
                 + "costs and latencies are not comparable.\(repairText)"
         }
-        let (cost, speed) = (
-            comparison(by: decidingMetrics.cost), comparison(by: decidingMetrics.speed)
-        )
-        let (costName, speedName) = (decidingMetrics.cost.name, decidingMetrics.speed.title)
+        let cost = comparison(by: decidingMetrics.cost)
+        let speed = comparison(by: decidingMetrics.speed)
+        let costName = decidingMetrics.cost.name
+        let speedName = decidingMetrics.speed.title
         let metrics = verdict.text(
             names: [a.name, b.name], verb: areValid && verdict.areLatenciesKnown ? "wins" : nil,
             cost: (

@@ -46,12 +46,14 @@ package struct MinimalRun: Hashable, Sendable {
     package var hypotheses: Set<String>?
 
     package init(
-        scenario: Scenario, length: TimeSpan, timelineEntries lines: [TimelineEntry],
-        result: String,
+        scenario: Scenario, length: TimeSpan, timelineEntries: [TimelineEntry], result: String,
         command: String
     ) {
-        (self.scenario, self.length, self.timelineEntries) = (scenario, length, lines)
-        (self.result, self.command) = (result, command)
+        self.scenario = scenario
+        self.length = length
+        self.timelineEntries = timelineEntries
+        self.result = result
+        self.command = command
     }
 
     /// True if there were several runs of real nodes, and all failed.

@@ -214,7 +214,7 @@ struct GossipSubNode: DisseminationStrategy {
             }
 
         case Verb.graft.name:
-            // The sender may be a former mesh peer that has reconnected since the latest update.
+            // The sender may be a lost mesh peer that has reconnected since the latest update.
             if mesh.suspendedPeers.contains(source) { maintainMesh(on: &host) }
             mesh.handleGraft(from: source, parameters, on: &host)
 

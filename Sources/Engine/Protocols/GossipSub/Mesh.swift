@@ -24,7 +24,7 @@ struct Mesh: Sendable {
     private var backoffs: [(peer: NodeID, end: Instant)] = []
     /// The neighbours and previous mesh peers to which the node has no connection.
     private var disconnected: [NodeID] = []
-    /// The former peers whose connections have closed. Each is grafted again when it is back.
+    /// The previous peers whose connections have closed. Each is grafted again when it is back.
     private(set) var suspendedPeers: [NodeID] = []
     private let id: NodeID
 

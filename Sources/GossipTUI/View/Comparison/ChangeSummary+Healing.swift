@@ -141,7 +141,7 @@ extension ChangeSummary {
             style: style)
     }
 
-    // MARK: Across the former cut
+    // MARK: Across the healed cut
 
     /// Returns the remark that gossip picks random peers, if values usually follow the links but
     /// gossip brought the `arrival` from an unlinked node. Otherwise the remark is empty.
@@ -166,7 +166,7 @@ extension ChangeSummary {
         arrival.kind == .dissemination ? nil : snapshot.scenario.broadcastProtocol.repair
     }
 
-    /// Returns the sentence on how the example value got across the former cut.
+    /// Returns the sentence on how the example value got across the healed cut.
     private static func crossingStory(
         of healing: LatestChange.Healing, in snapshot: ClusterSnapshot
     ) -> [String] {
@@ -187,7 +187,7 @@ extension ChangeSummary {
         ]
     }
 
-    /// Returns the sentence on the example `value` if no arrival across the former cut is known.
+    /// Returns the sentence on the example `value` if no arrival across the healed cut is known.
     private static func storyWithoutCrossing(
         of value: ValueID, in healing: LatestChange.Healing, at snapshot: ClusterSnapshot
     ) -> [String] {

@@ -32,10 +32,15 @@ extension MinimalRun {
             timelineEntries: timeline.briefLines, result: "\(judgement.reason).",
             command: "gossip-lab test " + words.shellCommand)
         isTimelineUseful = timeline.isBrief || plan.workload.hasRepeatableReads
-        (requestCount, verdictWord) = (timeline.requestCount, judgement.word)
-        (path, self.arguments, failure) = (shown.path, arguments, shown.failure ?? "")
-        (runCount, failureCount) = (count, failed.count)
-        (self.mustPass, self.usesVirtualTime) = (mustPass, usesVirtualTime)
+        requestCount = timeline.requestCount
+        verdictWord = judgement.word
+        path = shown.path
+        self.arguments = arguments
+        failure = shown.failure ?? ""
+        runCount = count
+        failureCount = failed.count
+        self.mustPass = mustPass
+        self.usesVirtualTime = usesVirtualTime
         if let proof = judgement.counterexample {
             evidence = record.verdict.findings.firstLost == nil ? proof.lines : []
             advice = proof.advice.isEmpty ? nil : proof.advice
