@@ -23,7 +23,7 @@ extension RunCommand: DocumentedCommand {
                 "gossip-lab run --protocol push-pull --fanout 3",
                 "gossip-lab run tree4 acked-flood --batch-interval 100ms",
             ],
-            options: ShortHelp.scenarioOptions + [
+            options: ShortHelp.commonScenarioOptions + [
                 "time-limit", "challenge", "preset", "runs", "seed", "format",
             ], takesScenario: true)
     }
@@ -51,7 +51,7 @@ extension RaceCommand: DocumentedCommand {
                 "gossip-lab race grid heap",
                 "gossip-lab race flood plumtree push-pull --runs 5",
                 "gossip-lab race grid 'tree4 --batch-interval 50ms' --loss 1%",
-            ], options: ShortHelp.scenarioOptions + ["runs", "format"], takesScenario: true)
+            ], options: ShortHelp.commonScenarioOptions + ["runs", "format"], takesScenario: true)
     }
 }
 
@@ -91,7 +91,10 @@ extension ExplainCommand: DocumentedCommand {
                 "gossip-lab explain 17 heap",
                 "gossip-lab explain --lost --loss 20%",
                 "gossip-lab explain --slowest store/latest",
-            ], options: ["lost", "slowest"] + ShortHelp.scenarioOptions + ["seed", "do", "trace"],
+            ],
+            options: ["lost", "slowest"] + ShortHelp.commonScenarioOptions + [
+                "seed", "do", "trace",
+            ],
             takesScenario: true)
     }
 }
@@ -102,7 +105,7 @@ extension TraceCommand: DocumentedCommand {
             [
                 "gossip-lab trace heap --time-limit 1 --output trace.ndjson",
                 "gossip-lab trace --node-count 5 --time-limit 2 --format shiviz",
-            ], options: ShortHelp.scenarioOptions + ["time-limit", "do", "output", "format"],
+            ], options: ShortHelp.commonScenarioOptions + ["time-limit", "do", "output", "format"],
             takesScenario: true)
     }
 }
@@ -180,7 +183,7 @@ extension AdviseCommand: DocumentedCommand {
             defaults[name] = "chosen by the search"
         }
 
-        let scenario = Question.defaultScenario
+        let scenario = AdviceQuestion.defaultScenario
         let words = scenario.usualSpelling(of: scenario.arguments)
         for (option, value) in zip(words, words.dropFirst()) where option.hasPrefix("--") {
             defaults[String(option.dropFirst(2))] = value
@@ -195,6 +198,6 @@ extension ShrinkCommand: DocumentedCommand {
             [
                 "gossip-lab shrink --nemesis partition",
                 "gossip-lab shrink store/latest",
-            ], options: ShortHelp.scenarioOptions + ["store", "stress"], takesScenario: true)
+            ], options: ShortHelp.commonScenarioOptions + ["store", "stress"], takesScenario: true)
     }
 }

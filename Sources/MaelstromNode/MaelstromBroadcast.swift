@@ -21,7 +21,7 @@ struct MaelstromBroadcast: DocumentedCommand {
     @Argument(
         help: ArgumentHelp(
             "A preset, a topology or a protocol, such as blog-heap, tree4 or plumtree.",
-            valueName: "name"), completion: .list(BareWord.names))
+            valueName: "name"), completion: .list(BareWord.allNames))
     var words: [String] = []
 
     @Option(
@@ -74,7 +74,7 @@ struct MaelstromBroadcast: DocumentedCommand {
 
         // Two words for one option, such as `grid heap`, are an error. It suggests comparing them
         // with the `race` command.
-        try options.add(option, word, race: "gossip-lab race")
+        try options.addBareWord(option, word, raceCommand: "gossip-lab race")
     }
 
     /// Returns true if `word` can only mean a challenge, such as `3c`. The word `3d` is also the

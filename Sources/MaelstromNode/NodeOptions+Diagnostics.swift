@@ -89,7 +89,7 @@ extension NodeOptions {
 
         // `ambiguities(in:)` also reports ambiguous names of topologies. The node has its own text
         // for those, in `topologyWarning(in:)`.
-        return optionsWithPreset.removing(["topology"]).ambiguities(in: [scenario])
+        return optionsWithPreset.removing(["topology"]).ambiguityWarnings(in: [scenario])
     }
 
     /// Returns a warning if the user may have meant a challenge by the topology's name, or if the

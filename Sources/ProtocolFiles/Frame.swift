@@ -12,7 +12,7 @@ enum MarshalCode: UInt8 {
     case longInteger = 0x6C
     case bytes = 0x73
     /// Text that Python interns, which makes it fast as the name of an attribute.
-    case name = 0x74
+    case internedText = 0x74
     case text = 0x75
 
     static let digitBits = 15

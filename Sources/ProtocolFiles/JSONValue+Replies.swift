@@ -6,26 +6,26 @@ extension ProtocolFailure {
     /// Creates the failure that a reply reports; nil for any other reply.
     init?(_ json: JSONValue, in path: String) {
         guard case .object(let object) = json, let problem = object["failure"] else { return nil }
-        let file = object["file"]?.text ?? ""
-        self.init(problem.text, in: file.isEmpty ? path : file)
+        let file = object["file"]?.stringOrEmpty ?? ""
+        self.init(problem.stringOrEmpty, in: file.isEmpty ? path : file)
         line = object["line"]?.integer ?? 0
-        code = object["source"]?.text ?? ""
+        code = object["source"]?.stringOrEmpty ?? ""
         fields = object["fields"]?.fields ?? []
-        printed = object["printed"]?.elements.map(\.text) ?? []
+        printed = object["printed"]?.elements.map(\.stringOrEmpty) ?? []
     }
 }
 
 extension ProtocolFile.Declarations {
     init(_ json: JSONValue) {
         self.init()
-        summary = json.value(at: "summary")?.text ?? ""
-        handlers = json.value(at: "handlers")?.elements.map(\.text) ?? []
-        reliableVerbs = json.value(at: "reliable_verbs")?.elements.map(\.text) ?? []
-        repairVerbs = json.value(at: "repair_verbs")?.elements.map(\.text) ?? []
-        recordNames = json.value(at: "records")?.elements.map(\.text) ?? []
-        className = json.value(at: "class")?.text ?? ""
-        pythonVersion = json.value(at: "python")?.text ?? ""
-        legacyHash = json.value(at: "legacy_hash")?.text ?? ""
+        summary = json.value(at: "summary")?.stringOrEmpty ?? ""
+        handlers = json.value(at: "handlers")?.elements.map(\.stringOrEmpty) ?? []
+        reliableVerbs = json.value(at: "reliable_verbs")?.elements.map(\.stringOrEmpty) ?? []
+        repairVerbs = json.value(at: "repair_verbs")?.elements.map(\.stringOrEmpty) ?? []
+        recordNames = json.value(at: "records")?.elements.map(\.stringOrEmpty) ?? []
+        className = json.value(at: "class")?.stringOrEmpty ?? ""
+        pythonVersion = json.value(at: "python")?.stringOrEmpty ?? ""
+        legacyHash = json.value(at: "legacy_hash")?.stringOrEmpty ?? ""
         hasSideEffects = json.value(at: "has_side_effects") == true
         needsStartEvent = json.value(at: "starts") != false
         readsNeighbors = json.value(at: "reads_neighbors") != false
@@ -36,8 +36,8 @@ extension ProtocolFile.Declarations {
             paths = sources.members.map(\.key)
         }
         settings = (json.value(at: "settings")?.elements ?? []).map { setting in
-            let (name, value) = (setting[0].text, setting[2].text)
-            return switch setting[1].text {
+            let (name, value) = (setting[0].stringOrEmpty, setting[2].stringOrEmpty)
+            return switch setting[1].stringOrEmpty {
             case "bool": ProtocolFile.Setting(name, value.lowercased(), .flag)
             case "str": ProtocolFile.Setting(name, value, .text)
             default: ProtocolFile.Setting(name, value, .number)
@@ -48,10 +48,12 @@ extension ProtocolFile.Declarations {
 
 extension JSONValue {
     /// The fields in an array of pairs.
-    var fields: [ProtocolField] { elements.map { ProtocolField($0[0].text, .text($0[1].text)) } }
+    var fields: [ProtocolField] {
+        elements.map { ProtocolField($0[0].stringOrEmpty, .text($0[1].stringOrEmpty)) }
+    }
 
     /// The string; empty for any other value.
-    var text: String { if case .string(let text) = self { text } else { "" } }
+    var stringOrEmpty: String { if case .string(let text) = self { text } else { "" } }
 
     var elements: [JSONValue] { if case .array(let list) = self { list } else { [] } }
 

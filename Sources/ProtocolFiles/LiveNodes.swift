@@ -57,9 +57,10 @@ struct LiveNodes {
 
         prepare(slot, for: node)
         var batch: [Request] = [(slot, transition)]
-        contents[slot].version = transition.after
-        for request in expected where contents[request.slot].version == request.transition.before {
-            contents[request.slot].version = request.transition.after
+        contents[slot].version = transition.versionAfter
+        for request in expected
+        where contents[request.slot].version == request.transition.versionBefore {
+            contents[request.slot].version = request.transition.versionAfter
             batch.append(request)
         }
         expected.removeAll(keepingCapacity: true)
@@ -81,7 +82,7 @@ struct LiveNodes {
             let isFirst = busySlots.insert(slot).inserted
             if isFirst, version != next.node.state.version { break }
             let transition = Transition(next.event, at: next.node, from: version)
-            contents[slot].version = transition.after
+            contents[slot].version = transition.versionAfter
             batch.append((slot, transition))
         }
         return batch.isEmpty ? 0 : run(batch, isSequence: true)
@@ -89,30 +90,32 @@ struct LiveNodes {
 
     /// Notes an event whose result is known. The node runs it only if it is needed again.
     mutating func skip(_ transition: Transition, in slot: Int) {
-        guard slot < contents.count, transition.before != 0,
-            contents[slot].version == transition.before
+        guard slot < contents.count, transition.versionBefore != 0,
+            contents[slot].version == transition.versionBefore
         else { return }
-        contents[slot].version = transition.after
-        contents[slot].lag += transition.event.bytes.count
+        contents[slot].version = transition.versionAfter
+        contents[slot].lag += transition.eventFrame.bytes.count
     }
 
     /// Brings the node in `slot` into the state of `node` before the next request.
     mutating func prepare(_ slot: Int, for node: NodeContext) {
         while contents.count <= slot { contents.append(Content()) }
         if node.state.version == 0 || contents[slot].version != node.state.version {
-            unsent += node.restoring(in: slot)
+            unsent += node.restoreRequest(in: slot)
             contents[slot] = Content(version: node.state.version, lag: node.state.history.count)
         }
-        unsent += node.repeating(contents[slot].lag, in: slot)
+        unsent += node.repeatRequest(contents[slot].lag, in: slot)
         contents[slot].lag = 0
     }
 
     private mutating func takeResult(of transition: Transition, in slot: Int)
         throws(ProtocolFailure) -> EventResult?
     {
-        if !isRunning, let failure, failure.version == transition.after { throw failure.error }
+        if !isRunning, let failure, failure.version == transition.versionAfter {
+            throw failure.error
+        }
         guard slot < contents.count, let next = contents[slot].ahead.popLast() else { return nil }
-        return next.version == transition.after ? next.result : nil
+        return next.version == transition.versionAfter ? next.result : nil
     }
 
     /// Runs a batch whose slots have their last versions already, and keeps the results. Returns
@@ -123,23 +126,23 @@ struct LiveNodes {
             for (slot, transition) in batch {
                 frame.begin(.tuple, count: 2)
                 frame.append(slot)
-                frame.append(transition.event)
+                frame.append(transition.eventFrame)
             }
             frame.append(isSequence)
         }
         var answer = exchange(request)
-        let results = answer.reply?.list { EventResult(&$0) } ?? []
+        let results = answer.reply?.readList { EventResult(&$0) } ?? []
 
         for index in batch.indices.reversed() {
             let slot = batch[index].slot
             if index < results.count {
-                contents[slot].ahead.append((batch[index].transition.after, results[index]))
+                contents[slot].ahead.append((batch[index].transition.versionAfter, results[index]))
             } else {
-                contents[slot].version = batch[index].transition.before
+                contents[slot].version = batch[index].transition.versionBefore
             }
         }
         if let error = answer.failure, results.count < batch.count {
-            failure = (batch[results.count].transition.after, error)
+            failure = (batch[results.count].transition.versionAfter, error)
         }
         return results.count
     }

@@ -4,7 +4,7 @@ import JSON
 /// The requests about a node.
 extension NodeContext {
     /// Returns the request that creates the node in `slot`, as it was at its checkpoint.
-    func restoring(in slot: Int) -> [UInt8] {
+    func restoreRequest(in slot: Int) -> [UInt8] {
         let members = settings.map { setting in
             let value = setting.kind == .text ? "\(JSONValue.string(setting.value))" : setting.value
             return "\(JSONValue.string(setting.name)):\(value)"
@@ -15,13 +15,13 @@ extension NodeContext {
             frame.append(id.index)
             frame.append(nodeCount)
             frame.append(hasLegacyCopying)
-            frame.append("{\(members.joined(separator: ","))}".utf8, as: .name)
+            frame.append("{\(members.joined(separator: ","))}".utf8, as: .internedText)
             frame.append(state.checkpoint, as: .bytes)
         }
     }
 
     /// Returns the request that repeats the last `byteCount` bytes of the node's history.
-    func repeating(_ byteCount: Int, in slot: Int) -> [UInt8] {
+    func repeatRequest(_ byteCount: Int, in slot: Int) -> [UInt8] {
         guard byteCount > 0 else { return [] }
         return Frame.request(.repeat, argumentCount: 2) { frame in
             frame.append(slot)
@@ -114,7 +114,7 @@ extension NodeEvent {
 
 extension Frame {
     fileprivate mutating func append(handlerOf name: String) {
-        append(("on_" + name).utf8, as: .name)
+        append(("on_" + name).utf8, as: .internedText)
     }
 
     fileprivate mutating func append(_ values: [ValueID]) {

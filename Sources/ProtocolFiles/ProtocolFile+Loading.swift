@@ -29,8 +29,8 @@ extension ProtocolFile {
         }
         let runner = try PythonRunner(path: path, code: code, seed: seed)
         let file = ProtocolFile(
-            path: path, hash: runner.description.value(at: "hash")?.text ?? "",
-            declarations: Declarations(runner.description), runner: runner)
+            path: path, hash: runner.loadReply.value(at: "hash")?.stringOrEmpty ?? "",
+            declarations: Declarations(runner.loadReply), runner: runner)
         loaded.withLock { $0[path] = (file, [version] + file.sourceVersions.dropFirst()) }
         return file
     }
@@ -41,7 +41,7 @@ extension ProtocolFile {
     }
 
     /// Returns the sentence that asks for the file of a stored run.
-    package static func request(for path: String) -> String {
+    package static func missingCodeMessage(for path: String) -> String {
         "the run's protocol is a file, and stored data never starts code: if you trust the file, "
             + "add '--protocol \(path)'"
     }

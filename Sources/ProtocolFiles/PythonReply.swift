@@ -15,7 +15,7 @@ struct PythonReply {
         let size = bits(byteCount: Frame.headerSize)
         guard bytes.count >= Frame.headerSize + size else { return nil }
         beginTuple()
-        let text = data()
+        let text = readBytes()
         if !text.isEmpty { json = try? JSONValue(parsing: text) }
     }
 
@@ -26,15 +26,15 @@ struct PythonReply {
         return true
     }
 
-    mutating func beginTuple() { _ = count() }
+    mutating func beginTuple() { _ = readCount() }
 
     /// Begins a value, and returns the number of its elements or bytes.
-    mutating func count() -> Int {
+    mutating func readCount() -> Int {
         position += 1
         return min(bits(byteCount: 4), max(0, bytes.count - position))
     }
 
-    mutating func integer() -> Int {
+    mutating func readInteger() -> Int {
         let isLong = skip(.longInteger)
         if !isLong { position += 1 }
         let head = Int(Int32(truncatingIfNeeded: bits(byteCount: 4)))
@@ -48,28 +48,28 @@ struct PythonReply {
     }
 
     /// Returns the bits of a float; nil, without reading anything, for another value.
-    mutating func floatBits() -> Int? { skip(.float) ? bits(byteCount: 8) : nil }
+    mutating func readFloatBits() -> Int? { skip(.float) ? bits(byteCount: 8) : nil }
 
-    mutating func list<Element>(_ element: (inout PythonReply) -> Element) -> [Element] {
-        (0..<count()).map { _ in element(&self) }
+    mutating func readList<Element>(_ element: (inout PythonReply) -> Element) -> [Element] {
+        (0..<readCount()).map { _ in element(&self) }
     }
 
     /// Reads a dictionary, of which `item` reads one key and its value.
-    mutating func items<Item>(_ item: (inout PythonReply) -> Item) -> [Item] {
+    mutating func readDictionary<Item>(_ item: (inout PythonReply) -> Item) -> [Item] {
         position += 1
         var items: [Item] = []
         while position < bytes.count, !skip(.endOfDictionary) { items.append(item(&self)) }
         return items
     }
 
-    mutating func data() -> ArraySlice<UInt8> {
-        let size = count()
+    mutating func readBytes() -> ArraySlice<UInt8> {
+        let size = readCount()
         guard size > 0 else { return [] }
         position += size
         return bytes[(position - size)..<position]
     }
 
-    mutating func text() -> String { String(decoding: data(), as: UTF8.self) }
+    mutating func readText() -> String { String(decoding: readBytes(), as: UTF8.self) }
 
     @inline(__always)
     private mutating func bits(byteCount: Int) -> Int {

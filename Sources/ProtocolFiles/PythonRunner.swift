@@ -11,7 +11,7 @@ final class PythonRunner: ProtocolRunner {
     private static let lastNumber = Atomic(0)
 
     /// The reply to the request that has loaded the file.
-    let description: JSONValue
+    let loadReply: JSONValue
     /// The path as the user gave it.
     private let path: String
     private let number = lastNumber.add(1, ordering: .relaxed).newValue
@@ -25,8 +25,8 @@ final class PythonRunner: ProtocolRunner {
         let started = try Self.start(
             path, sources: JSONValue(members: [(path, .string(code))]), seed: seed)
         self.path = path
-        description = started.description
-        dependsOnSeed = description.value(at: "depends_on_seed") == true
+        loadReply = started.description
+        dependsOnSeed = loadReply.value(at: "depends_on_seed") == true
         WorkerPool.add(started.worker, key: key(for: seed))
     }
 
@@ -39,19 +39,19 @@ final class PythonRunner: ProtocolRunner {
                 try compute(transition, at: &node)
             }
         if result.checkpoint.isEmpty {
-            node.state.history += transition.event.bytes
+            node.state.history += transition.eventFrame.bytes
         } else {
             node.state.checkpoint = result.checkpoint
             node.state.history = []
         }
         node.state.previousHeldValueBits = node.heldValueBits
-        node.state.version = transition.after
+        node.state.version = transition.versionAfter
         return result.effects
     }
 
     /// Returns the result of an event that a watched run has had before; nil if it is not kept.
     private func recall(_ transition: Transition, at node: inout NodeContext) -> EventResult? {
-        guard node.isObserved, let result = recent.withLock({ $0[transition.after] }) else {
+        guard node.isObserved, let result = recent.withLock({ $0[transition.versionAfter] }) else {
             return nil
         }
         if node.slot == nil { node.state.cache = try? newSlot(seed: node.runSeed) }
@@ -71,7 +71,7 @@ final class PythonRunner: ProtocolRunner {
                 }
                 if let result {
                     if node.isObserved {
-                        recent.withLock { $0.insert(result, leadingTo: transition.after) }
+                        recent.withLock { $0.insert(result, leadingTo: transition.versionAfter) }
                     }
                     return result
                 }
@@ -122,8 +122,8 @@ final class PythonRunner: ProtocolRunner {
 
     private func newSlot(seed: UInt64) throws(ProtocolFailure) -> Worker.Slot {
         let key = key(for: seed)
-        if let slot = WorkerPool.slot(key) { return slot }
-        let sources = description.value(at: "sources") ?? .null
+        if let slot = WorkerPool.allocateSlot(key) { return slot }
+        let sources = loadReply.value(at: "sources") ?? .null
         let slot = Worker.Slot(in: try Self.start(path, sources: sources, seed: key.seed).worker)
         WorkerPool.add(slot.worker, key: key)
         return slot
@@ -155,7 +155,7 @@ struct AbsentRunner: ProtocolRunner {
     func handle(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
         -> NodeEffects
     {
-        throw ProtocolFailure(ProtocolFile.request(for: path), in: path)
+        throw ProtocolFailure(ProtocolFile.missingCodeMessage(for: path), in: path)
     }
 
     func fields(of node: NodeContext) -> [ProtocolField] { [] }

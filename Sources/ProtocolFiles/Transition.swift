@@ -6,16 +6,17 @@ import Text
 /// The version of a state is a hash of everything that has led to it. Handlers are deterministic,
 /// so a result that is known for a version holds wherever that version occurs.
 struct Transition {
-    let event: Frame
+    let eventFrame: Frame
     /// The `StoredNode.version` before the event, and after it.
-    let before: UInt64
-    let after: UInt64
+    let versionBefore: UInt64
+    let versionAfter: UInt64
 
     init(_ event: NodeEvent, at node: NodeContext, from version: UInt64) {
-        self.event = node.frame(of: event)
-        before = version
-        let start = version == 0 ? node.restoring(in: 0).stableHash(after: node.runSeed) : version
-        after = self.event.bytes.stableHash(after: start)
+        self.eventFrame = node.frame(of: event)
+        versionBefore = version
+        let start =
+            version == 0 ? node.restoreRequest(in: 0).stableHash(after: node.runSeed) : version
+        versionAfter = self.eventFrame.bytes.stableHash(after: start)
     }
 }
 
@@ -31,15 +32,15 @@ struct EventResult: Sendable {
     init(_ reply: inout PythonReply) {
         let start = reply.position
         reply.beginTuple()
-        for _ in 0..<reply.count() { readSends(from: &reply) }
-        effects.timers = reply.list { reply in
+        for _ in 0..<reply.readCount() { readSends(from: &reply) }
+        effects.timers = reply.readList { reply in
             reply.beginTuple()
-            let delay = TimeSpan.microseconds(Int64(reply.integer()))
-            return NodeEffects.Timer(reply.text(), after: delay, key: reply.integer())
+            let delay = TimeSpan.microseconds(Int64(reply.readInteger()))
+            return NodeEffects.Timer(reply.readText(), after: delay, key: reply.readInteger())
         }
-        effects.records = reply.items { reply in
-            let name = reply.text()
-            let number = Double(bitPattern: UInt64(truncatingIfNeeded: reply.floatBits() ?? 0))
+        effects.records = reply.readDictionary { reply in
+            let name = reply.readText()
+            let number = Double(bitPattern: UInt64(truncatingIfNeeded: reply.readFloatBits() ?? 0))
             return (name, number.isFinite ? number : nil)
         }
         if !reply.skip(.absent) { readRareParts(from: &reply) }
@@ -51,19 +52,19 @@ struct EventResult: Sendable {
     /// Reads one message with all of its receivers.
     private mutating func readSends(from reply: inout PythonReply) {
         reply.beginTuple()
-        let destinations = reply.list { NodeID($0.integer()) }
-        let verb = reply.text()
-        let values = reply.list { ValueID($0.integer()) }
-        let named = reply.list { ValueID($0.integer()) }
+        let destinations = reply.readList { NodeID($0.readInteger()) }
+        let verb = reply.readText()
+        let values = reply.readList { ValueID($0.readInteger()) }
+        let named = reply.readList { ValueID($0.readInteger()) }
         var numbers: [Int] = []
-        for _ in 0..<reply.count() {
-            let bits = reply.floatBits()
+        for _ in 0..<reply.readCount() {
+            let bits = reply.readFloatBits()
             if bits != nil { numbers.append(ControlMessage.floatMark) }
-            numbers.append(bits ?? reply.integer())
+            numbers.append(bits ?? reply.readInteger())
         }
 
         let control = ControlMessage(
-            verb, naming: named, numbers: numbers, data: Array(reply.data()))
+            verb, naming: named, numbers: numbers, data: Array(reply.readBytes()))
         effects.sends.reserveCapacity(destinations.count)
         for destination in destinations {
             effects.sends.append(NodeEffects.Send(control, carrying: values, to: destination))
@@ -74,11 +75,11 @@ struct EventResult: Sendable {
         reply.beginTuple()
         if !reply.skip(.absent) {
             reply.beginTuple()
-            let mark = reply.integer()
-            let links = reply.skip(.absent) ? nil : reply.list { NodeID($0.integer()) }
+            let mark = reply.readInteger()
+            let links = reply.skip(.absent) ? nil : reply.readList { NodeID($0.readInteger()) }
             effects.appearance = (mark > 0 ? Unicode.Scalar(mark) : nil, links)
         }
-        effects.printed = reply.list { $0.text() }
-        checkpoint = Array(reply.data())
+        effects.printed = reply.readList { $0.readText() }
+        checkpoint = Array(reply.readBytes())
     }
 }

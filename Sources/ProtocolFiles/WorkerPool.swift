@@ -30,7 +30,7 @@ enum WorkerPool {
     }()
 
     /// Returns a new slot in a process with `key`; nil if another process should be started.
-    static func slot(_ key: Key) -> Worker.Slot? {
+    static func allocateSlot(_ key: Key) -> Worker.Slot? {
         let thread = kit_current_thread()
         return entries.withLock { entries in
             let usable = entries.indices.filter {

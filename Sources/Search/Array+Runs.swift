@@ -20,7 +20,7 @@ extension Array where Element: Sendable {
 
 extension Array {
     /// Returns the Cartesian product of the lists; the last list varies fastest.
-    package func combinations<Choice>() -> [[Choice]] where Element == [Choice] {
+    package func cartesianProduct<Choice>() -> [[Choice]] where Element == [Choice] {
         reduce([[]]) { starts, list in starts.flatMap { start in list.map { start + [$0] } } }
     }
 

@@ -22,7 +22,7 @@ package final class BackgroundRuns: Sendable {
 
     /// Starts to run `scenarios`; each must have a time limit.
     package init(_ scenarios: [Scenario]) {
-        DispatchQueue.global(qos: .utility).submit(group: work) { [state] in
+        DispatchQueue.global(qos: .utility).asyncWithSignalStack(group: work) { [state] in
             RunPool(scenarios: scenarios).run { _ in
                 state.entries.withLock(\.shouldContinue)
             } onResults: { _, results in

@@ -11,7 +11,7 @@ import Testing
     static func counterexample(_ entries: String, _ checker: some HistoryChecker) throws -> [String]
     {
         let findings = VerdictTests.findings(on: try history(entries), checker)
-        guard let anomaly = findings.firstAnomaly else { return [] }
+        guard let anomaly = findings.worstForbiddenAnomaly else { return [] }
         return [anomaly.summary]
             + anomaly.evidence.map { "\($0.moment.text) \($0.process) \($0.text)" }
     }
@@ -21,7 +21,7 @@ import Testing
             #"""
             [0,"invoke","send",[["send","7",3]]],[4,"invoke","send",[["send","7",8]]],
             [0,"ok","send",[["send","7",[12,3]]]],[4,"ok","send",[["send","7",[12,8]]]]
-            """#, LogChecker())
+            """#, KafkaChecker())
         #expect(
             lines == [
                 "two messages got the same offset: key 7, offset 12",
@@ -34,7 +34,7 @@ import Testing
             #"""
             [0,"invoke","send",[["send","7",3]]],[0,"ok","send",[["send","7",[12,3]]]],
             [1,"invoke","poll",[["poll"]]],[1,"ok","poll",[["poll",{"7":[[12,8]]}]]]
-            """#, LogChecker())
+            """#, KafkaChecker())
         #expect(
             lines == [
                 "a poll of key 7 shows 8, a message that nobody sent",
@@ -49,7 +49,7 @@ import Testing
             [0,"invoke","send",[["send","7",3]]],[0,"ok","send",[["send","7",[12,3]]]],
             [1,"invoke","send",[["send","7",4]]],[1,"ok","send",[["send","7",[12,4]]]],
             [1,"invoke","poll",[["poll"]]],[1,"ok","poll",[["poll",{}]]]
-            """#, LogChecker())
+            """#, KafkaChecker())
         #expect(lines.first == "a message was never polled: key 7, message 3")
     }
 
@@ -176,7 +176,7 @@ import Testing
 
     @Test func aStarvedClientIsNoted() throws {
         let findings = try [4, 5].map { seconds in
-            VerdictTests.findings(on: try Self.history(Self.polls(for: seconds)), LogChecker())
+            VerdictTests.findings(on: try Self.history(Self.polls(for: seconds)), KafkaChecker())
         }
         #expect(findings.allSatisfy { $0.validity == .valid })
         #expect(findings[0].notes.isEmpty, "Replication may be slow.")
@@ -186,7 +186,7 @@ import Testing
     }
 
     @Test func emptyPollsOfAClientAreOneLine() throws {
-        var checker = LogChecker()
+        var checker = KafkaChecker()
         let entries = #"""
             [0,"invoke","send",[["send","7",1]]],[0,"ok","send",[["send","7",[0,1]]]],
             [1,"invoke","poll",[["poll"]]],[1,"ok","poll",[["poll",{"7":[]}]]],

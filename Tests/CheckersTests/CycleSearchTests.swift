@@ -12,7 +12,7 @@ import Testing
             for edge in edges where edge.source == path[path.count - 1].target {
                 if edge.target == path[0].source {
                     let cycle = Cycle(path + [edge])
-                    forms.insert(cycle.form.name + cycle.time.suffix)
+                    forms.insert(cycle.form.name + cycle.ordering.anomalySuffix)
                 } else if edge.target > path[0].source,
                     !path.contains(where: { $0.source == edge.target }),
                     path.last?.target != edge.target
@@ -62,13 +62,14 @@ import Testing
         graph.add(.readWrite, from: 1, to: 0, version: 5)
         #expect(CycleSearch.findings(in: graph, upTo: .none).isEmpty)
         graph.addRealtime([
-            .init(index: 0, transaction: 0, isEnd: false),
-            .init(index: 1, transaction: 0, isEnd: true),
-            .init(index: 2, transaction: 1, isEnd: false),
-            .init(index: 3, transaction: 1, isEnd: true),
+            .init(index: 0, transaction: 0, isCompletion: false),
+            .init(index: 1, transaction: 0, isCompletion: true),
+            .init(index: 2, transaction: 1, isCompletion: false),
+            .init(index: 3, transaction: 1, isCompletion: true),
         ])
         let findings = CycleSearch.findings(in: graph, upTo: .realtime)
-        #expect(findings.map { $0.form.name + $0.time.suffix } == ["G-single-item-realtime"])
+        #expect(
+            findings.map { $0.form.name + $0.ordering.anomalySuffix } == ["G-single-item-realtime"])
         #expect(findings.first?.example?.steps.map(\.transaction).sorted() == [0, 1])
     }
 
@@ -93,12 +94,12 @@ import Testing
             let adjacency = Adjacency(nodeCount: graph.nodeCount, edges: graph.edges)
             let kinds = Cycle.Form.gSingle.kinds
             let antiDependencies = graph.edges.filter { $0.kind == .readWrite }
-            let found = adjacency.antiDependencies(
+            let found = adjacency.antiDependenciesOnCycles(
                 among: antiDependencies, kinds: kinds, order: adjacency.components(kinds))
             var walker = CycleWalker(adjacency)
             walker.budget = .max
             let expected = antiDependencies.filter {
-                walker.cycle(.gSingle, from: $0, kinds: kinds, shorterThan: .max) != nil
+                walker.findShortestCycle(.gSingle, from: $0, kinds: kinds, shorterThan: .max) != nil
             }
             #expect(found.count == expected.count, "graph \(number)")
         }

@@ -81,7 +81,7 @@ import Testing
     private static func judge(_ history: RecordedHistory) {
         let models = ConsistencyModel(named: "strict-serializable").map { [$0] } ?? []
         let checkers: [any HistoryChecker] = [
-            RegisterChecker(), RegisterChecker(initialValue: .any), LogChecker(),
+            RegisterChecker(), RegisterChecker(initialValue: .any), KafkaChecker(),
             TransactionChecker(.lists, models: models),
             TransactionChecker(.registers, models: models, order: .linearizable),
             TransactionChecker(.registers, models: models, initialValue: 1, order: .sequential),

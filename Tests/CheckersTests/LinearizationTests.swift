@@ -22,7 +22,9 @@ import Testing
         for position in 0..<Int.random(in: 2...13, using: &random) {
             let client = Int.random(in: 0..<3, using: &random)
             if let index = open.removeValue(forKey: client) {
-                if Int.random(in: 0..<5, using: &random) > 0 { operations[index].end = position }
+                if Int.random(in: 0..<5, using: &random) > 0 {
+                    operations[index].completionIndex = position
+                }
                 continue
             }
             let (one, other) = (
@@ -35,7 +37,8 @@ import Testing
                 default: .cas(one, other)
                 }
             open[client] = operations.count
-            operations.append(RegisterOperation(action: action, begin: position, end: nil))
+            operations.append(
+                RegisterOperation(action: action, invocationIndex: position, completionIndex: nil))
         }
         return operations
     }
@@ -44,10 +47,11 @@ import Testing
     static func isPossible(
         _ rest: [RegisterOperation], after state: Int32 = 0
     ) -> Bool {
-        let firstEnd = rest.compactMap(\.end).min()
+        let firstEnd = rest.compactMap(\.completionIndex).min()
         guard let firstEnd else { return true }
         return rest.indices.contains { index in
-            guard rest[index].begin < firstEnd, let next = rest[index].state(after: state) else {
+            guard rest[index].invocationIndex < firstEnd, let next = rest[index].state(after: state)
+            else {
                 return false
             }
             var others = rest
@@ -77,13 +81,17 @@ import Testing
             let proof = Linearization.proof(of: operations, from: [0], at: last)
             // The rest of the history, with only the operations of the proof for certain.
             func rest(without left: Int? = nil) -> [RegisterOperation] {
-                operations.indices.filter { operations[$0].end ?? .max >= proof.start }.map {
-                    var operation = operations[$0]
-                    if !proof.operations.contains($0) || $0 == left { operation.end = nil }
-                    return operation
-                }
+                operations.indices.filter { operations[$0].completionIndex ?? .max >= proof.start }
+                    .map {
+                        var operation = operations[$0]
+                        if !proof.operations.contains($0) || $0 == left {
+                            operation.completionIndex = nil
+                        }
+                        return operation
+                    }
             }
-            let values: ClosedRange<Int32> = proof.start <= operations[0].begin ? 0...0 : 0...2
+            let values: ClosedRange<Int32> =
+                proof.start <= operations[0].invocationIndex ? 0...0 : 0...2
             #expect(values.allSatisfy { !Self.isPossible(rest(), after: $0) }, "\(number)")
             for index in proof.operations {
                 let isNeeded = values.contains { Self.isPossible(rest(without: index), after: $0) }
@@ -95,16 +103,18 @@ import Testing
     @Test func openWritesOfManyValuesDoNotSlowItDown() {
         // A hundred writes without a reply, and reads that show some of them in between.
         var operations = (0..<100).map {
-            RegisterOperation(action: .write(Int32($0 % 10 + 1)), begin: $0, end: nil)
+            RegisterOperation(
+                action: .write(Int32($0 % 10 + 1)), invocationIndex: $0, completionIndex: nil)
         }
         for read in 0..<100 {
             operations.append(
                 RegisterOperation(
-                    action: .read(Int32(read * 7 % 10 + 1)), begin: 100 + 2 * read,
-                    end: 101 + 2 * read))
+                    action: .read(Int32(read * 7 % 10 + 1)), invocationIndex: 100 + 2 * read,
+                    completionIndex: 101 + 2 * read))
         }
         #expect(Linearization.check(operations) == .possible)
-        operations.append(RegisterOperation(action: .read(11), begin: 400, end: 401))
+        operations.append(
+            RegisterOperation(action: .read(11), invocationIndex: 400, completionIndex: 401))
         #expect(Linearization.check(operations) == .impossible(at: 200))
     }
 
@@ -117,10 +127,13 @@ import Testing
                 RegisterOperation(
                     action: .cas(
                         Int32.random(in: 0..<40, using: &random),
-                        Int32.random(in: 1..<40, using: &random)), begin: position, end: nil))
+                        Int32.random(in: 1..<40, using: &random)), invocationIndex: position,
+                    completionIndex: nil))
         }
-        operations.append(RegisterOperation(action: .read(39), begin: 200, end: 201))
-        operations.append(RegisterOperation(action: .read(99), begin: 202, end: 203))
+        operations.append(
+            RegisterOperation(action: .read(39), invocationIndex: 200, completionIndex: 201))
+        operations.append(
+            RegisterOperation(action: .read(99), invocationIndex: 202, completionIndex: 203))
         guard case .unknown = Linearization.check(operations, budget: 10_000) else {
             Issue.record("the search should give up")
             return
@@ -129,7 +142,7 @@ import Testing
 
     @Test func tooManyConcurrentOperationsAreNotJudged() {
         let operations = (0..<200).map {
-            RegisterOperation(action: .write(1), begin: $0, end: 1_000 + $0)
+            RegisterOperation(action: .write(1), invocationIndex: $0, completionIndex: 1_000 + $0)
         }
         #expect(
             Linearization.check(operations)

@@ -66,7 +66,7 @@ import Testing
     @Test func logsAreJudgedAsByMaelstrom() throws {
         for line in try Self.lines(of: "kafka") + Self.lines(of: "cases")
         where line.history.workload == "kafka" {
-            let findings = Self.findings(on: line.history, LogChecker())
+            let findings = Self.findings(on: line.history, KafkaChecker())
             #expect(findings.validity.json == line.verdict.value(at: "valid"), "\(line.history.id)")
             guard case .array(let types)? = line.verdict.value(at: "errors") else { continue }
             #expect(
@@ -97,7 +97,7 @@ import Testing
             case "txn-list-append":
                 findings = Self.findings(
                     on: line.history, TransactionChecker(.lists, models: models))
-            case "kafka": findings = Self.findings(on: line.history, LogChecker())
+            case "kafka": findings = Self.findings(on: line.history, KafkaChecker())
             case "lin-kv": findings = Self.findings(on: line.history, RegisterChecker())
             default: continue
             }

@@ -55,7 +55,7 @@ struct Driver {
         }
     }
 
-    init(_ run: ClusterRun = ClusterRun(.playground)) {
+    init(_ run: ClusterRun = ClusterRun(.interactiveDefault)) {
         shown = DashboardState(
             snapshot: run.snapshot(recentValueCount: 100), columns: 100, rows: 30)
         model = DashboardModel(run, shown)

@@ -28,7 +28,7 @@ struct Tour {
 
     /// Plays all scenes.
     init() {
-        let run = ClusterRun(.playground)
+        let run = ClusterRun(.interactiveDefault)
         model = DashboardModel(
             run,
             Configuration().state(showing: run, size: (120, 38), glyphs: .braille, speed: .opening))

@@ -4,7 +4,7 @@ import Testing
 @testable import Files
 
 @Suite struct AtomicFileTests {
-    private let kinds = [FileKind(start: "old")]
+    private let kinds = [FileKind(prefix: "old")]
 
     /// A temporary directory, removed together with the object.
     private final class Directory {
@@ -145,13 +145,13 @@ import Testing
             try file.write("more")
             Issue.record("it wrote to a file without a name")
         } catch {
-            #expect(error.isInterference)
+            #expect(error.isExternalChange)
         }
         do {
             try file.finish()
             Issue.record("it gave its name to another file")
         } catch {
-            #expect(error.isInterference)
+            #expect(error.isExternalChange)
         }
         #expect(try String(contentsOfFile: path + ".part", encoding: .utf8) == "other")
         #expect(try directory.names == ["a.svg.part"])
@@ -192,10 +192,10 @@ import Testing
     }
 
     @Test func aStartHasAnyNumberForAPercentSign() {
-        let kind = FileKind(start: "v%,")
+        let kind = FileKind(prefix: "v%,")
         let texts = ["v0.7.0, more", "v1,", "v,", "vx,", "v1", "v1;"].map { Array($0.utf8) }
-        let whole = texts.map { kind.isStart($0) }
-        let unfinished = texts.map { kind.isStart($0, isUnfinished: true) }
+        let whole = texts.map { kind.matchesPrefix($0) }
+        let unfinished = texts.map { kind.matchesPrefix($0, isUnfinished: true) }
         #expect(whole == [true, true, false, false, false, false])
         #expect(unfinished == [true, true, false, false, true, false])
     }

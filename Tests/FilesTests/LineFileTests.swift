@@ -162,7 +162,7 @@ import Testing
             #expect(throws: SystemFailure.self) { try file.synchronize() },
         ]
         for failure in failures {
-            #expect(failure?.isInterference == true)
+            #expect(failure?.isExternalChange == true)
             #expect(failure?.description.contains(change.words) == true)
         }
         #expect(contents() == changed)

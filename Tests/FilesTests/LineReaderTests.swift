@@ -11,7 +11,7 @@ import Testing
         defer { file.remove() }
         var reader = try LineReader(path: file.path)
         var lines: [Line] = []
-        while let line = try reader.next(longest: longest) { lines.append(line) }
+        while let line = try reader.next(maxLength: longest) { lines.append(line) }
         return lines
     }
 
@@ -34,7 +34,7 @@ import Testing
         defer { file.remove() }
         var reader = try LineReader(path: file.path)
         var numbers: [Int] = []
-        while try reader.next(longest: 100_000) != nil { numbers.append(reader.number) }
+        while try reader.next(maxLength: 100_000) != nil { numbers.append(reader.lineNumber) }
         #expect(Set(numbers.dropFirst().dropLast()) == [3])
         #expect([numbers.first, numbers.last] == [1, 5])
     }

@@ -10,13 +10,13 @@ import Text
         ("a\u{202E}b", "a\\u{202e}b"), ("a\u{200B}\u{2028}", "a\\u{200b}\\u{2028}"),
     ])
     func whatTerminalsObeyIsWrittenOut(text: String, shown: String) {
-        #expect(text.visible == shown)
-        #expect(text.columns == shown.count)
+        #expect(text.terminalEscaped == shown)
+        #expect(text.displayWidth == shown.count)
     }
 
     @Test(arguments: ["", "n0 → n1\n\té", "東京", "👩‍💻", "e\u{301}", "סין", "🏴󠁧󠁢󠁥󠁮󠁧󠁿"])
     func everythingElseStaysAsItIs(text: String) {
-        #expect(text.visible == text)
+        #expect(text.terminalEscaped == text)
     }
 
     /// Widths as `wcswidth` of glibc 2.36 has them in a UTF-8 locale.
@@ -25,6 +25,6 @@ import Text
         ("😀", 2), ("→●⣿█", 4), ("🇩🇪", 2), ("⌚", 2), ("中a文", 5), ("、。", 4), ("٣", 1),
     ])
     func wideCharactersTakeTwoColumns(text: String, columns: Int) {
-        #expect(text.columns == columns)
+        #expect(text.displayWidth == columns)
     }
 }

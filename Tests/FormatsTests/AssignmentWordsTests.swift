@@ -79,7 +79,7 @@ import Testing
 
     @Test func `an endless rumor does not start at a node that crashes at once`() throws {
         let arguments = ["--dissemination", "rumor", "--fault", "kill n10-n14 at 0s"]
-        let endless = try ScenarioOptions.parse(reading: arguments).scenario(base: .opening)
+        let endless = try ScenarioOptions.parse(reading: arguments).scenario(base: .dashboardBase)
         #expect(endless.firstBroadcast == .broadcast(at: NodeID(15)))
     }
 }

@@ -6,7 +6,8 @@ import Testing
 /// The words for a verdict on several runs.
 struct ChallengeResultTextTests {
     private func text(_ verdicts: ChallengeVerdict...) -> String {
-        ChallengeResult(name: "3e", limits: .challenge3e, verdicts: verdicts).text
+        ChallengeResult(name: "3e", limits: .challenge3e, verdicts: verdicts)
+            .verdictTextWithRunCount
     }
 
     private func cost(_ value: Double) -> ChallengeVerdict.Failure {

@@ -7,20 +7,20 @@ import Testing
 /// The grammar of commands, and their times.
 @Suite struct CommandTests {
     private static func scenario(_ arguments: String...) throws -> Scenario {
-        try ScenarioOptions.parse(reading: arguments).scenario(base: .opening)
+        try ScenarioOptions.parse(reading: arguments).scenario(base: .dashboardBase)
     }
 
     @Test(arguments: CommandSyntax.all.map(\.example))
     func `The example of each verb is a command`(line: String) throws {
-        let effect = try CommandEffect(of: line, in: Scenario())
+        let effect = try CommandEffect(line: line, in: Scenario())
         if case .settings = effect { Issue.record("'\(line)' is read as settings") }
     }
 
     @Test(arguments: ["cut n3 n7 at 5s", "cut n3|n7@5", "cut n3 | n7 @ 0:05", "cut n3 n7 at 5 s"])
     func `A fault is spelled the same in both options`(text: String) throws {
         #expect(try Self.scenario("--fault", text).faults.map { "\($0)" } == ["cut n3|n7 at 5s"])
-        let session = try Session.script(text, in: .opening)
-        #expect(session.lines == ["cut n3|n7"])
+        let session = try Session.parseScript(text, in: .dashboardBase)
+        #expect(session.commandTexts == ["cut n3|n7"])
         #expect(session.entries.map(\.moment.instant) == [Instant.zero + .seconds(5)])
     }
 
@@ -32,7 +32,9 @@ import Testing
         ("delay n1 > n4 1 s@1", "delay next n1>n4 1s@1"), ("topology 'heap'@1", "heap@1"),
     ])
     func `Other spellings give the same commands`(text: String, usual: String) throws {
-        #expect(try Session.script(text, in: .opening) == Session.script(usual, in: .opening))
+        #expect(
+            try Session.parseScript(text, in: .dashboardBase)
+                == Session.parseScript(usual, in: .dashboardBase))
     }
 
     @Test(arguments: [
@@ -44,7 +46,7 @@ import Testing
     ])
     func `What a series of commands cannot do is refused`(text: String, reason: String) throws {
         let error = try #require(throws: ValidationError.self) {
-            try Session.script(text, in: .opening)
+            try Session.parseScript(text, in: .dashboardBase)
         }
         #expect("\(error)".contains(reason))
     }
@@ -71,7 +73,7 @@ import Testing
     func `Errors use the names of the nodes`(line: String, reason: String) throws {
         let scenario = try Self.scenario("--topology", Self.awkward)
         let error = try #require(throws: ValidationError.self) {
-            try CommandEffect(of: line, in: scenario)
+            try CommandEffect(line: line, in: scenario)
         }
         #expect("\(error)".contains(reason))
     }
@@ -81,8 +83,8 @@ import Testing
         let nodes = NodeResolver(scenario, realNodes: NodeNames(["n1", "n2", "one"]))
         for (line, positions) in [("kill one", "kill n2"), ("cut n1-n2|one", "cut n0-n1|n2")] {
             #expect(
-                try CommandEffect(of: line, in: scenario, nodes: nodes)
-                    == CommandEffect(of: positions, in: scenario))
+                try CommandEffect(line: line, in: scenario, resolver: nodes)
+                    == CommandEffect(line: positions, in: scenario))
         }
         #expect(throws: ValidationError.self) { try nodes.node(NodeReference("n0")) }
     }

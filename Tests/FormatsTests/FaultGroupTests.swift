@@ -97,7 +97,8 @@ import Testing
         } throws: {
             "\($0)".contains("no node 'africa': nodes are n0 to n9; groups are eu, us, asia, one")
         }
-        let session = try Session(doing: "cut asia|*@5 heal@8 pause eu@9 end@20", in: scenario)
-        #expect(session.lines == ["cut n7|*", "heal", "pause n0-n3"])
+        let session = try Session(
+            commandText: "cut asia|*@5 heal@8 pause eu@9 end@20", in: scenario)
+        #expect(session.commandTexts == ["cut n7|*", "heal", "pause n0-n3"])
     }
 }

@@ -197,7 +197,8 @@ import Testing
                 "--fault", "kill n1 at 3s", "--fault", "heal at 4s", "--fault", "cut n1|* at 2s",
             ]
         ).scenario()
-        let options = Dictionary(uniqueKeysWithValues: scenario.options.map { ($0.name, $0.value) })
+        let options = Dictionary(
+            uniqueKeysWithValues: scenario.settingValues.map { ($0.name, $0.value) })
         #expect(options["fault"] == .texts(["cut n1|* at 2s for 2s", "kill n1 at 3s"]))
         #expect(options["nemesis-interval"] == .absent)
         #expect(

@@ -32,7 +32,7 @@ struct GossipSubOptionsTests {
         #expect(try ScenarioOptions.parse(reading: scenario.arguments).scenario() == scenario)
         #expect(try Scenario(scenario.json) == scenario)
         let command = LiveCommand.change(.broadcastProtocol(scenario.broadcastProtocol))
-        for base in [Scenario.opening, try self.scenario("--dissemination gossipsub --d 3")] {
+        for base in [Scenario.dashboardBase, try self.scenario("--dissemination gossipsub --d 3")] {
             #expect(try LiveCommand(line: command.line(over: base), over: base) == command)
         }
     }

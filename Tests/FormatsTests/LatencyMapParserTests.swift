@@ -36,7 +36,7 @@ import Testing
         """
 
     @Test func groupsAndLatenciesAreAsTheFileSays() throws {
-        let map = try LatencyMapParser.map(in: Self.dataCentres, file: "dc.map")
+        let map = try LatencyMapParser.parseMap(from: Self.dataCentres, fileName: "dc.map")
         #expect(map.name == "dc.map")
         #expect(map.groups == ["eu", "us", "asia"])
         #expect(map.nodeCount == 26)
@@ -54,8 +54,8 @@ import Testing
         let text = Self.dataCentres.split(separator: "\n", omittingEmptySubsequences: false)
             .joined(separator: end)
         #expect(
-            try LatencyMapParser.map(in: text, file: "a")
-                == LatencyMapParser.map(in: Self.dataCentres, file: "a"))
+            try LatencyMapParser.parseMap(from: text, fileName: "a")
+                == LatencyMapParser.parseMap(from: Self.dataCentres, fileName: "a"))
     }
 
     /// Files as people and spreadsheets write them, in which a slash ends a line.
@@ -113,7 +113,7 @@ import Testing
         #expect(map.meanMilliseconds(from: NodeID(2), to: NodeID(0)) == 146)
         // Scenarios keep maps as text.
         let text = "\(map)"
-        #expect(try "\(LatencyMapParser.map(in: text, file: "t.csv"))" == text)
+        #expect(try "\(LatencyMapParser.parseMap(from: text, fileName: "t.csv"))" == text)
     }
 
     /// In the third file, the way round by `d` is faster than that by `b`.
@@ -131,7 +131,7 @@ import Testing
         #expect(map.meanMilliseconds(from: NodeID(2), to: NodeID(0)) == back)
         #expect(scenario.warnings.map { $0.contains("between 'a' and 'c'") } == [true])
         // A stored map has no gaps, and must describe the same scenario.
-        #expect(try LatencyMapParser.map(in: "\(map)", file: "t.csv") == map)
+        #expect(try LatencyMapParser.parseMap(from: "\(map)", fileName: "t.csv") == map)
     }
 
     /// Wrong files, in which a slash ends a line, and words that the error must contain.
@@ -167,7 +167,7 @@ import Testing
         let text = lines.split(separator: "/", omittingEmptySubsequences: false)
             .joined(separator: "\n")
         let error = try #require(throws: (any Error).self) {
-            try LatencyMapParser.map(in: text, file: "w.map")
+            try LatencyMapParser.parseMap(from: text, fileName: "w.map")
         }
         for part in parts { #expect("\(error)".contains(part), "\(error)") }
     }
@@ -182,7 +182,8 @@ import Testing
         ).scenario()
         #expect(scenario.network.latencyMap?.meanMilliseconds == 7...7)
         #expect(scenario.network.latency.distribution == .uniform)
-        let options = Dictionary(uniqueKeysWithValues: scenario.options.map { ($0.name, $0.value) })
+        let options = Dictionary(
+            uniqueKeysWithValues: scenario.settingValues.map { ($0.name, $0.value) })
         #expect(options["latency"] == .absent)
         #expect(options["latency-map"] == .text(file.path))
         #expect(try ScenarioOptions.parse(scenario.arguments).scenario() == scenario)

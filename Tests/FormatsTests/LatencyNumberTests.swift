@@ -20,7 +20,7 @@ import Testing
         ("[{\"from\": \"a\", \"to\": \"b\", \"ms\": \"1,160.0\"}]", 1_160),
     ])
     func aNumberIsReadAsTheFileWritesNumbers(text: String, milliseconds: Int) throws {
-        let map = try LatencyMapParser.map(in: text, file: "t").divided(among: 3)
+        let map = try LatencyMapParser.parseMap(from: text, fileName: "t").divided(among: 3)
         #expect("\(map)".split(separator: "\n").contains("a b \(milliseconds)"))
     }
 
@@ -42,7 +42,7 @@ import Testing
     ])
     func anErrorNamesTheLineAndTheCell(text: String, start: String) {
         let error = #expect(throws: (any Error).self) {
-            try LatencyMapParser.map(in: text, file: "t")
+            try LatencyMapParser.parseMap(from: text, fileName: "t")
         }
         let message = error.map { "\($0)" } ?? ""
         #expect(message.hasPrefix(start), "\(message)")

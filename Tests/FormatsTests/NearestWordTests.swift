@@ -14,23 +14,24 @@ struct NearestWordTests {
 
     @Test func `Only a near word is meant`() {
         let words = ["theme", "fps", "scenario"]
-        #expect("tehme".nearest(among: words) == "theme")
-        #expect("Scenrio".nearest(among: words) == "scenario")
-        #expect("fp".nearest(among: words) == "fps")
-        #expect("xyz".nearest(among: words) == nil)
-        #expect("9".nearest(among: ["1", "2"]) == nil)
-        #expect("".nearest(among: words) == nil)
+        #expect("tehme".closestMatch(among: words) == "theme")
+        #expect("Scenrio".closestMatch(among: words) == "scenario")
+        #expect("fp".closestMatch(among: words) == "fps")
+        #expect("xyz".closestMatch(among: words) == nil)
+        #expect("9".closestMatch(among: ["1", "2"]) == nil)
+        #expect("".closestMatch(among: words) == nil)
     }
 
     @Test func `An error ends with a guess or as it would without one`() {
-        #expect("haep".suggestion(among: ["grid", "heap"], or: ".") == "; did you mean 'heap'?")
-        #expect("xyz".suggestion(among: ["grid", "heap"], or: ".") == ".")
+        #expect(
+            "haep".didYouMeanSuffix(among: ["grid", "heap"], or: ".") == "; did you mean 'heap'?")
+        #expect("xyz".didYouMeanSuffix(among: ["grid", "heap"], or: ".") == ".")
     }
 }
 
 @Suite struct CommandHintsTests {
     private static let entries = ["node-count", "loss", "batch-interval"].map {
-        HelpEntry(Setting.declared($0))
+        HelpEntry(Setting.requireNamed($0))
     }
 
     @Test(arguments: [
@@ -49,7 +50,7 @@ struct NearestWordTests {
     ])
     func aHintNamesOnlyOptionsOfTheCommand(option: String, answer: String) {
         #expect(
-            CommandHints.unknownOption(in: ["--loss", "-x", option], among: Self.entries)
+            CommandHints.unknownOptionError(in: ["--loss", "-x", option], among: Self.entries)
                 == "Unknown option " + answer)
     }
 }

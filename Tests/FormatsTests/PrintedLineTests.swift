@@ -10,12 +10,12 @@ import Text
         var words = try options.shellWords()
         let bare = words.first?.hasPrefix("--") == false ? [words.removeFirst()] : []
         var repetition = try SessionOptions.parse(bare + ["--do", commands])
-        let all = try repetition.movingWords(to: ScenarioOptions.parse(words))
+        let all = try repetition.moveBareWords(to: ScenarioOptions.parse(words))
         return try #require(try repetition.session(with: all))
     }
 
     private func releases(of session: Session) -> [String] {
-        session.planned.legacyModels.map { "\($0.lastRelease)" }
+        session.plannedRun.flawedLegacyModels.map { "\($0.lastRelease)" }
     }
 
     @Test(arguments: [
@@ -35,11 +35,11 @@ import Text
         options: String, commands: String, release: String
     ) throws {
         let old = try session(options, commands)
-        #expect(releases(of: old) == [release] && old.remark?.contains(release) == true)
+        #expect(releases(of: old) == [release] && old.replayWarning?.contains(release) == true)
 
         let today = try session(options, "version=\(Release.version) \(commands)")
-        #expect(releases(of: today).isEmpty && today.remark == nil)
-        #expect(try old.scripted().withoutLegacyModels == today.scripted())
+        #expect(releases(of: today).isEmpty && today.replayWarning == nil)
+        #expect(try old.scriptedScenario().withoutLegacyModels == today.scriptedScenario())
 
         let named = try session(options, "version=\(release) \(commands)")
         #expect(named.scenario == old.scenario && named.entries == old.entries)
@@ -73,7 +73,7 @@ import Text
     ])
     func `any other line has today's models`(options: String, commands: String) throws {
         let typed = try session(options, commands)
-        #expect(releases(of: typed).isEmpty && typed.remark == nil)
+        #expect(releases(of: typed).isEmpty && typed.replayWarning == nil)
     }
 
     @Test(arguments: [
@@ -89,7 +89,7 @@ import Text
         let words = try #require(typed.arguments)
         let again = try session(Array(words.dropLast(2)).shellCommand, try #require(words.last))
         #expect(again.scenario == typed.scenario && again.entries == typed.entries)
-        #expect(again.remark == nil)
+        #expect(again.replayWarning == nil)
     }
 
     @Test func `a line of version seven begins at the middle node even if that crashes`() throws {

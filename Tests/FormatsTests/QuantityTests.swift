@@ -15,7 +15,7 @@ import Testing
 
     @Test(arguments: durations)
     func aDurationIsWrittenAsInGo(text: String, microseconds: Int64) {
-        #expect(OptionText.span(text[...], in: .seconds) == .microseconds(microseconds))
+        #expect(OptionText.timeSpan(text[...], in: .seconds) == .microseconds(microseconds))
     }
 
     @Test(arguments: [
@@ -24,7 +24,7 @@ import Testing
         "99999999999999999999999999h",
     ])
     func otherTextIsNoDuration(text: String) {
-        #expect(OptionText.span(text[...], in: .seconds) == nil)
+        #expect(OptionText.timeSpan(text[...], in: .seconds) == nil)
     }
 
     @Test(arguments: [
@@ -56,7 +56,7 @@ import Testing
         let sessions = try [
             "full@.5 loss 3 %@1m bandwidth 38 Mbps@1m1s end@2m",
             "total@0.5 loss 0.03@60 bandwidth 38Mbit@61 end@120",
-        ].map { try Session(doing: $0, in: .opening) }
+        ].map { try Session(commandText: $0, in: .dashboardBase) }
         #expect(sessions[0] == sessions[1])
     }
 

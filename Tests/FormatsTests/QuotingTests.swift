@@ -26,14 +26,14 @@ import Text
             "a'\u{301}": "'a'\\''\u{301}'", "-\u{1B}1": #""$(printf '\055\0331')""#,
             "a\r\nb\n": #""$(printf 'a\015\012b')"$'\n'"#,
         ]
-        for (text, word) in words { #expect(text.shellWord == word) }
+        for (text, word) in words { #expect(text.shellQuoted == word) }
     }
 
     @Test func `A quoted word is read as one word`() throws {
         for text in Self.texts {
             let words = try [text, text].shellCommand.shellWords()
-            #expect(words.count == 2 && text.shellWord.visible == text.shellWord)
-            if text.visible == text { #expect(words == [text, text]) }
+            #expect(words.count == 2 && text.shellQuoted.terminalEscaped == text.shellQuoted)
+            if text.terminalEscaped == text { #expect(words == [text, text]) }
         }
     }
 
@@ -55,7 +55,7 @@ import Text
             (graph.names, graph.labels) = ([text, "other"], [nil, text.withSingleSpaces + "."])
             for file in [graph.dotText, graph.jsonText] {
                 let read = try TopologyGraph(parsing: file)
-                #expect(file.visible == file)
+                #expect(file.terminalEscaped == file)
                 #expect(read.names == graph.names && read.labels == graph.labels, "\(file)")
             }
         }

@@ -40,8 +40,8 @@ import Testing
     func optionsOutsideOfQuotesAreForBoth(
         words: [String], contenders: [String], common: [[String]]
     ) throws {
-        let arguments = try RaceArguments(words, of: "gossip-lab race")
+        let arguments = try RaceArguments(words, program: "gossip-lab race")
         #expect(arguments.contenders == contenders)
-        #expect(arguments.common.map(\.words) == common)
+        #expect(arguments.commonOptions.map(\.words) == common)
     }
 }

@@ -31,7 +31,7 @@ import Testing
         if setting.isFlag {
             return SettingValue.flag(random.integer(below: 2) == 0).arguments(of: setting.name)
         }
-        var texts = values[setting.name] ?? setting.steps + setting.choices
+        var texts = values[setting.name] ?? setting.menuSteps + setting.choices
         if texts.isEmpty { texts = [String(setting.example.prefix { $0 != "," })] }
         return ["--\(setting.name)", texts[random.integer(below: texts.count)]]
     }
@@ -51,7 +51,7 @@ import Testing
 
     @Test(arguments: Setting.all.map(\.name).filter { !ofFiles.contains($0) })
     func `A setting survives a report, a session and a command`(name: String) throws {
-        let setting = Setting.declared(name)
+        let setting = Setting.requireNamed(name)
         var random = RandomStream(
             seed: name.utf8.reduce(0) { $0 &* 31 &+ UInt64($1) }, purpose: .workload)
         var count = 0

@@ -28,7 +28,7 @@ import Testing
 
     @Test func aPresetAndALatencyMapAddToOtherOptions() throws {
         let text = "a n0\nb n1\na a 1\nb b 2\na b 3"
-        let map = try LatencyMapParser.map(in: text, file: "two")
+        let map = try LatencyMapParser.parseMap(from: text, fileName: "two")
         var mapped = try ScenarioOptions.parse(["--node-count", "2"])
         try mapped.useLatencyMap(text, called: "two")
         let preset = try ScenarioOptions.parse(["--preset", "blog-heap-batched"])

@@ -125,7 +125,7 @@ import Testing
     @Test func theHelpNamesEveryPresetAndTopologyAndTheDefaultsThatAllProgramsShare() {
         let help = ScenarioOptions.helpMessage(columns: 1_000)
         let differing = ["topology", "rate", "time-limit", "gossip-mode", "seed"]
-        for (name, value) in Scenario().options
+        for (name, value) in Scenario().settingValues
         where value != .absent && !differing.contains(name) {
             let standard =
                 switch value {

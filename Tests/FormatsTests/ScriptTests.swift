@@ -6,7 +6,8 @@ import Testing
 /// The commands of `--do` as a part of a scenario.
 @Suite struct ScriptTests {
     private func session(_ line: String, _ options: [String] = []) throws -> Session {
-        try Session(doing: line, in: GivenSettings(arguments: options).scenario(base: .opening))
+        try Session(
+            commandText: line, in: GivenSettings(arguments: options).scenario(base: .dashboardBase))
     }
 
     @Test(
@@ -20,14 +21,14 @@ import Testing
         ])
     func reseeding(line: String, options: [String]) throws {
         let line = line + " end@4"
-        let first = try session(line, options).scripted()
+        let first = try session(line, options).scriptedScenario()
         #expect(first.script?.lines.joined(separator: " ") == line)
 
         var variants: Set<[LiveCommand]> = []
         for seed in UInt64(1)...8 {
             let single = try session(line, options + ["--seed", "\(seed)"])
             let commands = first.seeded(seed).scriptedCommands.map(\.command)
-            #expect(try single.scripted() == first.seeded(seed))
+            #expect(try single.scriptedScenario() == first.seeded(seed))
             #expect(commands == single.entries.map(\.liveCommand))
             variants.insert(commands)
         }
@@ -40,7 +41,7 @@ import Testing
     func spelling(options: [String]) throws {
         let line = "kill random 30% at 1s, restart all@2000ms loss 10%@3 resume n1,n2@3 end@4"
         #expect(
-            try session(line, options).scripted().script?.lines
+            try session(line, options).scriptedScenario().script?.lines
                 == ["kill 30%@1", "restart@2", "loss 0.1@3", "resume n1-n2@3", "end@4"])
     }
 

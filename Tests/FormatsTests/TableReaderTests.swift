@@ -83,7 +83,7 @@ import Testing
         "a;b\n1,5;2", "sep=|\na|b\n1,5|2", "\n\"SEP=;\"\na;b\n1,5;2", "a, b\n\"1,5\", \"2\"",
     ])
     func aTableHasItsOwnSeparator(text: String) {
-        let readings = TableRow.readings(ofCSV: text).map { $0.map(\.fields) }
+        let readings = TableRow.candidateParses(ofCSV: text).map { $0.map(\.fields) }
         #expect(readings.contains([["a", "b"], ["1,5", "2"]]))
         #expect((readings.count == 1) == text.contains("="))
     }
@@ -95,7 +95,7 @@ import Testing
     }
 
     @Test func aStrayQuotationMarkSwallowsNoLatencies() throws {
-        let map = try LatencyMapParser.map(in: "Big 5\" disks\n\"a\",\"b\",7", file: "f")
+        let map = try LatencyMapParser.parseMap(from: "Big 5\" disks\n\"a\",\"b\",7", fileName: "f")
         #expect(map.groups == ["a", "b"])
     }
 

@@ -18,7 +18,7 @@ import Testing
             try ScenarioOptions.parse(reading: texts + ["--\(name)", $0]).scenario()
         }
         #expect(scenarios[0] == scenarios[1])
-        let value = try #require(scenarios[0].options.first { $0.name == name }?.value)
+        let value = try #require(scenarios[0].settingValues.first { $0.name == name }?.value)
         #expect(
             try ScenarioOptions.parse(reading: texts + ["--\(name)", value.text]).scenario()
                 == scenarios[0])

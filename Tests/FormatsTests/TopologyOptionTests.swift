@@ -13,7 +13,8 @@ struct TopologyOptionTests {
     private static let shifted = "graph:net:n3/n1/n2/one:0-1/1-2/2-3"
 
     private func scenario(_ topology: String, _ more: String...) throws -> Scenario {
-        try ScenarioOptions.parse(reading: ["--topology", topology] + more).scenario(base: .opening)
+        try ScenarioOptions.parse(reading: ["--topology", topology] + more).scenario(
+            base: .dashboardBase)
     }
 
     private func refusal(_ body: () throws -> Any) -> String {
@@ -88,7 +89,7 @@ struct TopologyOptionTests {
     ])
     func aSessionKeepsItsEdits(topology: String, commands: String) throws {
         let start = try scenario(topology, "--seed", "3")
-        let session = try Session(doing: commands + " end@5", in: start)
+        let session = try Session(commandText: commands + " end@5", in: start)
         #expect(session.arguments?.suffix(2) == ["--do", commands + " end@5"])
         let history = session.history
         let stored = Session(scenario: start, entries: history.entries, end: history.end)
@@ -99,17 +100,17 @@ struct TopologyOptionTests {
 
     @Test func anEditThatUndoesAnotherCancelsIt() throws {
         let ends = (NodeID(24), NodeID(0))
-        let linked = try Scenario().setting(link: ends, isPresent: true)
+        let linked = try Scenario().editing(link: ends, isPresent: true)
         #expect(linked.overlay.name == "grid+n0-n24" && linked.overlay.outline == .square)
-        #expect(try CommandEffect(of: "unlink n0|n24", in: linked) == .edit(Scenario()))
-        #expect(refusal { try CommandEffect(of: "link n0 n24", in: linked) }.contains("already"))
+        #expect(try CommandEffect(line: "unlink n0|n24", in: linked) == .edit(Scenario()))
+        #expect(refusal { try CommandEffect(line: "link n0 n24", in: linked) }.contains("already"))
     }
 
     @Test func nodesChangeOnlyAtTheStart() throws {
-        let session = try Session(doing: "remove-node n7@0 add-node n8@0", in: .opening)
+        let session = try Session(commandText: "remove-node n7@0 add-node n8@0", in: .dashboardBase)
         #expect(session.scenario.overlay.name == "grid=25~n7+node+n8-n25")
         #expect(session.scenario.overlay.neighbors(nodeCount: 25)[24] == [NodeID(7)])
-        let message = refusal { try Session(doing: "add-node n8@1", in: .opening) }
+        let message = refusal { try Session(commandText: "add-node n8@1", in: .dashboardBase) }
         #expect(message.contains("--topology grid=25+node+n8-n25"))
     }
 

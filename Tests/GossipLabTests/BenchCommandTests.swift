@@ -10,7 +10,7 @@ import Testing
     /// Grids with known link counts: whole squares, short last rows, a single row.
     @Test(arguments: [(2, 1), (3, 2), (5, 5), (7, 8), (9, 12), (23, 36), (25, 40), (30, 49)])
     func aFloodDeliversWhatTheLinksOfItsGridDemand(nodeCount: Int, linkCount: Int) {
-        let flood = BenchCommand.Flood(nodeCount: nodeCount, valueCount: 30)
+        let flood = BenchCommand.FloodMeasurement(nodeCount: nodeCount, valueCount: 30)
         #expect(flood.expectedDeliveryCount == 30 * (2 * linkCount - (nodeCount - 1)))
         #expect(flood.deliveryCount == flood.expectedDeliveryCount)
         #expect(flood.completeCount == 30)
@@ -19,7 +19,8 @@ import Testing
 
     /// The checksum is that of the Rust program in `Benchmarks/peers`.
     @Test func aFloodOfTheRandomRegularGraphCrossesItsFiftyLinks() {
-        let flood = BenchCommand.Flood(nodeCount: 25, valueCount: 3, graph: .randomRegular)
+        let flood = BenchCommand.FloodMeasurement(
+            nodeCount: 25, valueCount: 3, graph: .randomRegular)
         #expect(flood.deliveryCount == 3 * (2 * 50 - 24) && flood.isExact)
         #expect(flood.linkChecksum == 13808)
     }
@@ -33,7 +34,7 @@ import Testing
 
     @Test func theJSONReportCarriesTheCounts() throws {
         let report = BenchCommand.Report(
-            floods: [BenchCommand.Flood(nodeCount: 25, valueCount: 3)],
+            floods: [BenchCommand.FloodMeasurement(nodeCount: 25, valueCount: 3)],
             preset: BenchCommand.PresetRun())
         let data = Data(report.json.description.utf8)
         let json = try #require(JSONSerialization.jsonObject(with: data) as? [String: Any])
@@ -62,8 +63,8 @@ import Testing
     @Test func theTextReportHasOneLineForEachMeasurementAndTheVerdictLast() {
         let report = BenchCommand.Report(
             floods: [
-                BenchCommand.Flood(nodeCount: 4, valueCount: 1),
-                BenchCommand.Flood(nodeCount: 25, valueCount: 1),
+                BenchCommand.FloodMeasurement(nodeCount: 4, valueCount: 1),
+                BenchCommand.FloodMeasurement(nodeCount: 25, valueCount: 1),
             ], preset: nil)
         let lines = report.text.split(separator: "\n")
         #expect(lines.count == 3)

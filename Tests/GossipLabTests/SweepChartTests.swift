@@ -26,7 +26,7 @@ import Testing
         parser.delegate = titles
         #expect(parser.parse(), "\(String(describing: parser.parserError))")
         #expect(titles.texts.count == report.combinations.count)
-        let names = SweepNames(report)
+        let names = CombinationNames(report)
         for combination in report.combinations {
             let name = names.name(of: combination) + ": "
             #expect(titles.texts.contains { $0.hasPrefix(name) }, "\(name)")
@@ -40,7 +40,7 @@ import Testing
     @Test func aPictureOfNothingIsStillAPicture() {
         let svg = TradeOffChart(SweepReport([])).svg
         #expect(XMLParser(data: Data(svg.utf8)).parse())
-        #expect(FileKind(start: TradeOffChart.svgStart).isStart(Array(svg.utf8)))
+        #expect(FileKind(prefix: TradeOffChart.svgStart).matchesPrefix(Array(svg.utf8)))
     }
 
     /// Collects the texts of all `title` elements.

@@ -47,7 +47,7 @@ import Workloads
                 node.exit(0)
             }
         }
-        #expect(run.record.verdict.counts.first?.counts.ok == 1)
+        #expect(run.record.verdict.countsByType.first?.counts.ok == 1)
     }
 
     /// It may live on.
@@ -61,8 +61,8 @@ import Workloads
                 node.closeOutput()
             }
         }
-        #expect(run.record.verdict.counts.first?.counts.ok == 1)
-        #expect(run.record.ends.isEmpty)
+        #expect(run.record.verdict.countsByType.first?.counts.ok == 1)
+        #expect(run.record.nodeExits.isEmpty)
     }
 
     @Test func aProgramThatClosesItsOutputAnswersNothing() throws {
@@ -71,7 +71,7 @@ import Workloads
             node.after(.seconds(1)) { node.closeOutput() }
         }
         #expect(run.explanations.contains("n0 did not answer echo"))
-        #expect(run.record.ends.isEmpty)
+        #expect(run.record.nodeExits.isEmpty)
     }
 
     @Test func aProgramThatEndedCanBeStartedAgain() throws {
@@ -80,7 +80,7 @@ import Workloads
             Self.plan,
             intervene: { run, _ in
                 if run.now > .zero + .seconds(2), startCount == 1 {
-                    run.nodes.apply(.restart(NodeID(0)))
+                    run.processRun.apply(.restart(NodeID(0)))
                 }
             }
         ) { node in
@@ -89,7 +89,7 @@ import Workloads
             if startCount == 1 { node.after(.seconds(1)) { node.exit(0) } }
         }
         #expect(startCount == 2)
-        #expect(run.record.ends == ["n0 ended with status 0"])
+        #expect(run.record.nodeExits == ["n0 ended with status 0"])
     }
 
     @Test func nothingRunsAfterTheEnd() throws {

@@ -24,7 +24,7 @@ import Workloads
         #expect(startCount == 2)
         #expect(run.verdict.contains("gone after its restart"))
         // It did not end by itself.
-        #expect(run.record.ends.isEmpty)
+        #expect(run.record.nodeExits.isEmpty)
     }
 
     @Test func aProgramThatIsGoneStaysDown() throws {
@@ -137,7 +137,7 @@ import Workloads
             observe: { news, now in
                 for case .withdrawn(let mistake) in news {
                     times.append(now)
-                    #expect(mistake.withdrawal.hasPrefix("n0 has ended its line after all"))
+                    #expect(mistake.withdrawalSentence.hasPrefix("n0 has ended its line after all"))
                 }
             }
         ) { node in

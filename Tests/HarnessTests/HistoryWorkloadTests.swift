@@ -55,7 +55,7 @@ import Workloads
         #expect(run.record.mistakes.isEmpty)
         #expect(
             run.record.keyHistory(ofKey: "0")?.count
-                == run.record.verdict.counts.reduce(0) {
+                == run.record.verdict.countsByType.reduce(0) {
                     $0 + $1.counts.all
                 })
         #expect(run.record.keyHistory(ofKey: "1") == nil)
@@ -69,10 +69,10 @@ import Workloads
     ])
     func theRecordingShowsKeys(name: String, workload: any MaelstromWorkload) throws {
         let program = try #require(CorpusTests.programs[name])
-        var transcript = Transcript(plan(workload))
+        var transcript = EventTranscriber(plan(workload))
         var answers: [KeyedAnswer] = []
         let observe = { (news: [ProcessRun.Notification], _: Instant) in
-            answers += news.flatMap { transcript.events($0) }.compactMap(\.keyedAnswer)
+            answers += news.flatMap { transcript.transcribe($0) }.compactMap(\.keyedAnswer)
         }
         _ = try ScriptedRun(plan(workload), observe: observe, program)
         let steps = answers.flatMap { answer -> [KeyStep] in
@@ -101,11 +101,11 @@ import Workloads
             })
         let program = try #require(CorpusTests.programs["log-alone"])
         let observe = { (news: [ProcessRun.Notification], now: Instant) in
-            monitor.follow(news, at: now)
+            monitor.observe(news, at: now)
             monitor.wait()
         }
         let run = try ScriptedRun(plan, observe: observe, program)
-        let found = try #require(monitor.found)
+        let found = try #require(monitor.firstAnomaly)
         #expect(run.record.verdict.findings.anomalies.map(\.type).contains(found.type))
         let counterexample = Counterexample(found, in: run.record.plan)
         #expect(
@@ -117,7 +117,7 @@ import Workloads
     @Test func aRunThatEndsEarlyHasOnlyFaultsThatAreProven() throws {
         let program = try #require(CorpusTests.programs["log-alone"])
         let end = { (run: TestRun, _: ScriptedMachine) in
-            if run.now > .zero + .seconds(1) && run.state == .running { _ = run.finish() }
+            if run.now > .zero + .seconds(1) && run.state == .running { _ = run.stopAsInvalid() }
         }
         let run = try ScriptedRun(plan(KafkaWorkload()), intervene: end, program)
         let faults = run.record.verdict.findings.anomalies.filter(\.isForbidden)
@@ -181,8 +181,8 @@ import Workloads
         #expect(run.verdict.hasPrefix("VALID"))
         // Ten quiet seconds follow three with requests, and one poll for each client is enough.
         #expect(run.record.end < .zero + .seconds(14))
-        let crashes = run.record.verdict.counts.first { $0.type == "crash" }?.counts
+        let crashes = run.record.verdict.countsByType.first { $0.type == "crash" }?.counts
         #expect(crashes?.indeterminate == crashes?.all)
-        #expect(run.record.verdict.neverSuccessful.isEmpty)
+        #expect(run.record.verdict.typesWithoutSuccess.isEmpty)
     }
 }

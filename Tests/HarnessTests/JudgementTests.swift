@@ -22,15 +22,15 @@ import Workloads
             scenario.network.latency.meanMilliseconds = 100
             scenario.nemesis.families = families
         }
-        plan.challenge = challenge
+        plan.challengeName = challenge
         let run = try ScriptedRun(plan, program)
         return run.record.judgement
     }
 
     @Test func theLimitsAreForBroadcastsWithoutFaults() throws {
-        #expect(try judgement(EchoWorkload()) { EchoNodes.plain($0) }.results.isEmpty)
+        #expect(try judgement(EchoWorkload()) { EchoNodes.plain($0) }.challengeResults.isEmpty)
         let faulty = try judgement(BroadcastWorkload(), [.pause]) { BroadcastNodes.star($0) }
-        #expect(faulty.results.isEmpty)
+        #expect(faulty.challengeResults.isEmpty)
     }
 
     /// A flood over the grid has a median of about 450 ms.
@@ -91,7 +91,7 @@ import Workloads
     func `An easier run is not judged`(options: String, gaps: [ChallengeVerdict.Gap]) throws {
         let plan = try Self.plan(["--challenge"] + options.split(separator: " ").map { String($0) })
         let outcome = try ScriptedRun(plan, BroadcastNodes.flood).outcome
-        #expect(outcome.status == 0 && outcome.gaps == gaps)
+        #expect(outcome.exitStatus == 0 && outcome.reasonsNotJudged == gaps)
         #expect(outcome.isPassed == gaps.isEmpty)
     }
 
@@ -101,10 +101,10 @@ import Workloads
             Self.plan(["--challenge", "3b"]),
             intervene: { run, _ in
                 guard run.state == .running, !hasChanged else { return }
-                run.nodes.apply(.change(.rate(1)))
+                run.processRun.apply(.change(.rate(1)))
                 hasChanged = true
             }, BroadcastNodes.flood)
-        #expect(run.outcome.result?.overallVerdict == .notJudged([.settingsChanged]))
+        #expect(run.outcome.challengeResult?.overallVerdict == .notJudged([.settingsChanged]))
     }
 
     @Test func `A partition that leaves the nodes connected tests nothing`() throws {
@@ -112,10 +112,11 @@ import Workloads
         plan.scenario.seed = 54
         let run = try ScriptedRun(plan, BroadcastNodes.flood)
         #expect(
-            run.record.hasCutLinks && run.outcome.gaps == [.noPartitions]
+            run.record.hasCutLinks && run.outcome.reasonsNotJudged == [.noPartitions]
                 && run.outcome.lacksPartitions)
         #expect(
-            try ScriptedRun(#require(plan.partitioned), BroadcastNodes.flood).outcome.status == 1)
+            try ScriptedRun(#require(plan.partitioned), BroadcastNodes.flood).outcome.exitStatus
+                == 1)
     }
 
     @Test(arguments: LongTests.sample(UInt64(1)...10, oneIn: 10))
@@ -125,10 +126,10 @@ import Workloads
         var plan = try Self.plan(["--challenge", "3c"])
         plan.scenario.seed = seed
         let first = try ScriptedRun(plan, BroadcastNodes.repairsOnBroadcast).outcome
-        #expect(first.status == 1 || first.lacksPartitions)
+        #expect(first.exitStatus == 1 || first.lacksPartitions)
 
         let added = try #require(plan.partitioned)
-        #expect(try ScriptedRun(added, BroadcastNodes.repairsOnBroadcast).outcome.status == 1)
+        #expect(try ScriptedRun(added, BroadcastNodes.repairsOnBroadcast).outcome.exitStatus == 1)
         for program in [BroadcastNodes.repeats, BroadcastNodes.gossip] {
             #expect(try ScriptedRun(added, program).outcome.isPassed)
         }
@@ -146,10 +147,12 @@ import Workloads
     @Test func `A drawn seed has partitions that can be judged, and a given seed stays`() throws {
         let arguments = ["--challenge", "3c", "--seed", "790478", "--bin", "/bin/sh"]
         var plan = try TestOptions.parse(arguments).plan()
-        #expect(try ScriptedRun(plan, BroadcastNodes.gossip).outcome.gaps == [.noPartitions])
+        #expect(
+            try ScriptedRun(plan, BroadcastNodes.gossip).outcome.reasonsNotJudged == [.noPartitions]
+        )
 
         plan.scenario.seed = try #require(plan.seedThatCanBeJudged)
-        #expect(try ScriptedRun(plan, BroadcastNodes.gossip).outcome.gaps.isEmpty)
+        #expect(try ScriptedRun(plan, BroadcastNodes.gossip).outcome.reasonsNotJudged.isEmpty)
     }
 
     /// Plays challenge 3d with a flood, on a machine that freezes four times at half time.
@@ -179,14 +182,14 @@ import Workloads
         #expect((run.rerun == nil) == isSecondAttempt)
         let stored = LongTests.areWanted ? [try run.part(until: .distantFuture)] : []
         for record in [run.record] + stored {
-            #expect(record.judgement.gaps.map(\.isBusyMachine) == [true], run.comment)
+            #expect(record.judgement.reasonsNotJudged.map(\.isBusyMachine) == [true], run.comment)
             #expect(record.judgement.cause == nil)
         }
     }
 
     @Test func `A slow design fails on a busy machine too`() throws {
         let run = try frozenRun(over: "line", seconds: LongTests.areWanted ? 20 : 4)
-        #expect(run.outcome.status == 1 && run.rerun == nil)
+        #expect(run.outcome.exitStatus == 1 && run.rerun == nil)
         #expect(run.record.judgement.cause?.kind == .tooSlow)
     }
 
@@ -197,7 +200,7 @@ import Workloads
         #expect(whole.record.verdict.reason.contains("were lost"))
         let part = try whole.part(until: .zero + .seconds(3))
         let judgement = part.judgement
-        #expect(judgement.word == "PARTIAL")
+        #expect(judgement.verdictWord == "PARTIAL")
         #expect(
             judgement.reason == "ended after 2 s: missing values may still have been in flight")
         #expect(part.verdict.findings.firstLost == nil)

@@ -52,25 +52,27 @@ import Testing
     @Test func `A pass that suspensions can explain is repeated, and stored as not judged`() throws
     {
         let run = try run("3e", under: Self.usual, BroadcastNodes.batches(every: .seconds(2)))
-        let verdict = try #require(run.outcome.result?.overallVerdict)
+        let verdict = try #require(run.outcome.challengeResult?.overallVerdict)
         #expect(verdict.text.contains(/^not judged: median .* which can hide a miss$/))
         #expect(run.rerun?.plan.isSecondAttempt == true)
         // The first attempt was in real time already.
-        #expect(run.rerun?.note.hasSuffix("It is repeated.") == true)
-        #expect(try run.part(until: .distantFuture).judgement.ownResult?.overallVerdict == verdict)
+        #expect(run.rerun?.announcement.hasSuffix("It is repeated.") == true)
+        #expect(
+            try run.part(until: .distantFuture).judgement.ownChallengeResult?.overallVerdict
+                == verdict)
 
         // Earlier releases stored no hidden amounts, and called this run passed.
         let lines = try run.log.replacing("hidden-", with: "unknown-").split(separator: "\n")
             .map { try JSONValue(parsing: Array($0.utf8)[...]) }
         var reader = try TestRecord.Reader(lines[0])
         for line in lines.dropFirst() { _ = try reader.read(line) }
-        #expect(reader.record.judgement.ownResult?.overallVerdict == .passed)
+        #expect(reader.record.judgement.ownChallengeResult?.overallVerdict == .passed)
     }
 
     @Test(.longTier)
     func `A failure names the limits that a busy machine has left open`() throws {
         let run = try run("3e", under: Self.usual, topology: "line", BroadcastNodes.flood)
-        let text = try #require(run.outcome.result?.text)
+        let text = try #require(run.outcome.challengeResult?.verdictTextWithRunCount)
         #expect(text.contains(/not passed: max .*; not judged: median .* the machine was busy/))
     }
 
@@ -98,7 +100,9 @@ import Testing
         #expect(
             lateness.possibleUnderstatement.median == .zero
                 && lateness.possibleUnderstatement.maximum == .zero)
-        #expect(run.outcome.gaps == [.doubtfulPass(lateness, [.messagesPerOperation])], run.comment)
+        #expect(
+            run.outcome.reasonsNotJudged == [.doubtfulPass(lateness, [.messagesPerOperation])],
+            run.comment)
     }
 
     /// With its acknowledgements, the flood needs 23.5 msgs/op on any machine.
@@ -118,10 +122,12 @@ import Testing
                 }
             }
         }
-        let verdict = try #require(run.outcome.result?.overallVerdict)
+        let verdict = try #require(run.outcome.challengeResult?.overallVerdict)
         #expect(verdict.excesses.map(\.metric) == [.messagesPerOperation], run.comment)
         #expect(run.record.trafficFindings?.predictedCost != nil)
-        #expect(try run.part(until: .distantFuture).judgement.ownResult?.overallVerdict == verdict)
+        #expect(
+            try run.part(until: .distantFuture).judgement.ownChallengeResult?.overallVerdict
+                == verdict)
     }
 
     @Test(.longTier)

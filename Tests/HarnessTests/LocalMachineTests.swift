@@ -29,7 +29,7 @@ import Testing
     /// keep the exit tests of other suites from noticing theirs.
     private func endProgram() {
         machine.send(.kill, to: 0)
-        #expect(machine.end(of: 0, waits: true) == .killed(signal: 9))
+        #expect(machine.reap(at: 0, waits: true) == .killed(signal: 9))
     }
 
     @Test func aProgramReadsAndPrints() throws {
@@ -44,14 +44,14 @@ import Testing
 
     @Test func aProgramRunsUntilItEnds() throws {
         try start("read line; exit 3")
-        #expect(machine.end(of: 0, waits: false) == nil)
+        #expect(machine.reap(at: 0, waits: false) == nil)
         _ = machine.write(Array("\n".utf8), from: 0, to: 0)
-        #expect(machine.end(of: 0, waits: true) == .exited(status: 3))
+        #expect(machine.reap(at: 0, waits: true) == .exited(status: 3))
     }
 
     @Test func aCrashHasItsSignal() throws {
         try start("kill -SEGV $$")
-        #expect(machine.end(of: 0, waits: true) == .killed(signal: 11))
+        #expect(machine.reap(at: 0, waits: true) == .killed(signal: 11))
     }
 
     @Test func aPausedProgramCanGoOn() throws {
@@ -87,7 +87,7 @@ import Testing
         defer { try? FileManager.default.removeItem(atPath: path) }
         for word in ["one", "two"] {
             try start("echo \(word) >&2", errorPath: path)
-            #expect(machine.end(of: 0, waits: true) == .exited(status: 0))
+            #expect(machine.reap(at: 0, waits: true) == .exited(status: 0))
         }
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "one\ntwo\n")
     }

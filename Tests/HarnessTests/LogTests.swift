@@ -51,7 +51,7 @@ import Workloads
         let record = try ScriptedRun(.short(BroadcastWorkload(), nodeCount: 3)) {
             BroadcastNodes.sendsToAll($0)
         }.record
-        let lines = record.resultsText.split(separator: "\n")
+        let lines = record.resultsEDNText.split(separator: "\n")
         #expect(lines.first == "{:stats {:valid? true,")
         #expect(lines.contains(" :availability {:valid? true, :ok-fraction 1.0},"))
         #expect(lines.contains { $0.wholeMatch(of: /\s+:msgs-per-op [0-9.]+,/) != nil })
@@ -59,10 +59,11 @@ import Workloads
         // The first of the two counts is the checker's.
         let counts = lines.indices.filter { lines[$0].contains(":lost-count") }
         #expect(counts.count == 2 && lines[counts[0] - 1].contains(":stable-count"))
-        #expect(record.resultsText.contains(/:stable-latencies \{0 \d+,\s+0.5 \d+/))
+        #expect(record.resultsEDNText.contains(/:stable-latencies \{0 \d+,\s+0.5 \d+/))
         // Scripts read the latencies up to "},".
-        #expect(record.resultsText.contains(/\s1 \d+\},\s+:attempt-count \d+\},/))
-        #expect(record.logText.hasSuffix(" :valid? true}\n\n\nEverything looks good! ヽ(‘ー`)ノ"))
+        #expect(record.resultsEDNText.contains(/\s1 \d+\},\s+:attempt-count \d+\},/))
+        #expect(
+            record.jepsenLogText.hasSuffix(" :valid? true}\n\n\nEverything looks good! ヽ(‘ー`)ノ"))
         let value: JSONValue = [nil, "unknown", "a\"b", [:]]
         #expect(ResultsEDN(value).text() == #"(nil "unknown" "a\"b" {})"#)
     }
@@ -101,8 +102,8 @@ import Workloads
         defer { try? FileManager.default.removeItem(atPath: path) }
         try "start\n\(String(repeating: "x", count: 100))".write(
             toFile: path, atomically: false, encoding: .utf8)
-        #expect(!NodeLogs.cut(path, limit: 200))
-        #expect(NodeLogs.cut(path, limit: 20))
+        #expect(!NodeLogs.truncateIfTooLong(path, limit: 200))
+        #expect(NodeLogs.truncateIfTooLong(path, limit: 20))
         let text = try String(contentsOfFile: path, encoding: .utf8)
         #expect(text.hasPrefix("start\nxxxx\n… lines are left out here"))
     }

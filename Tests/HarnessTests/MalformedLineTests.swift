@@ -42,7 +42,7 @@ import Workloads
         let path = NSTemporaryDirectory() + "script-\(UUID())"
         try script.write(toFile: path, atomically: false, encoding: .utf8)
         defer { try? FileManager.default.removeItem(atPath: path) }
-        #expect((ProgramSource(path: path).flaw ?? "").contains("CRLF") == isNamed)
+        #expect((ProgramFileCheck(path: path).flaw ?? "").contains("CRLF") == isNamed)
         #expect("\(ProgramFailure(code: ENOENT, program: path))".contains("CRLF") == isNamed)
     }
 }

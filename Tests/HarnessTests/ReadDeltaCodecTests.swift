@@ -15,8 +15,8 @@ import Workloads
         _ messages: JSONValue, of node: Int = 0
     ) -> (logged: JSONValue?, restored: JSONValue?) {
         let reply: JSONObject = ["type": "read_ok", "in_reply_to": 7, "messages": messages]
-        let logged = writer.shorten(reply, of: NodeID(node))
-        let list = reader.restore(logged, of: NodeID(node))
+        let logged = writer.encode(reply, of: NodeID(node))
+        let list = reader.decode(logged, of: NodeID(node))
         let message = list.map { ClientMessage.values($0.values, key: $0.key, in: logged) }
         let restored = message?.reply ?? logged
         #expect(restored["in_reply_to"] == 7)

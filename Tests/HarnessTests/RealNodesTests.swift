@@ -132,13 +132,15 @@ struct RealNodesTests {
         let limits = ChallengeLimits.challenge3d
         let excesses = limits.excesses { $0 == .messagesPerOperation ? 77.6 : nil }
         let verdict = Judgement(
-            word: "VALID", reason: "every value is there", isValid: true,
-            results: [
+            verdictWord: "VALID", reason: "every value is there", isValid: true,
+            challengeResults: [
                 .init(
                     name: "3d", limits: limits, verdicts: [.notPassed(excesses.map { .excess($0) })]
                 )
             ])
-        var state = state { ($0.verdict, $0.challenges) = (verdict.outcome, verdict.challenges) }
+        var state = state {
+            ($0.verdict, $0.challenges) = (verdict.outcome, verdict.challengeOutcomes)
+        }
         #expect(render(state).text.contains("VALID every value is there."))
         for (view, rows) in [(ViewKind.statistics, 40), (.log, 40), (.map, 24)] {
             (state.run.views.current, state.display.rows) = (view, rows)

@@ -27,21 +27,22 @@ final class StackRequestTests {
         try code.write(toFile: "\(folder)/node.py", atomically: false, encoding: .utf8)
         let machine = try LocalMachine(
             programCount: 1, name: "test-\(UUID())", usesVirtualTime: isTraced)
-        machine.timeForStacks = .seconds(300)
+        machine.stackDumpTimeout = .seconds(300)
         let script = "python3 \(options) \"$0\"; exit"
         try machine.start(
             ["/bin/sh", "-c", script, "\(folder)/node.py"], at: 0, errorPath: logPath)
         defer {
             machine.send(.kill, to: 0)
-            _ = machine.end(of: 0, waits: true)
+            _ = machine.reap(at: 0, waits: true)
         }
         var buffer = [UInt8](repeating: 0, count: 100)
         while machine.wait(forOutputOf: [0], writableAt: [], atMost: .seconds(1)).isEmpty {}
         let count = try #require(machine.read(from: 0, into: &buffer))
         let id = try #require(pid_t(String(decoding: buffer[..<count], as: UTF8.self)))
         let blocked: [ThreadState.Activity?] = [.futex, .poll]
-        while SystemProcess(id: id).sampleThreads().contains(where: { !blocked.contains($0.call) })
-        {
+        while SystemProcess(id: id).sampleThreads().contains(where: {
+            !blocked.contains($0.systemCall)
+        }) {
             _ = machine.wait(forOutputOf: [], writableAt: [], atMost: .milliseconds(1))
         }
         return ThreadStack.all(in: try #require(machine.takeStacks(of: [0])[0]))
@@ -99,6 +100,6 @@ final class StackRequestTests {
             """
         let script = #"PYTHONPATH="${PYTHONPATH%%:*}:$0" exec python3 -c "$1""#
         try machine.start(["/bin/sh", "-c", script, folder, code], at: 0, errorPath: logPath)
-        #expect(machine.end(of: 0, waits: true) == .exited(status: 7))
+        #expect(machine.reap(at: 0, waits: true) == .exited(status: 7))
     }
 }

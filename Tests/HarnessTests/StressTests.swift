@@ -120,6 +120,6 @@ import Workloads
         ).plan()
         plan.isStressed = isStressed
         let record = try ScriptedRun(plan, BroadcastNodes.star).record
-        #expect(record.judgement.gaps.contains(.option("stress")) == isStressed)
+        #expect(record.judgement.reasonsNotJudged.contains(.option("stress")) == isStressed)
     }
 }

@@ -48,7 +48,7 @@ import Workloads
 
     @Test(arguments: ["a b c", "a,b,c", "a, b,\tc", "a\nb\r\n\nc\n"])
     func namesMayHaveAnySeparator(list: String) throws {
-        #expect(try plan("--nodes", list).names == ["a", "b", "c"])
+        #expect(try plan("--nodes", list).nodeNames == ["a", "b", "c"])
     }
 
     @Test func namesComeInMaelstromsOrder() throws {
@@ -56,7 +56,7 @@ import Workloads
         try "# all\n\nx y # two\nz".write(toFile: path, atomically: false, encoding: .utf8)
         defer { try? FileManager.default.removeItem(atPath: path) }
         let plan = try plan("-n", "d", "--nodes", "a b", "--nodes-file", path, "-n", "e")
-        #expect(plan.names == ["x", "y", "z", "a", "b", "d", "e"])
+        #expect(plan.nodeNames == ["x", "y", "z", "a", "b", "d", "e"])
     }
 
     @Test func aGraphFileIsReadInTheGivenFormat() throws {
@@ -65,7 +65,7 @@ import Workloads
         defer { try? FileManager.default.removeItem(atPath: path) }
         let options = ["--topology-format", "edge-list", "--link-latency", "3"]
         let given = try plan("--topology", path, options[0], options[1], options[2], options[3])
-        #expect(given.names.count == 3)
+        #expect(given.nodeNames.count == 3)
         #expect(Set(try TestPlan(given.json).commandLine).isSuperset(of: options))
         let error = #expect(throws: ValidationError.self) {
             try plan("--topology", path, "--topology-format", "json")
@@ -116,14 +116,14 @@ import Workloads
         let words = "-w txn-rw-register --bin /bin/sh --key-count 5 –-nemesis partition"
         let options = try TestOptions.parse(words.split(separator: " ").map(String.init))
         #expect(try options.plan().arguments == ["–-nemesis", "partition"])
-        #expect(options.notes.count == 1)
-        #expect(options.notes.first?.contains("type '--nemesis'") == true)
+        #expect(options.warnings.count == 1)
+        #expect(options.warnings.first?.contains("type '--nemesis'") == true)
     }
 
     @Test func anOptionWithoutMeaningIsNamed() throws {
         let words = ["-wkafka", "--bin", "/bin/sh", "--max-txn-length", "3", "--key-count", "4"]
         #expect(
-            try TestOptions.parse(words).notes
+            try TestOptions.parse(words).warnings
                 == ["'--max-txn-length' has no meaning for this workload."])
     }
 
@@ -145,7 +145,7 @@ import Workloads
                 atPath: link, withDestinationPath: "/bin/echo")
             let options = try TestOptions.parse(["-wecho", "--bin", link])
             #expect(try options.plan().program.hasSuffix(name))
-            return options.notes.first
+            return options.warnings.first
         }
         #expect(try note("echo") == nil)
         _ = FileManager.default.createFile(atPath: folder + "/venv/pyvenv.cfg", contents: nil)

@@ -71,7 +71,7 @@ import Testing
             solution: batch-interval 100ms
             """)
         let result = try ChapterResult(chapter)
-        #expect(result.start?.score == 0 && result.sample?.score == 100)
+        #expect(result.untouchedGrade?.score == 0 && result.solutionGrade?.score == 100)
         #expect(chapter.mistakes(in: result) == [])
     }
 }

@@ -12,13 +12,14 @@ import Testing
     func `A course has no mistakes`(name: String) throws {
         for chapter in try #require(try Lesson.named(name)).chapters {
             let mistakes = chapter.mistakes(in: try ChapterResult(chapter))
-            #expect(mistakes.map { $0.text(in: name) } == [])
+            #expect(mistakes.map { $0.diagnostic(in: name) } == [])
         }
     }
 
     @Test(arguments: Course.all.map(\.name))
     func `The right answer is never in the same place three times in a row`(name: String) throws {
-        let places = try #require(try Lesson.named(name)).chapters.compactMap(\.question?.answer)
+        let places = try #require(try Lesson.named(name)).chapters.compactMap(
+            \.question?.correctChoiceIndex)
         for index in places.indices.dropLast(2) {
             #expect(Set(places[index...index + 2]).count > 1, "\(places)")
         }
@@ -62,12 +63,14 @@ import Testing
             let (lesson, index) = try Lesson.find(word)
             #expect(lesson.name == "basics" && index == number - 1)
         }
-        let chapter = Lesson.first.chapters[number - 1]
+        let chapter = Lesson.defaultCourse.chapters[number - 1]
         let (question, result) = (try #require(chapter.question), try ChapterResult(chapter))
         #expect(
-            question.choices[try #require(result.confirms(question) ? question.answer : nil)].text
-                .text([:]) == answer)
-        let text = chapter.explanation.text(result.readings)
+            question.choices[
+                try #require(result.confirms(question) ? question.correctChoiceIndex : nil)
+            ].text
+                .singleLineText([:]) == answer)
+        let text = chapter.explanation.singleLineText(result.readings)
         for phrase in phrases { #expect(text.contains(phrase), "\(text)") }
     }
 
@@ -78,12 +81,16 @@ import Testing
         let lesson = try #require(try Lesson.named(name))
         let exercises = lesson.steps.filter(\.isExercise)
         let names = exercises.map { step in
-            (lesson.chapters[step.index].name, step.source.lesson.chapters[step.source.index].name)
+            (
+                lesson.chapters[step.chapterIndex].name,
+                step.source.lesson.chapters[step.source.index].name
+            )
         }
         let found = Dictionary(uniqueKeysWithValues: names.map { ("\(name)/\($0)", $1) })
-        #expect(found == LessonStep.exercises.filter { $0.key.hasPrefix("\(name)/") })
+        #expect(found == LessonStep.puzzleNamesByChapter.filter { $0.key.hasPrefix("\(name)/") })
         #expect(
-            lesson.steps.filter { !$0.isExercise }.map(\.index) == Array(lesson.chapters.indices))
+            lesson.steps.filter { !$0.isExercise }.map(\.chapterIndex)
+                == Array(lesson.chapters.indices))
     }
 
     @Test func `Challenge 3e is not solved by an interval that passes only with some seeds`() throws
@@ -160,14 +167,17 @@ import Testing
         defer { file.remove() }
         let (progress, puzzles) = (LearnerProgress(path: file.path), try Lesson.find("two-links"))
         #expect(
-            progress.resumption(of: .first) == 2 && LearnerProgress().resumption(of: .first) == 0)
+            progress.chapterIndexToResume(in: .defaultCourse) == 2
+                && LearnerProgress().chapterIndexToResume(in: .defaultCourse) == 0)
         let chapter = puzzles.0.chapters[try #require(puzzles.1)]
-        #expect(progress[chapter, of: puzzles.0].best == "link n0 n24")
+        #expect(progress[chapter, of: puzzles.0].bestSolution == "link n0 n24")
         _ = try LearnerProgress.update(chapter, of: puzzles.0, at: file.path) {
-            $0.attempt = "link n1 n3"
+            $0.latestAttempt = "link n1 n3"
         }
         let saved = LearnerProgress(path: file.path)[chapter, of: puzzles.0]
-        #expect(saved.isDone && saved.best == "link n0 n24" && saved.attempt == "link n1 n3")
+        #expect(
+            saved.isDone && saved.bestSolution == "link n0 n24"
+                && saved.latestAttempt == "link n1 n3")
         let lines = try String(contentsOfFile: file.path, encoding: .utf8).split(separator: "\n")
         #expect(lines.count == 4 && lines[1].contains("later"))
     }

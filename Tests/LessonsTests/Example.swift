@@ -33,7 +33,7 @@ enum Example {
     /// Returns `text` with the numbers of the run that `fields` describe.
     static func filled(_ text: String, _ fields: String) throws -> String {
         let chapter = try chapter(fields, text)
-        return chapter.introduction.text(try ChapterResult(chapter).readings)
+        return chapter.introduction.singleLineText(try ChapterResult(chapter).readings)
     }
 
     static let question = """

@@ -19,9 +19,10 @@ import Text
         #expect(chapter.scenes[0].cues.map(\.command) == [.kill(NodeID(3)), .heal])
         #expect(chapter.end == .zero + .seconds(4))
         let question = try #require(chapter.question)
-        #expect(question.answer == 1 && question.instant == .zero + .milliseconds(1_500))
-        #expect(question.choices.map { $0.text.text([:]) } == ["soon", "after 800 ms"])
-        #expect(chapter.furtherReadingOrHint.text([:]) == "Read on.")
+        #expect(
+            question.correctChoiceIndex == 1 && question.instant == .zero + .milliseconds(1_500))
+        #expect(question.choices.map { $0.text.singleLineText([:]) } == ["soon", "after 800 ms"])
+        #expect(chapter.furtherReadingOrHint.singleLineText([:]) == "Read on.")
     }
 
     @Test func `A file is read as editors and word processors save it`() throws {
@@ -56,7 +57,7 @@ import Text
         ("{0-4} \\{max} `{max}`", ["{0-4} {max} {max}"]),
         ("one\ntwo <!-- not\nthis -->\n\nthree\n* four", ["one two", "three", "- four"]),
         ("| a | long |\n|---|---|\n| three | {nodes} |", ["a       long", "three   25"]),
-        ("red \u{1B}[31m", ["red \u{1B}[31m".visible]),
+        ("red \u{1B}[31m", ["red \u{1B}[31m".terminalEscaped]),
     ])
     func `Markdown becomes plain lines`(source: String, lines: [String]) throws {
         let chapter = try Example.chapter(Self.flood, source)

@@ -112,7 +112,7 @@ import Text
             do throws(InvalidLesson) {
                 let lesson = try Lesson(source, name: "mine.md")
                 let lines = lesson.chapters[0].introduction.lines(width: 76, [:])
-                #expect(lines.allSatisfy { $0 == $0.visible }, "seed \(seed): \(text)")
+                #expect(lines.allSatisfy { $0 == $0.terminalEscaped }, "seed \(seed): \(text)")
                 #expect(lesson.remarks.allSatisfy { numbers.contains($0.line) }, "\(text)")
             } catch {
                 #expect(error.errors.allSatisfy { numbers.contains($0.line) }, "\(text)")

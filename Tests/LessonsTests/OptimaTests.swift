@@ -35,7 +35,7 @@ struct OptimaTests {
         let lesson = try #require(course).lesson
         let chapter = lesson.chapters[try lesson.index(of: proof.rawValue)]
         let puzzle = try #require(chapter.puzzle)
-        let scenario = puzzle.untouched.scenario
+        let scenario = puzzle.emptyAttempt.scenario
         let graph = scenario.overlay.neighbors(nodeCount: scenario.nodeCount).map {
             $0.map(\.index)
         }
@@ -51,7 +51,7 @@ struct OptimaTests {
             case .moore: try fewestLinks(toMeetMooreBoundFrom: graph, puzzle)
             }
         let result = try ChapterResult(chapter)
-        let best = try #require(result.sample)
+        let best = try #require(result.solutionGrade)
         #expect(best.isSolved)
         #expect(best.score == Double(bound))
     }

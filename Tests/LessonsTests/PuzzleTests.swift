@@ -40,9 +40,9 @@ import Testing
     func `Moves have one form, which gives the same attempt`(moves: String, line: String) throws {
         let puzzle = try #require(try Example.chapter(Self.everything).puzzle)
         let attempt = try puzzle.attempt(moves.replacing("––", with: "–"))
-        #expect(attempt.line == line)
+        #expect(attempt.movesText == line)
         let again = try puzzle.attempt(line)
-        #expect(again.line == line && again.counts == attempt.counts)
+        #expect(again.movesText == line && again.counts == attempt.counts)
     }
 
     @Test(arguments: [
@@ -105,8 +105,8 @@ import Testing
         let fields =
             Self.ring + "do: broadcast any@0.3\nchange: links\ngoal: max <= 3s\nsolution: -\n"
         let line = try grade("unlink n2 n3", fields)
-        #expect(line.isSolved && line.scene.name == "from n2")
-        #expect(line.scene.cues.map(\.command) == [.broadcast(at: NodeID(2))])
+        #expect(line.isSolved && line.sceneToShow.name == "from n2")
+        #expect(line.sceneToShow.cues.map(\.command) == [.broadcast(at: NodeID(2))])
         let broken = try grade("unlink n2 n3", fields + "survive: any crash")
         #expect(
             broken.shortfall
@@ -172,7 +172,7 @@ import Testing
             "scenario: --topology line --node-count 6\ndo: broadcast any@0\nchange: links\n"
         let line = try grade("", fields + "goal: unreached = 0\nsurvive: any crash\nsolution: -")
         #expect(line.shortfall == "unreached 4, needs 0 (from n0, n1 crashes)")
-        #expect(line.scene.name == "from n0, n1 crashes")
+        #expect(line.sceneToShow.name == "from n0, n1 crashes")
     }
 
     @Test func `Moves have the names of the map, if those can be read back`() throws {
@@ -185,6 +185,6 @@ import Testing
         let attempt = try puzzle.attempt("link n0 n3, unlink n1 n0, kill n0, drop n1>n2")
         #expect(
             attempt.moves.prefix(3) == ["link n0 n3", "unlink Zürich \"Bad Ems\"", "kill Zürich"])
-        #expect(try puzzle.attempt(attempt.line) == attempt)
+        #expect(try puzzle.attempt(attempt.movesText) == attempt)
     }
 }

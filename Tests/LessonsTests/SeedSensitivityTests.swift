@@ -14,14 +14,14 @@ import Testing
     {
         let chapter = try Example.chapter(fields, text)
         return SeedSensitivity(
-            chapter, own: try ChapterResult(chapter), seedCount: 20)
+            chapter, ownSeedResult: try ChapterResult(chapter), seedCount: 20)
     }
 
     @Test func `The claims about a flood hold with every seed`() throws {
         let result = try sensitivity("do: broadcast n0@0.3\ncheck: messages = 56", Example.question)
         #expect(result.claims.map(\.kind) == [.check, .answer, .number])
-        #expect(result.claims.map(\.holdCount) == [20, 20, 20])
-        #expect(result.claims.map(\.range) == [56...56, 800...800, 800...800])
+        #expect(result.claims.map(\.passingSeedCount) == [20, 20, 20])
+        #expect(result.claims.map(\.valueRange) == [56...56, 800...800, 800...800])
         #expect(result.mistakes.isEmpty)
     }
 
@@ -32,8 +32,8 @@ import Testing
         let expected = counts.count { $0 == counts[0] }
         let fields = "\(Self.rumor) --seed 1\ncheck: unreached = \(counts[0])"
         let result = try sensitivity(fields)
-        #expect(result.claims.map(\.holdCount) == [expected])
-        #expect(result.claims[0].range?.upperBound == counts.max().map(Double.init))
+        #expect(result.claims.map(\.passingSeedCount) == [expected])
+        #expect(result.claims[0].valueRange?.upperBound == counts.max().map(Double.init))
         #expect(result.mistakes.map(\.line) == [6])
         #expect(result.mistakes.first?.message.contains("with \(expected) of 20 seeds") == true)
         #expect(try sensitivity(fields, "In this\nrun, few miss it.").mistakes.isEmpty)
@@ -56,6 +56,6 @@ import Testing
 
     @Test func `A sample solution is graded with each seed`() throws {
         let result = try sensitivity(Example.puzzle)
-        #expect(result.claims.map(\.kind) == [.solution] && result.claims[0].holdCount == 20)
+        #expect(result.claims.map(\.kind) == [.solution] && result.claims[0].passingSeedCount == 20)
     }
 }

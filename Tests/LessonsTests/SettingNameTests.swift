@@ -36,7 +36,7 @@ struct SettingNameTests {
     ) throws {
         let puzzle = try puzzle(scenario, change: change)
         let attempt = try puzzle.attempt(moves)
-        #expect(attempt.line == shown)
+        #expect(attempt.movesText == shown)
         #expect(try puzzle.attempt(shown) == attempt)
     }
 

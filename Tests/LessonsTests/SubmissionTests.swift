@@ -14,7 +14,7 @@ import Testing
     private func read(_ text: String) -> [String] {
         let file = try? SubmissionFile(text, for: lesson)
         return (file?.submissions ?? []).map { submission in
-            let solution = submission.solution.map { "\($0.puzzle): \($0.moves ?? "open")" }
+            let solution = submission.solution.map { "\($0.puzzleName): \($0.moves ?? "open")" }
             return "\(submission.line) \(submission.student) / \(solution ?? "none")"
         }
     }

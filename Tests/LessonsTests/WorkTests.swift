@@ -146,9 +146,11 @@ import Testing
         let table = String(repeating: "| a | b |\n", count: 2_000)
         let paragraph = String(repeating: "word ", count: 10_000)
         let texts = try [table, paragraph].map { try Example.chapter("", $0).introduction }
-        #expect(texts[0].layout(width: 76, [:]).map(\.text) == Array(repeating: "a   b", count: 20))
+        #expect(
+            texts[0].visibleLines(width: 76, [:]).map(\.text)
+                == Array(repeating: "a   b", count: 20))
         #expect(texts[0].lines(width: 76, [:]).count == 2_000)
-        #expect(texts[1].text([:]).count == 3_999)
+        #expect(texts[1].singleLineText([:]).count == 3_999)
     }
 
     @Test func `One wide cell does not widen all rows beyond any screen`() throws {

@@ -52,9 +52,10 @@ import Testing
             "lose: drop n1>n0, drop n5>n0", "two-links: link n0 n24, link n4 n20",
             "challenge-3e: dissemination hub, batch-interval 1s",
         ]
-        let solutions = done.map { "\($0.chapter): \($0.best ?? "")" }
+        let solutions = done.map { "\($0.chapter): \($0.bestSolution ?? "")" }
         #expect(solutions == expected)
-        #expect(done.dropFirst(2).first?.attempt == "batch-interval 50ms, kill n4, drop n0>n1")
+        #expect(
+            done.dropFirst(2).first?.latestAttempt == "batch-interval 50ms, kill n4, drop n0>n1")
     }
 
     @Test func `The progress has its right answers`() throws {
@@ -63,7 +64,7 @@ import Testing
             "FOLDER/lesson.md", with: lesson.id)
         let progress = try StoredFile.withFile(text) { LearnerProgress(path: $0) }
         let done = lesson.chapters.map { progress[$0, of: lesson] }.filter(\.isDone)
-        #expect(done.map(\.isCorrect) == [true, false] && done.last?.best == "link n0 n4")
+        #expect(done.map(\.isCorrect) == [true, false] && done.last?.bestSolution == "link n0 n4")
     }
 
     @Test(arguments: [

@@ -33,7 +33,7 @@ import Testing
         let run = try RunLine(parsing: StoredFile.text(name))
         let version = String(name.prefix(5))
         let engine = EngineVersion(version == "0.4.0" ? 1 : 2)
-        #expect(run.origin == Origin(version: version, engine: engine))
+        #expect(run.origin == Provenance(version: version, engine: engine))
         #expect(run.scenario.topology.rawValue == topology && run.scenario.seed == 7)
         let hasMap = name.contains("map") || name.contains("memberlist")
         #expect((run.scenario.network.latencyMap != nil) == hasMap)
@@ -43,7 +43,7 @@ import Testing
         // The dashboard and races take its scenario.
         let path = try StoredFile.path(name)
         #expect(try StoredFile.session(at: path).scenario == run.scenario)
-        let race = try Contenders([path, "ring"] + Self.load(of: run.scenario), of: "race")
+        let race = try Contenders([path, "ring"] + Self.load(of: run.scenario), program: "race")
         #expect(race.scenarios[0].topology == run.scenario.topology)
     }
 
@@ -123,7 +123,7 @@ import Testing
     @Test func aSweepIsReportedOnWhateverItsEngine() throws {
         let collection = try Self.report(StoredFile.path("0.4.0/sweep.ndjson"))
         let text = collection.report.text(columns: 100)
-        #expect(collection.keys.count == 8 && collection.caution == nil)
+        #expect(collection.runKeys.count == 8 && collection.mixedEnginesWarning == nil)
         #expect(text.contains("tree4") && text.contains("2 for each, from 42 to 43"))
         let other = try StoredFile.withOtherEngine("0.4.0/sweep.ndjson", Self.report)
         #expect(other.report.text(columns: 100) == text)
@@ -132,8 +132,8 @@ import Testing
         let both = try StoredFile.withOtherEngine("0.4.0/sweep.ndjson") {
             try RunCollection(reading: [$0, stored])
         }
-        #expect(both.repeatedCount == 8 && both.keys.count == 8)
-        #expect(both.caution?.contains("engines 1 and 1000") ?? false)
+        #expect(both.duplicateLineCount == 8 && both.runKeys.count == 8)
+        #expect(both.mixedEnginesWarning?.contains("engines 1 and 1000") ?? false)
         let changed = try StoredFile.text("0.4.0/sweep.ndjson").replacing(
             "\"1\":777}", with: "\"1\":778}")
         let failure = #expect(throws: InputFailure.self) {
@@ -146,7 +146,9 @@ import Testing
     private static func `continue`(_ text: String) throws -> (indices: [Int], text: String) {
         try StoredFile.withFile(text) { path in
             let file = try SweepFile(path: path, plan: plan(), for: .appending)
-            return (file.runs.keys.sorted(), try String(contentsOfFile: path, encoding: .utf8))
+            return (
+                file.storedRuns.keys.sorted(), try String(contentsOfFile: path, encoding: .utf8)
+            )
         }
     }
 
@@ -179,7 +181,7 @@ import Testing
     @Test func aSweepOfMemberlistIsReported() throws {
         let collection = try Self.report(StoredFile.path("0.5.0/sweep.ndjson"))
         let text = collection.report.text(columns: 100)
-        #expect(collection.keys.count == 8 && collection.caution == nil)
+        #expect(collection.runKeys.count == 8 && collection.mixedEnginesWarning == nil)
         #expect(text.contains("memberlist") && text.contains("2 for each, from 42 to 43"))
     }
 

@@ -10,13 +10,13 @@ import Testing
 
 /// The sessions and the command lines that released versions wrote.
 @Suite struct StoredSessionTests {
-    private static var scenario: Scenario { Scenario.opening.seeded(7) }
+    private static var scenario: Scenario { Scenario.dashboardBase.seeded(7) }
 
     private static let commands: [(Int64, ClusterCommand)] = {
         let first = LinkGroup(
             from: .nodes(NodeSet((0..<5).map(NodeID.init))),
             to: .nodes(NodeSet((5..<25).map(NodeID.init))), isMutual: true)
-        var batches = Scenario.opening.broadcastProtocol
+        var batches = Scenario.dashboardBase.broadcastProtocol
         batches.batching = .every(.milliseconds(20), sendsEmpty: false)
         return [
             (0, .broadcast(at: NodeID(12))), (2_160_000, .change(.topology(.tree4))),
@@ -36,11 +36,12 @@ import Testing
     @Test func theSessionOpensAtItsEnd() throws {
         let session = try StoredFile.session(at: StoredFile.path("0.4.0/session.json"))
         Self.check(session)
-        #expect((session.remark == nil) == StoredFile.hasSameEvents)
+        #expect((session.replayWarning == nil) == StoredFile.hasSameEvents)
         let run = ClusterRun(session)
         Self.check(run.session)
         #expect(
-            try SessionOptions.parse([]).substitute(for: session, endingWith: run.session.digest)
+            try SessionOptions.parse([]).fallbackSession(
+                for: session, replayDigest: run.session.digest)
                 == nil)
         guard StoredFile.hasSameEvents else { return }
         #expect(run.session.entries == session.entries && run.session.end == session.end)
@@ -74,15 +75,15 @@ import Testing
         let session = try StoredFile.withOtherEngine("0.4.0/session.json", StoredFile.session)
         Self.check(session)
         #expect(
-            session.remark == "this run is from engine 1000; with engine "
+            session.replayWarning == "this run is from engine 1000; with engine "
                 + "\(EngineVersion.current.number), details may differ")
         // Even a run with another digest is no error.
-        #expect(try SessionOptions.parse([]).substitute(for: session, endingWith: 0) == nil)
+        #expect(try SessionOptions.parse([]).fallbackSession(for: session, replayDigest: 0) == nil)
         let run = ClusterRun(session)
         Self.check(run.session)
         // Saved again, it is a session of this engine.
-        #expect(run.session.remark == nil)
-        #expect(Experiment(try session.replayed()).run().digest == run.session.digest)
+        #expect(run.session.replayWarning == nil)
+        #expect(Experiment(try session.replayScenario()).run().digest == run.session.digest)
     }
 
     @Test func theCommandLineRepeatsItsRun() throws {
@@ -98,12 +99,12 @@ import Testing
                 session.end?.instant.microseconds ?? 0
             ]
         #expect(times == [0, 2_000_000, 3_150_000, 4_340_000])
-        #expect((session.remark == nil) == StoredFile.hasSameEvents)
+        #expect((session.replayWarning == nil) == StoredFile.hasSameEvents)
         let run = ClusterRun(session)
         #expect(run.scenario.topology == .line)
         #expect(run.scenario.broadcastProtocol.batching.interval == .milliseconds(20))
         if StoredFile.hasSameEvents {
-            #expect(run.shortCommand() == words.map(\.shellWord).joined(separator: " "))
+            #expect(run.shortCommand() == words.map(\.shellQuoted).joined(separator: " "))
         }
     }
 
@@ -123,7 +124,7 @@ import Testing
         let commands = ["--do", "engine=1000 line@2 end@4.34"]
         let session = try #require(
             try SessionOptions.parse(commands).session(with: .parse([])))
-        #expect(session.engine == StoredFile.otherEngine && session.remark != nil)
+        #expect(session.engine == StoredFile.otherEngine && session.replayWarning != nil)
         #expect(session.arguments == commands)
         #expect(throws: (any Error).self) {
             try SessionOptions.parse(["--do", "engine=x line@2"]).session(with: .parse([]))
@@ -144,15 +145,15 @@ import Testing
     func aSessionSinceEngine3OpensWithItsDigest(name: String) throws {
         let session = try StoredFile.session(at: StoredFile.path("\(name).json"))
         let run = ClusterRun(session)
-        #expect(session.remark == nil && run.session.digest == session.digest)
+        #expect(session.replayWarning == nil && run.session.digest == session.digest)
         #expect(run.session.entries == session.entries && run.session.end == session.end)
 
-        let report = Experiment(try session.replayed()).run()
+        let report = Experiment(try session.replayScenario()).run()
         #expect(session.recorded(by: report).json(with: report) == session.json(with: run.report))
     }
 
     @Test func aSessionThatEndedBetweenTwoEventsOfAnInstantIsRepeatedExactly() throws {
-        var scenario = Scenario.opening
+        var scenario = Scenario.dashboardBase
         scenario.network.delivery = .ideal
         var history = RunHistory(scenario)
         history.apply(LiveCommand.broadcast(at: NodeID(12)))
@@ -161,9 +162,9 @@ import Testing
         history.advance(to: .init(instant: .zero + .milliseconds(200), eventCount: count))
         let session = Session(scenario: scenario, entries: history.entries, end: history.end)
 
-        let report = Experiment(try session.replayed()).run()
+        let report = Experiment(try session.replayScenario()).run()
         #expect(report.digest == history.run.digest && report.eventCount == count)
-        #expect(Experiment(try session.scripted()).run().eventCount > count)
+        #expect(Experiment(try session.scriptedScenario()).run().eventCount > count)
     }
 
     @Test(arguments: [("short", false), ("membership", true), ("switch", true)])

@@ -48,15 +48,15 @@ import Testing
         let screens: [any FirstWordCommand.Type] = [
             WatchRaceCommand.self, WatchTestCommand<TestOptions>.self, WaveCommand.self,
         ]
-        var pages = [GossipTUI.page(), GossipLab.page()]
+        var pages = [GossipTUI.helpPage(), GossipLab.helpPage()]
         pages += GossipLab.configuration.subcommands.filter { $0.configuration.shouldDisplay }.map {
-            GossipLab.page(of: $0.configuration.commandName)
+            GossipLab.helpPage(for: $0.configuration.commandName)
         }
         pages += (screens + FirstWordCommands.commands.filter { $0.word == "lesson" }).map {
-            $0.page()
+            $0.helpPage()
         }
         var titles = Set(["Test"])
-        for page in pages + [MaelstromBroadcast.page()] {
+        for page in pages + [MaelstromBroadcast.helpPage()] {
             // The dashboard's subcommands share whole sections.
             let sections = page.sections.filter {
                 titles.insert($0.title).inserted || !page.name.hasPrefix("gossip-tui ")
@@ -68,7 +68,7 @@ import Testing
 
             let commands = page.subcommands.entries.map { ["`\($0.label)`", $0.summary] }
             if !commands.isEmpty { parts.append(Self.table(["subcommand", "purpose"], commands)) }
-            parts.append(Self.table(sections.flatMap(\.entries) + page.adaptedEntries))
+            parts.append(Self.table(sections.flatMap(\.entries) + page.overriddenEntries))
         }
         try Self.check("options", parts)
     }

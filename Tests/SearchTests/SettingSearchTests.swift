@@ -15,7 +15,7 @@ struct SettingSearchTests {
         let current = space.axes.map { $0.at($0.values[0]) }
         return SettingSearch(space, current: current, goals: goals, cost: cost, seedCount: 4) {
             settings in
-            let chosen = settings.compactMap { try? Setting.reader(of: $0.name)($0.text) }
+            let chosen = settings.compactMap { try? Setting.parser(of: $0.name)($0.text) }
             return (try? GivenSettings(chosen).scenario(base: scenario)).map { [$0] }
         }
     }
@@ -35,8 +35,8 @@ struct SettingSearchTests {
         for topology in space.others[0].values {
             for period in space.period.values {
                 let settings = try [
-                    Setting.reader(of: "topology")(topology),
-                    Setting.reader(of: "batch-interval")(period),
+                    Setting.parser(of: "topology")(topology),
+                    Setting.parser(of: "batch-interval")(period),
                 ]
                 let scenario = try GivenSettings(settings).scenario(base: flood)
                 let outcomes = RunPool(scenarios: (0..<4).map { scenario.seeded(42 + $0) })
@@ -57,7 +57,7 @@ struct SettingSearchTests {
         ]
         let search = Self.search(Self.flood, [Self.goal], given: given)
         let advice = try search.advice(with: RunCache { _ in true })
-        let best = try #require(advice.answer)
+        let best = try #require(advice.bestTrial)
         #expect(best.limitRatio <= 1)
         let cheapest = try Self.cheapest(of: search, SearchSpace(for: Self.flood, given: given))
         #expect(best.cost <= cheapest * 1.001)
@@ -66,8 +66,8 @@ struct SettingSearchTests {
     @Test func `a goal that nothing meets has a nearest answer`() throws {
         let goal = Goal(Quantity(.timeToAllNodes(1)), .atMost, .number(50))
         let advice = try Self.search(Self.flood, [goal]).advice(with: RunCache { _ in true })
-        #expect(advice.best == nil)
-        #expect(advice.rows.allSatisfy { $0.limitRatio > 1 })
+        #expect(advice.bestIndex == nil)
+        #expect(advice.trials.allSatisfy { $0.limitRatio > 1 })
     }
 
     @Test func `it ends when it is no longer wanted`() {

@@ -18,14 +18,14 @@ import Workloads
             var scenario = Scenario.maelstromDefault
             scenario.nodeCount = nodeCount
             scenario.workload.clientCount = 2 * nodeCount
-            clients = workload.clients(WorkloadSetup(scenario, options))
+            clients = workload.makeClients(WorkloadSetup(scenario, options))
         }
 
         mutating func operate(_ client: Int) {
             let turn = ClientTurn(client: client, action: .call(0), at: .zero + .seconds(1))
             var (request, step) = clients.begin(turn)
             requests.append(request)
-            while case .ask(let call) = step {
+            while case .send(let call) = step {
                 var reply: JSONObject = ["type": .string(call.replyType)]
                 if call.type == "send" {
                     let key = call.body["key"] ?? .null
@@ -34,7 +34,7 @@ import Workloads
                 }
                 step = clients.receive(reply, to: call, by: client)
             }
-            if case .lose = step { clients.replace(client) }
+            if case .endIndeterminate = step { clients.replaceProcess(client) }
         }
     }
 
@@ -88,7 +88,7 @@ import Workloads
         var clients = Clients(LinKVWorkload(), WorkloadOptions())
         for _ in 0..<21 {
             clients.operate(1)
-            clients.clients.replace(1)
+            clients.clients.replaceProcess(1)
         }
         #expect(clients.requests.map { $0["key"] }.suffix(2) == [0, 1])
     }

@@ -14,7 +14,7 @@ import Workloads
     @Test(arguments: names)
     func theCheckerFindsWhatMaelstromFound(name: String) throws {
         let history = try MaelstromHistory(named: name)
-        var checker = history.workload.checker(WorkloadOptions())
+        var checker = history.workload.makeChecker(WorkloadOptions())
         for operation in try history.operations { checker.add(operation) }
         let found = checker.findings().json
         for expected in history.results.members {

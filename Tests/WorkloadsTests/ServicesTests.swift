@@ -18,7 +18,7 @@ import Workloads
         mutating func ask(
             _ service: String, _ request: JSONObject, from client: String = "n0"
         ) -> JSONObject? {
-            let index = Services.names.firstIndex(of: service) ?? 0
+            let index = Services.addresses.firstIndex(of: service) ?? 0
             let (body, remark) = services.reply(to: request, at: index, from: client)
             if let remark { remarks.append(remark.finding) }
             return body

@@ -40,8 +40,8 @@ import Workloads
 
     @Test(arguments: UInt64(0)..<(LongTests.areWanted ? 60 : 15))
     func settlingChangesNoFinding(seed: UInt64) {
-        var whole = BroadcastWorkload().checker(WorkloadOptions())
-        var settled = BroadcastWorkload().checker(WorkloadOptions())
+        var whole = BroadcastWorkload().makeChecker(WorkloadOptions())
+        var settled = BroadcastWorkload().makeChecker(WorkloadOptions())
         var random = RandomStream(seed: seed, purpose: .network)
         history(seed: seed) { operation in
             #expect(whole.add(operation) == settled.add(operation))

@@ -7,10 +7,12 @@ import Workloads
     /// A short run of one workload, written down operation by operation.
     private struct Run {
         private(set) var checker: any HistoryChecker
-        private(set) var remarks: [Remark] = []
+        private(set) var remarks: [ReplyMistake] = []
         private var index = 0
 
-        init(_ workload: any MaelstromWorkload) { checker = workload.checker(WorkloadOptions()) }
+        init(_ workload: any MaelstromWorkload) {
+            checker = workload.makeChecker(WorkloadOptions())
+        }
 
         mutating func record(
             _ function: String, _ request: JSONValue = nil, from start: Int64 = 0,

@@ -67,8 +67,8 @@ package struct Canvas: Hashable, Sendable {
     ) {
         var next = column
         let end = min(columns, width.map { column + $0 } ?? columns)
-        for glyph in text.visible.unicodeScalars {
-            let cellCount = glyph.columns
+        for glyph in text.terminalEscaped.unicodeScalars {
+            let cellCount = glyph.displayWidth
             guard cellCount > 0 else { continue }
             guard next + cellCount <= end else { return }
 

@@ -12,7 +12,7 @@ extension String {
 
     /// Returns the text abridged to one line of `width` cells; see `abridged(toRows:)`.
     package func abridged(to width: Int) -> String {
-        guard columns > width else { return self }
+        guard displayWidth > width else { return self }
         let line = wrapped(to: width, style: .plain).abridged(toRows: 1).first
         return line?.text.shortened(to: width) ?? ""
     }

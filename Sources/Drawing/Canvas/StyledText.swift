@@ -62,7 +62,7 @@ package struct StyledText: Hashable {
             let width = part.columns
             guard width > 0 else { continue }
             let isFirst = line.spans.isEmpty
-            room -= isFirst ? width : separator.columns + width
+            room -= isFirst ? width : separator.displayWidth + width
             if room < 0 { break }
             line += isFirst ? part : StyledText(separator, style) + part
         }
@@ -76,7 +76,9 @@ package struct StyledText: Hashable {
     ) -> [StyledText] {
         var lines: [StyledText] = []
         for part in parts {
-            if let last = lines.last, last.columns + separator.columns + part.columns <= columns {
+            if let last = lines.last,
+                last.columns + separator.displayWidth + part.columns <= columns
+            {
                 lines[lines.count - 1] += .label(separator) + part
             } else {
                 lines.append(part)
@@ -91,7 +93,7 @@ package struct StyledText: Hashable {
     }
 
     /// The width in cells.
-    package var columns: Int { spans.reduce(0) { $0 + $1.text.columns } }
+    package var columns: Int { spans.reduce(0) { $0 + $1.text.displayWidth } }
 
     /// The text without its styles.
     package var text: String { spans.map(\.text).joined() }
@@ -133,13 +135,14 @@ extension Canvas {
     package mutating func write(_ line: StyledText, column: Int, row: Int, width: Int) {
         let isShortened = line.columns > width
         // A shortened line leaves a cell for the ellipsis.
-        let keptColumns = isShortened ? line.text.start(within: width - 1).columns : width
+        let keptColumns =
+            isShortened ? line.text.wordPrefix(fittingColumns: width - 1).displayWidth : width
         let end = column + keptColumns
 
         var next = column
         for span in line.spans {
             write(span.text, column: next, row: row, style: span.style, width: max(0, end - next))
-            next += span.text.columns
+            next += span.text.displayWidth
         }
         if isShortened && width > 0 { self[end, row] = Cell(glyph: "…", style: .label) }
     }

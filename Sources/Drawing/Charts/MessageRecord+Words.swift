@@ -49,8 +49,8 @@ extension MessageRecord {
         }
         guard showsValues else { return type }
 
-        let typeAndValues = "\(type) \(payload(within: columns - type.columns - 1))"
-        return typeAndValues.columns <= columns ? typeAndValues : type
+        let typeAndValues = "\(type) \(payload(within: columns - type.displayWidth - 1))"
+        return typeAndValues.displayWidth <= columns ? typeAndValues : type
     }
 
     /// True if the label lists values after the type.
@@ -77,12 +77,12 @@ extension MessageRecord {
         } else {
             whole = "\(type) \(summary)"
         }
-        guard whole.columns > columns else { return whole }
+        guard whole.displayWidth > columns else { return whole }
 
         let ellipsis = " …"
-        let room = columns - ellipsis.columns
+        let room = columns - ellipsis.displayWidth
         let start = whole.wrapped(to: room).first ?? type
-        return start.columns <= room ? start + ellipsis : type
+        return start.displayWidth <= room ? start + ellipsis : type
     }
 
     /// The type of the message; nil for a simulated message that has nothing but values.
@@ -114,7 +114,7 @@ extension Message.Payload {
     /// digest, which lists values without delivering them, reads `digest {0-9}`.
     package func text(within columns: Int) -> String {
         func prefixed(_ word: String, _ values: ValueSet) -> String {
-            "\(word) \(values.ranges.setNotation(within: columns - word.columns - 1))"
+            "\(word) \(values.ranges.setNotation(within: columns - word.displayWidth - 1))"
         }
         return switch self {
         case .one(let value): [value].setNotation()

@@ -154,7 +154,7 @@ extension String {
             case "\"": "&quot;"
             case "\t", "\n": " "
             case "\u{0}"..."\u{1F}", "\u{FFFE}", "\u{FFFF}": ""
-            default: scalar.isTerminalControl ? String(scalar).visible : nil
+            default: scalar.isTerminalControl ? String(scalar).terminalEscaped : nil
             }
         }
     }

@@ -76,8 +76,8 @@ extension SequenceDiagram {
 
     /// The width that the title and the note below it need, with a margin on both sides.
     private var headingWidth: Double {
-        let titleWidth = Double(title.columns) * CharacterWidth.title
-        let noteWidth = Double(omissionNote?.columns ?? 0) * CharacterWidth.note
+        let titleWidth = Double(title.displayWidth) * CharacterWidth.title
+        let noteWidth = Double(omissionNote?.displayWidth ?? 0) * CharacterWidth.note
         return 2 * Self.headingX + max(titleWidth, noteWidth)
     }
 
@@ -92,7 +92,7 @@ extension SequenceDiagram {
         let evenSpacing = min(maxSpacing, preferredTotalWidth / Double(max(1, participants.count)))
 
         // Long names push the lifelines further apart.
-        let longestName = participants.map { name(of: $0).columns }.max() ?? 0
+        let longestName = participants.map { name(of: $0).displayWidth }.max() ?? 0
         let gapBetweenNames = 12.0
         let nameWidth = Double(min(longestName, Self.maxNameLength)) * CharacterWidth.name
         return max(minSpacing, evenSpacing, nameWidth + gapBetweenNames).rounded()
@@ -205,7 +205,7 @@ extension SequenceDiagram {
         let aboveArrow = from.y - 3
 
         let pointsRight = toX > from.x
-        let hasRoomOnLeft = from.x - Double(caption.columns) * CharacterWidth.label > minLabelX
+        let hasRoomOnLeft = from.x - Double(caption.displayWidth) * CharacterWidth.label > minLabelX
         if pointsRight && hasRoomOnLeft {
             // The class `end` makes the text end at x.
             return text(caption, x: from.x - gap, y: besideArrow, style: "\(style) end")

@@ -47,7 +47,7 @@ package struct SequenceDiagram: Sendable {
     package var countAndTimesText: String {
         let first = (records.first?.sentAt ?? .zero).timestamp
         let last = (records.last?.sentAt ?? .zero).timestamp
-        return "\(records.count.grouped("message")) from \(first) s to \(last) s"
+        return "\(records.count.groupedWithNoun("message")) from \(first) s to \(last) s"
     }
 }
 

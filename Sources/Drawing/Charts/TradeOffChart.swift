@@ -156,9 +156,9 @@ package struct TradeOffChart {
     /// prefix: `20k`.
     func label(ofTick tick: Double) -> String {
         guard hasChosenAxes, abs(tick) >= 10_000 else { return tick.grouped }
-        if abs(tick) >= 1e9 { return (tick / 1e9).plain + "G" }
-        if abs(tick) >= 1e6 { return (tick / 1e6).plain + "M" }
-        return (tick / 1e3).plain + "k"
+        if abs(tick) >= 1e9 { return (tick / 1e9).compactText + "G" }
+        if abs(tick) >= 1e6 { return (tick / 1e6).compactText + "M" }
+        return (tick / 1e3).compactText + "k"
     }
 
     /// Returns the name of a challenge in the picture: `challenge 3d`, or `3d` in a small chart.

@@ -121,7 +121,7 @@ package struct ClusterCaption {
         guard let focus else {
             return snapshot.valueCount == 0
                 ? .label("Clients give values to single nodes. All nodes must get them.")
-                : .label(snapshot.valueCount.grouped("value") + " so far.")
+                : .label(snapshot.valueCount.groupedWithNoun("value") + " so far.")
         }
 
         let live = snapshot.liveCount
@@ -190,7 +190,7 @@ package struct ClusterCaption {
         let total = answers.counts.reduce(0, +)
         // Only counters answer with numbers. Until one has done so, just count the replies.
         guard answers.hasNumbers else {
-            return .label(total.grouped("reply", plural: "replies") + " so far.")
+            return .label(total.groupedWithNoun("reply", plural: "replies") + " so far.")
         }
 
         // A counter is current if it last showed the sum of all additions.
@@ -205,7 +205,8 @@ package struct ClusterCaption {
     /// else about nodes that lack values; empty for none.
     private var warning: StyledText {
         if snapshot.declaredDeadCount > 0 {
-            let words = snapshot.declaredDeadCount.grouped("live node is", plural: "live nodes are")
+            let words = snapshot.declaredDeadCount.groupedWithNoun(
+                "live node is", plural: "live nodes are")
             return StyledText("\(words) declared dead.", .fail)
         }
 
@@ -214,8 +215,8 @@ package struct ClusterCaption {
 
         let sentence =
             focus == nil
-            ? "\(count.grouped("node has", plural: "nodes have")) missed values."
-            : "\(count.grouped("node lacks", plural: "nodes lack")) other values."
+            ? "\(count.groupedWithNoun("node has", plural: "nodes have")) missed values."
+            : "\(count.groupedWithNoun("node lacks", plural: "nodes lack")) other values."
         return StyledText(sentence, .fail)
     }
 

@@ -35,7 +35,7 @@ extension ClusterPane {
             case .success: .pass
             case .warning: .warning
             }
-        let longestThatFits = versions.first { $0.columns <= columns } ?? ""
+        let longestThatFits = versions.first { $0.displayWidth <= columns } ?? ""
         return StyledText(longestThatFits, style)
     }
 

@@ -15,7 +15,7 @@ extension ClusterPane {
         // Each choice of a link counts, so two nodes that choose each other have two "peer links".
         if snapshot.protocolFileReportsLinks {
             let dead = deadLinkCount.map { " (\($0.grouped) dead)" } ?? ""
-            let peerLinks = snapshot.neighbors.joined().count.grouped("peer link")
+            let peerLinks = snapshot.neighbors.joined().count.groupedWithNoun("peer link")
             return "\(nodesPhrase), \(peerLinks)\(dead)"
         }
 
@@ -34,11 +34,11 @@ extension ClusterPane {
 
         let links: String
         if snapshot.overlay.isUndirected {
-            links = (arcs / 2).grouped("link")
+            links = (arcs / 2).groupedWithNoun("link")
         } else {
             // As in the metric `links`, self-loops do not count.
             let selfLoopCount = TopologyGraph(neighbors: snapshot.neighbors).selfLoopCount
-            links = (arcs - selfLoopCount).grouped("one-way link")
+            links = (arcs - selfLoopCount).groupedWithNoun("one-way link")
         }
         return "\(nodesPhrase), \(links)\(hasObservedLinks ? " in use" : "")"
     }
@@ -47,7 +47,7 @@ extension ClusterPane {
     /// more, and takes its place: `3 dead links`.
     var briefSizePhrase: String {
         guard let deadLinkCount else { return nodesPhrase }
-        return deadLinkCount.grouped("dead link")
+        return deadLinkCount.groupedWithNoun("dead link")
     }
 
     /// The number of dead links; nil if the nodes do not choose their links, or if no node is down.
@@ -59,5 +59,5 @@ extension ClusterPane {
     }
 
     /// The number of nodes as a phrase: `25 nodes`.
-    var nodesPhrase: String { snapshot.neighbors.count.grouped("node") }
+    var nodesPhrase: String { snapshot.neighbors.count.groupedWithNoun("node") }
 }

@@ -40,7 +40,7 @@ extension ClusterPane {
         let isIntact = partition.isEmpty && outages.isEmpty && briefImpairments.isEmpty
         let explainingTitles = isIntact ? unusedTopologyTitles + meshTitles : bypassTitles
         let titles = explainingTitles + plainTitles
-        return titles.first { $0.columns <= columns } ?? titles[titles.count - 1]
+        return titles.first { $0.displayWidth <= columns } ?? titles[titles.count - 1]
     }
 
     /// Returns a title that lists the phrases of all `subjects`.
@@ -50,7 +50,7 @@ extension ClusterPane {
 
     /// The cluster in one line, for screens without room for a picture.
     package var summary: String {
-        let flight = snapshot.messages.count.grouped("message") + " in flight"
+        let flight = snapshot.messages.count.groupedWithNoun("message") + " in flight"
         return ([sizePhrase] + partition + outages + [flight]).joined(separator: ", ")
     }
 

@@ -9,7 +9,9 @@ extension ClusterSnapshot {
     /// count, so `14` becomes `node 14`.
     package func label(of node: NodeID) -> String {
         let name = names[node]
-        if let label = sharedLabel(of: node), label != name { return "\(label.visible) \(name)" }
+        if let label = sharedLabel(of: node), label != name {
+            return "\(label.terminalEscaped) \(name)"
+        }
         return name.allSatisfy(\.isNumber) ? "node \(name)" : name
     }
 

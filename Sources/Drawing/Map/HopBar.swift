@@ -62,8 +62,8 @@ struct HopBar {
             canvas.write(StyledText(part.label, part.style), centeredIn: place)
 
             // The name goes into the row below, which the heading shares.
-            let isPastHeading = place.column > area.column + heading.columns
-            if isPastHeading, part.name.columns <= width {
+            let isPastHeading = place.column > area.column + heading.displayWidth
+            if isPastHeading, part.name.displayWidth <= width {
                 canvas.write(.faint(part.name), centeredIn: place.line(1))
             }
             rest = rest.droppingColumns(width + 1)
@@ -75,7 +75,7 @@ struct HopBar {
     /// A bar of few parts keeps them all.
     private func shownParts(within columns: Int) -> [Part] {
         func isCrowded(_ parts: [Part]) -> Bool {
-            let labelColumns = parts.reduce(0) { $0 + $1.label.columns + 1 }
+            let labelColumns = parts.reduce(0) { $0 + $1.label.displayWidth + 1 }
             return 3 * labelColumns > 2 * columns
         }
 
@@ -101,10 +101,10 @@ struct HopBar {
         // the scale, the `length` that stands for all nodes, shrinks until everything fits.
         let gapColumns = shown.count - 1
         for length in (0...columns).reversed() {
-            let widths = shown.map { max($0.label.columns, $0.count * length / nodeCount) }
+            let widths = shown.map { max($0.label.displayWidth, $0.count * length / nodeCount) }
             let used = widths.reduce(0, +) + gapColumns + missingCount * length / nodeCount
             if used <= columns { return widths }
         }
-        return shown.map(\.label.columns)
+        return shown.map(\.label.displayWidth)
     }
 }

@@ -32,7 +32,7 @@ struct ChartAxes {
                 canvas[axisColumn, plot.row + row] = Cell(glyph: "┤", style: .frame)
             }
             canvas.write(
-                label, column: axisColumn - label.columns, row: plot.row + row, style: .label)
+                label, column: axisColumn - label.displayWidth, row: plot.row + row, style: .label)
         }
 
         let labelLine = plot.line(hasBaseLine ? plot.rows + 1 : plot.rows)
@@ -57,12 +57,12 @@ struct ChartAxes {
             guard tick < labelsEnd else { continue }
 
             // A label that would run into the ending moves left. It still covers its tick.
-            let centeredStart = tick - (label.columns - 1) / 2
-            let start = min(centeredStart, labelsEnd - label.columns)
+            let centeredStart = tick - (label.displayWidth - 1) / 2
+            let start = min(centeredStart, labelsEnd - label.displayWidth)
             guard start >= firstFreeColumn else { continue }
 
             canvas.write(label, column: start, row: line.row, style: .label)
-            firstFreeColumn = start + label.columns + 1
+            firstFreeColumn = start + label.displayWidth + 1
         }
     }
 }

@@ -123,7 +123,7 @@ package struct CurveChart {
         let margin =
             switch measure {
             case .reached: Self.minMargin
-            case .missing: max(Self.minMargin, nodeCount.grouped.columns + 1)
+            case .missing: max(Self.minMargin, nodeCount.grouped.displayWidth + 1)
             }
         let plot = area.droppingColumns(margin).topRows(area.rows - Self.axisRows)
         guard plot.columns >= Self.smallestPlot.columns, plot.rows >= Self.smallestPlot.rows else {

@@ -49,7 +49,7 @@ struct CurveGoalRow {
         /// Returns true if `text` stays in the row, and has two free cells on each side. The
         /// curve's own mark may be in one of these cells.
         func fits(_ text: String, at start: Int) -> Bool {
-            let end = start + text.columns
+            let end = start + text.displayWidth
             guard start >= area.column, end <= area.endColumn else { return false }
             return (start - 2..<end + 2).allSatisfy { column in
                 column == finish.column || !area.columnRange.contains(column)
@@ -57,12 +57,12 @@ struct CurveGoalRow {
             }
         }
 
-        let time = finish.time.whole
+        let time = finish.time.withNoDecimals
         let name = curves[finish.curveIndex].name
         let style = marks[finish.curveIndex].style
         let texts = curves.count == 1 ? [time] : ["\(name) \(time)", time]
         for text in texts {
-            let left = finish.column - 1 - text.columns
+            let left = finish.column - 1 - text.displayWidth
             let right = finish.column + 2
             for start in [left, right] where fits(text, at: start) {
                 return canvas.write(text, column: start, row: area.row, style: style)

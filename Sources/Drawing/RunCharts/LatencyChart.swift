@@ -162,7 +162,7 @@ package struct LatencyChart {
         let narrowestMargin = Self.minCountColumns + 1
         let provisionalAxis = axis(columns: max(1, area.columns - narrowestMargin))
         let highestCount = provisionalAxis.countsPerBar(of: latencies).max() ?? 0
-        return max(Self.minCountColumns, highestCount.grouped.columns)
+        return max(Self.minCountColumns, highestCount.grouped.displayWidth)
     }
 
     /// Returns a count in three cells: `840`, `12k`, `.4M`. Each case ends where rounding

@@ -143,10 +143,10 @@ struct LimitLines {
         let firstFreeRow = rowBelowOtherLimits(in: column, on: canvas) ?? topRow
 
         for name in names {
-            let hasRoomOnRight = column + name.columns < area.endColumn
+            let hasRoomOnRight = column + name.displayWidth < area.endColumn
             let rightText = "┊\(name)"
             let leftText = "\(name)┊"
-            let leftStart = column - name.columns
+            let leftStart = column - name.displayWidth
 
             // In each row, the name is tried right of the line, and then left of it.
             for row in area.rows where row >= firstFreeRow {
@@ -173,7 +173,7 @@ struct LimitLines {
     private func drawAtEnd(_ limit: Limit, on canvas: inout Canvas) {
         let name = limit.names[0]
         for text in ["\(name) \(limit.milliseconds.grouped) ▶", "\(name) ▶"] {
-            let start = plot.endColumn - text.columns
+            let start = plot.endColumn - text.displayWidth
             // The added space widens the gap to a label on the left from one column to two.
             guard fits(" " + text, at: start - 1, topRow, on: canvas) else { continue }
             canvas.write(text, column: start, row: topRow, style: limit.style)
@@ -184,7 +184,7 @@ struct LimitLines {
     /// Returns true if `text` stays within the plot's columns, and if its cells and the cell before
     /// them are blank.
     private func fits(_ text: String, at start: Int, _ row: Int, on canvas: Canvas) -> Bool {
-        let end = start + text.columns
+        let end = start + text.displayWidth
         guard start >= plot.column, end <= plot.endColumn else { return false }
         return (max(plot.column, start - 1)..<end).allSatisfy { canvas[$0, row] == .blank }
     }

@@ -52,7 +52,7 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
 
         // 3. The ticks, far enough apart for the longest label and two blank columns.
         let longestLabel = (barMilliseconds * (barCount - 1)).grouped
-        let minTickColumns = longestLabel.columns + 2
+        let minTickColumns = longestLabel.displayWidth + 2
         let minTickMilliseconds = (minTickColumns * barMilliseconds).dividedRoundingUp(
             by: barColumns)
         tickMilliseconds = Self.roundNumber(atLeast: minTickMilliseconds, multipleOf: span.tickUnit)

@@ -73,7 +73,7 @@ struct LogarithmicLatencyAxis: LatencyAxis {
         var firstFreeColumn = 0
         return ticks.filter { tick in
             guard let column = column(at: tick) else { return false }
-            let width = tick.grouped.columns
+            let width = tick.grouped.displayWidth
             let start = column - (width - 1) / 2
             guard start >= firstFreeColumn else { return false }
             firstFreeColumn = start + width + 1

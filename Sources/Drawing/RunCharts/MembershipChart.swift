@@ -56,7 +56,7 @@ package struct MembershipChart {
         self.names = names
         self.area = area
         clusterGlyphs = ClusterGlyphs(glyphs)
-        let longestName = sides.joined().reduce(0) { max($0, names[$1].columns) }
+        let longestName = sides.joined().reduce(0) { max($0, names[$1].displayWidth) }
         nameColumns = min(Self.maxNameColumns, longestName) + 1
 
         // With the half blocks ▀ and ▄, a row can show two observers, but not three. So if pairs
@@ -145,10 +145,10 @@ package struct MembershipChart {
             guard offset >= firstFreeOffset else { continue }
 
             let name = names[nodes[0]]
-            let isWanted = index.isMultiple(of: interval) || name.columns < step
-            guard isWanted, offset + name.columns <= plot.columns else { continue }
+            let isWanted = index.isMultiple(of: interval) || name.displayWidth < step
+            guard isWanted, offset + name.displayWidth <= plot.columns else { continue }
             canvas.write(name, column: plot.column + offset, row: area.row, style: .label)
-            firstFreeOffset = offset + name.columns + 1
+            firstFreeOffset = offset + name.displayWidth + 1
         }
     }
 

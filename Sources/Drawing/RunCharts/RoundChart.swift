@@ -187,7 +187,7 @@ package struct RoundChart {
         // The target is a share; its label is in percent, rounded to three decimals. For example,
         // 0.000123456 becomes `0.012 %`.
         let percent = (chart.target * 100_000).rounded() / 1_000
-        return [(1, "100 %"), (chart.target, "\(percent.plain) %")]
+        return [(1, "100 %"), (chart.target, "\(percent.compactText) %")]
     }
 
     /// Returns `value` with three significant digits, or fewer if those do not fit beside the axis.

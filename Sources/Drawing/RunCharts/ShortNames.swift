@@ -53,9 +53,9 @@ struct ShortNames: Sendable {
     /// Shortens all the names if there are several, and any is longer than `maxWholeColumns`.
     init(_ whole: [String]) {
         let needsShortening =
-            whole.count > 1 && whole.contains { $0.columns > Self.maxWholeColumns }
+            whole.count > 1 && whole.contains { $0.displayWidth > Self.maxWholeColumns }
         names = needsShortening ? Self.removingSharedWords(from: whole) : whole
-        columns = names.reduce(0) { max($0, $1.columns) }
+        columns = names.reduce(0) { max($0, $1.displayWidth) }
         areConsecutive = Self.haveConsecutiveNumbers(names)
     }
 

@@ -67,7 +67,7 @@ extension ValueSetChart {
         // The labels, each with a blank after it, take what they want of the room that is left.
         let entries = entries
         let wantedLabelColumns = entries.reduce(Self.usualLabelColumns) {
-            max($0, $1.label().columns + 1)
+            max($0, $1.label().displayWidth + 1)
         }
         let labelColumns = min(wantedLabelColumns, band.columns - spacing.width)
         let nodeColumns = (0..<nodes.count).map {
@@ -79,7 +79,7 @@ extension ValueSetChart {
         for position in stride(from: 0, to: nodes.count, by: Self.groupSize) {
             let name = names[nodes.lowerBound + position]
             let column = nodeColumns[position]
-            guard column + name.columns <= band.endColumn else { continue }
+            guard column + name.displayWidth <= band.endColumn else { continue }
             canvas.write(name, column: column, row: band.row, style: .label)
         }
 

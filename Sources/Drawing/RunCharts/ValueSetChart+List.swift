@@ -17,14 +17,16 @@ extension ValueSetChart {
     /// Draws the list, and returns the line of each entry.
     func drawList(on canvas: inout Canvas) -> [EntryPlace] {
         let entries = entries
-        let widestLabel = entries.reduce(Self.minListLabelColumns) { max($0, $1.label().columns) }
+        let widestLabel = entries.reduce(Self.minListLabelColumns) {
+            max($0, $1.label().displayWidth)
+        }
         let labelColumns = min(area.columns, widestLabel + 1)
 
         // The bar, a blank and the description share the rest of the line. The bar always leaves
         // room for a count. If nodes have names, it takes at most a sixth, to leave room for them.
         let total = max(1, sets.liveCount)
         let room = area.columns - labelColumns
-        let widestCount = "\(total.grouped) of \(total.grouped) nodes".columns
+        let widestCount = "\(total.grouped) of \(total.grouped) nodes".displayWidth
         let roomBesideCount = max(0, room - widestCount - 1)
         let hasNames = !names.isEmpty
         let barColumns = hasNames ? min(roomBesideCount, room / 6) : roomBesideCount
@@ -71,11 +73,11 @@ extension ValueSetChart {
         var list = listsHolders ? "" : "all but "
         var unnamedCount = listsHolders ? count : total - count
         for (position, index) in listedNodes.enumerated() {
-            guard list.columns <= columns else { break }
+            guard list.displayWidth <= columns else { break }
             list += (position > 0 ? ", " : "") + names[index]
             unnamedCount -= 1
             let text = unnamedCount > 0 ? "\(list) and \(unnamedCount.grouped) more" : list
-            if text.columns <= columns { fittingText = text }
+            if text.displayWidth <= columns { fittingText = text }
         }
         return fittingText
     }

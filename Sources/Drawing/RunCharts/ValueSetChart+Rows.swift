@@ -44,7 +44,7 @@ extension ValueSetChart {
         let room = max(0, blockColumns(blockCount: blockCount) - nameColumns)
         func width(of entries: [ValueSets.Entry]) -> Int {
             let gapCount = entries.count - 1
-            return entries.reduce(0) { $0 + $1.shortHeading.columns } + gapCount
+            return entries.reduce(0) { $0 + $1.shortHeading.displayWidth } + gapCount
         }
 
         // An entry takes at least two columns: a digit and a gap. Start with as many as could fit,
@@ -130,7 +130,7 @@ extension ValueSetChart {
         // The indent leaves room for the word "value" in the top left corner.
         let oneLine = Headings(
             lines: entries.map { [$0.label()] },
-            indent: max(nameColumns, Self.cornerHeading.columns))
+            indent: max(nameColumns, Self.cornerHeading.displayWidth))
         return Self.spacedOut(oneLine, in: block) ?? short
     }
 
@@ -145,6 +145,6 @@ extension ValueSetChart {
     }
 
     private static func width(ofHeading lines: [String]) -> Int {
-        lines.map(\.columns).reduce(0, max)
+        lines.map(\.displayWidth).reduce(0, max)
     }
 }

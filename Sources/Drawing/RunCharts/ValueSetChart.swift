@@ -114,15 +114,15 @@ package struct ValueSetChart {
     /// Writes the `cornerHeading` right-aligned in `corner`, if there is room.
     func drawCornerHeading(on canvas: inout Canvas, in corner: Rect) {
         let heading = Self.cornerHeading
-        guard heading.columns <= corner.columns else { return }
-        let start = corner.endColumn - heading.columns
+        guard heading.displayWidth <= corner.columns else { return }
+        let start = corner.endColumn - heading.displayWidth
         canvas.write(heading, column: start, row: corner.row, style: .label)
     }
 
     /// Writes the label of an entry right-aligned in `place`, with a blank after it.
     func drawLabel(of entry: ValueSets.Entry, on canvas: inout Canvas, in place: Rect) {
         let label = entry.label(within: place.columns - 1)
-        let start = max(place.column, place.endColumn - 1 - label.columns)
+        let start = max(place.column, place.endColumn - 1 - label.displayWidth)
         canvas.write(
             label, column: start, row: place.row, style: sets.labelStyle(of: entry),
             width: place.columns)

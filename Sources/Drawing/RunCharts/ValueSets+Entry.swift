@@ -14,8 +14,8 @@ extension ValueSets {
 
         /// Returns the first description that fits into `columns`, or else the last one.
         func label(within columns: Int) -> String {
-            if long.columns <= columns { return long }
-            if short.columns <= columns { return short }
+            if long.displayWidth <= columns { return long }
+            if short.displayWidth <= columns { return short }
             return fallback ?? short
         }
     }
@@ -90,7 +90,7 @@ extension ValueSets {
 
             let numbers = values.setNotation
             let canShorten = values.count > 1
-            return numbers.columns > columns && canShorten ? "…\(values.upperBound)" : numbers
+            return numbers.displayWidth > columns && canShorten ? "…\(values.upperBound)" : numbers
         }
     }
 }

@@ -93,7 +93,7 @@ extension ValueSets {
         // The narrowest chart has just room for a name like "right". If either side has a longer
         // name, both get the word "side" as a last resort.
         let namesAlwaysFit = partition.names.allSatisfy {
-            $0.columns <= ValueSetChart.minLabelColumns
+            $0.displayWidth <= ValueSetChart.minLabelColumns
         }
         return HolderLabels(long: longLabel, short: name, fallback: namesAlwaysFit ? nil : "side")
     }

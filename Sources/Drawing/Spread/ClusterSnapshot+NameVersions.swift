@@ -21,7 +21,7 @@ extension ClusterSnapshot {
         }
         return Self.versionCache.value(for: short.names) {
             // `visible` escapes the characters that would control a terminal.
-            let whole = short.names.map(\.visible)
+            let whole = short.names.map(\.terminalEscaped)
 
             let numbers = whole.map { String($0.trimmingPrefix("n")) }
             let numbersIdentifyNodes =

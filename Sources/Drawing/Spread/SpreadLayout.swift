@@ -26,7 +26,7 @@ struct SpreadLayout: Sendable {
         /// The least number of free cells between the node and the next one in its row.
         let gap: Int
 
-        var width: Int { label?.columns ?? 1 }
+        var width: Int { label?.displayWidth ?? 1 }
         /// The number of cells to the left of the node's middle column.
         var leftColumns: Int { (width - 1) / 2 }
 

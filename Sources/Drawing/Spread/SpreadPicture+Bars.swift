@@ -36,7 +36,7 @@ extension SpreadPicture {
         let body = geometry.body
         for labels in map.snapshot.nameVersions {
             // All slots are equally wide. The last name of a row needs no cells after it.
-            let slotColumns = labels.map(\.columns).reduce(1, max) + Self.columnsAfterName
+            let slotColumns = labels.map(\.displayWidth).reduce(1, max) + Self.columnsAfterName
             let widestRow = scale.maxNodesPerRow * slotColumns - Self.columnsAfterName
             guard widestRow <= body.columns else { continue }
 
@@ -48,7 +48,7 @@ extension SpreadPicture {
                     let label = labels[node.index]
                     let area = Rect(
                         column: body.column + slot * slotColumns,
-                        row: scale.line(ofHop: row.firstHop), columns: label.columns, rows: 1
+                        row: scale.line(ofHop: row.firstHop), columns: label.displayWidth, rows: 1
                     )
                     places.append(Place(node: node, area: area, label: label))
                 }

@@ -25,7 +25,7 @@ extension SpreadPicture {
             let texts = [
                 "the nodes of each hop by their arrival times, in ms", "arrival times, in ms",
             ]
-            return .faint(texts.first { $0.columns <= columns } ?? "")
+            return .faint(texts.first { $0.displayWidth <= columns } ?? "")
         }
     }
 

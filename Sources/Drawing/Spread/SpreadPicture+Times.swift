@@ -84,7 +84,7 @@ extension SpreadPicture {
         for tick in milliseconds.ticks(atMost: maxTickCount) {
             let label = tick.grouped
             let start = axis.column(of: .microseconds(Int64(tick * 1_000)))
-            guard start + label.columns <= axis.columns else { continue }
+            guard start + label.displayWidth <= axis.columns else { continue }
             canvas.write(label, column: body.column + start, row: 0, style: .faint)
         }
     }

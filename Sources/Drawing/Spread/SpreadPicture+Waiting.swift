@@ -80,7 +80,7 @@ extension SpreadPicture {
         let holderCount = valueSpread?.holderCount ?? map.snapshot.liveCount
         guard holderCount == clusterSize else { return }
         let words = "all \(clusterSize.grouped)"
-        let text = StyledText(words.columns <= area.columns ? words : "all", .informed)
+        let text = StyledText(words.displayWidth <= area.columns ? words : "all", .informed)
         canvas.writeLine(text, in: area)
     }
 }

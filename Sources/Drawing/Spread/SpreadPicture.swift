@@ -138,7 +138,7 @@ package struct SpreadPicture {
 
         let origin = map.snapshot.label(of: treeSoFar.origin)
         let versions = [" from \(origin), \(name) needs ", " \(name) from \(origin): "].map {
-            StyledText.label($0) + .metric(depth.grouped("hop") + " ")
+            StyledText.label($0) + .metric(depth.groupedWithNoun("hop") + " ")
         }
         guard let words = versions.first(where: { $0.columns <= body.columns }) else { return }
         canvas.fill(body.line(line), with: Cell(glyph: "┄", style: .frame))

@@ -32,7 +32,7 @@ struct WaitingArea {
 
         init(labels: [String]?) {
             self.labels = labels
-            let nodeColumns = labels?.lazy.map(\.columns).reduce(1, max) ?? 1
+            let nodeColumns = labels?.lazy.map(\.displayWidth).reduce(1, max) ?? 1
             placeColumns = nodeColumns + 1
         }
     }
@@ -79,7 +79,7 @@ struct WaitingArea {
         // Skip the cell for the sign, and the line of the heading.
         let cells = Rect(
             column: area.column + across * placeColumns + 1, row: area.row + 1 + down,
-            columns: label?.columns ?? 1, rows: 1)
+            columns: label?.displayWidth ?? 1, rows: 1)
         return SpreadPicture.Place(node: node, area: cells, label: label)
     }
 }

@@ -5,7 +5,7 @@ extension Overlay {
     /// Returns the built-in or generated topology called `name`, such as `small-world:4:0.1`. The
     /// name may also be one of the `synonyms`, in upper or lower case, and with or without hyphens.
     package static func named(_ name: some StringProtocol) -> Overlay? {
-        let key = name.nameKey
+        let key = name.normalizedName
         if let builtIn = all.first(where: { $0.name == key }) { return builtIn }
         if let synonym = synonyms[key] { return synonym }
         if let tree = tree(named: key) { return tree }
@@ -26,7 +26,7 @@ extension Overlay {
         return tree(arity: arity)
     }
 
-    /// Other names, each written as its `nameKey`: in lower case, and without hyphens. `tree` is
+    /// Other names, each written as its `normalizedName`: in lower case, and without hyphens. `tree` is
     /// Maelstrom's name.
     private static let synonyms = [
         "tree": tree2, "binarytree": tree2, "full": total, "fullmesh": total, "complete": total,

@@ -25,7 +25,7 @@ package struct NodeShare: Hashable, Sendable, CustomStringConvertible {
         nodes = .nodes(NodeSet(order.prefix(count)))
     }
 
-    package var description: String { "\(percent.plain)%" }
+    package var description: String { "\(percent.compactText)%" }
 }
 
 /// A `NodeShare` with its position in a fault.

@@ -22,7 +22,7 @@ package enum FaultCommand: Hashable, Sendable {
     case cut(LinkReference)
     case partition(PartitionKind)
     /// Cuts all links between these nodes and the others.
-    case cutOff([NodeReference])
+    case partitionNodes([NodeReference])
     case loss(LinkReference, share: Double)
     case duplicate(LinkReference, share: Double)
     case clog(LinkReference, by: TimeSpan)

@@ -18,35 +18,37 @@ package struct CommandSyntax: Sendable {
 
     package static let all: [CommandSyntax] = [
         CommandSyntax("cut", fault: "LINKS", "n3|n7, n0-n4|n5-n24, n1>n2") {
-            .fault(.cut(try $0.links()))
+            .fault(.cut(try $0.readLinks()))
         },
         CommandSyntax("partition", fault: "NODES|KIND", "n3,n4", choices: partitionKinds) {
             for kind in PartitionKind.allCases where $0.skip(kind.rawValue) {
                 return .fault(.partition(kind))
             }
             guard !$0.isAtEnd else { throw ValidationError("expected \(partitionArguments)") }
-            return .fault(.cutOff(try $0.nodes()))
+            return .fault(.partitionNodes(try $0.readNodes()))
         },
         CommandSyntax("loss", fault: "SHARE LINKS", "0.3 n0>n1") {
-            let (share, links) = try $0.quantityAndLinks(.share)
+            let (share, links) = try $0.readValueAndLinks(.share)
             return .fault(.loss(links, share: share))
         },
         CommandSyntax("duplicate", fault: "SHARE LINKS", "0.3 n0>n1, message 17, or next n1>n4") {
-            if $0.isBeforeMessage { return .message(.duplicate, try $0.message()) }
-            let (share, links) = try $0.quantityAndLinks(.share)
+            if $0.isAtMessageReference {
+                return .message(.duplicate, try $0.readMessageReference())
+            }
+            let (share, links) = try $0.readValueAndLinks(.share)
             return .fault(.duplicate(links, share: share))
         },
         CommandSyntax("clog", fault: "DURATION LINKS", "500ms n0|*") {
-            let (delay, links) = try $0.quantityAndLinks(.duration(in: .milliseconds))
+            let (delay, links) = try $0.readValueAndLinks(.duration(in: .milliseconds))
             return .fault(.clog(links, by: delay))
         },
         CommandSyntax("kill", fault: "NODES", "n3, n0-n4, 20%, one, minority") {
-            .fault(.kill(try $0.nodes()))
+            .fault(.kill(try $0.readNodes()))
         },
-        CommandSyntax("pause", fault: "NODES", "n3") { .fault(.pause(try $0.nodes())) },
+        CommandSyntax("pause", fault: "NODES", "n3") { .fault(.pause(try $0.readNodes())) },
         CommandSyntax("heal", fault: "[LINKS]", "n3|n7") {
             do {
-                return .fault(.heal($0.isAtEnd ? nil : try $0.links()))
+                return .fault(.heal($0.isAtEnd ? nil : try $0.readLinks()))
             } catch {
                 throw ValidationError(
                     "expected the links of a fault, or nothing: write 'heal' without nodes to end "
@@ -54,19 +56,22 @@ package struct CommandSyntax: Sendable {
             }
         },
         CommandSyntax("restart", fault: "[NODES]", "n3") {
-            .fault(.restart($0.isAtEnd ? nil : try $0.nodes()))
+            .fault(.restart($0.isAtEnd ? nil : try $0.readNodes()))
         },
         CommandSyntax("resume", fault: "[NODES]", "n3") {
-            .fault(.resume($0.isAtEnd ? nil : try $0.nodes()))
+            .fault(.resume($0.isAtEnd ? nil : try $0.readNodes()))
         },
-        CommandSyntax("drop", "message 17, next n1>n4") { .message(.drop, try $0.message()) },
+        CommandSyntax("drop", "message 17, next n1>n4") {
+            .message(.drop, try $0.readMessageReference())
+        },
         CommandSyntax("delay", "message 17 500ms, next n1>n4 1s") {
-            let message = try $0.message()
+            let message = try $0.readMessageReference()
             let delay =
-                try $0.isAtEnd ? MessageCommand.defaultDelay : MessageCommand.delay($0.rest())
+                try $0.isAtEnd
+                ? MessageCommand.defaultDelay : MessageCommand.parseDelay($0.readRemainingText())
             return .message(.delay(delay), message)
         },
-        CommandSyntax("broadcast", "n3") { .broadcast(try $0.node()) },
+        CommandSyntax("broadcast", "n3") { .broadcast(try $0.readNode()) },
         CommandSyntax("link", "n0 n24, or n0>n24 for one direction") {
             link(isPresent: true, &$0)
         },
@@ -74,10 +79,10 @@ package struct CommandSyntax: Sendable {
             link(isPresent: false, &$0)
         },
         CommandSyntax("add-node", "n3 n4, the nodes to link it to") {
-            .addNode(linkedTo: $0.remainingNodes(separatedBy: ","))
+            .addNode(linkedTo: $0.readRemainingNodes(separatedBy: ","))
         },
         CommandSyntax("remove-node", "n7") {
-            let nodes = $0.remainingNodes(separatedBy: ",")
+            let nodes = $0.readRemainingNodes(separatedBy: ",")
             guard nodes.count == 1 else { throw ValidationError("'remove-node' needs one node") }
             return .removeNode(nodes[0])
         },
@@ -90,7 +95,7 @@ package struct CommandSyntax: Sendable {
     private static func link(isPresent: Bool, _ reader: inout CommandReader) -> Command {
         let isOneWay = reader.contains(">")
         return .link(
-            reader.remainingNodes(separatedBy: ",", "|", ">"), isPresent: isPresent,
+            reader.readRemainingNodes(separatedBy: ",", "|", ">"), isPresent: isPresent,
             isOneWay: isOneWay)
     }
 
@@ -115,20 +120,22 @@ package struct CommandSyntax: Sendable {
     }
 
     /// Returns the end of an error that shows `example`.
-    package static func ending(with example: String) -> String { "; an example is \(example)" }
+    package static func errorSuffix(showing example: String) -> String {
+        "; an example is \(example)"
+    }
 
     /// Parses the words after the verb.
     ///
     /// Throws a `ValidationError` that says what is expected, and ends with `example` unless that
     /// is only the verb.
-    func command(reading arguments: CommandReader, example: String) throws -> Command {
+    func parseCommand(from arguments: CommandReader, example: String) throws -> Command {
         var reader = arguments
         do {
             let command = try read(&reader)
-            try reader.finish()
+            try reader.expectEnd()
             return command
         } catch {
-            let ending = example == name ? "" : Self.ending(with: example)
+            let ending = example == name ? "" : Self.errorSuffix(showing: example)
             throw ValidationError("\(error)\(ending)")
         }
     }
@@ -139,8 +146,8 @@ extension MessageCommand {
     package static let defaultDelay = TimeSpan.milliseconds(500)
 
     /// Returns the delay that `text` describes, or throws a `ValidationError`.
-    package static func delay(_ text: String) throws -> TimeSpan {
-        guard text.last?.isLetter == true, let span = OptionText.span(text[...]), span > .zero,
+    package static func parseDelay(_ text: String) throws -> TimeSpan {
+        guard text.last?.isLetter == true, let span = OptionText.timeSpan(text[...]), span > .zero,
             span <= .seconds(3_600)
         else {
             throw ValidationError(

@@ -1,7 +1,7 @@
 /// A word or a sign of a command. Quotations such as `"New York"` are never split.
 package struct CommandWord: Hashable, Sendable {
     /// The signs between nodes.
-    package static let nodeSigns = "|>,"
+    package static let nodeSeparators = "|>,"
 
     /// The word as it was written, with its quotes.
     package fileprivate(set) var text: String
@@ -12,7 +12,7 @@ package struct CommandWord: Hashable, Sendable {
     /// spaces around it.
     ///
     /// It splits by Unicode scalars, so that a combining accent cannot hide a quote or a sign.
-    package static func split(_ text: String, signs: String = "") -> [CommandWord] {
+    package static func split(_ text: String, punctuation signs: String = "") -> [CommandWord] {
         let scalars = text.unicodeScalars
         var words: [CommandWord] = []
         var (index, isAfterSpace, isInWord) = (scalars.startIndex, false, false)

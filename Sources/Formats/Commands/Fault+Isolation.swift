@@ -12,10 +12,10 @@ extension Fault {
             nodes.count > 1, nodes.count < scenario.nodeCount
         else { return nil }
 
-        let halves = scenario.unambiguous("partition \(NodeGroup.nodes(nodes))")
+        let halves = scenario.disambiguatingNodeNames("partition \(NodeGroup.nodes(nodes))")
         let advice = halves.count <= 60 ? "write '\(halves)'" : "give the list to 'partition'"
         return
-            "'*' includes the list, so this cut isolates each of \(nodes.count.grouped("node")); for two sides, \(advice)"
+            "'*' includes the list, so this cut isolates each of \(nodes.count.groupedWithNoun("node")); for two sides, \(advice)"
     }
 }
 

@@ -35,7 +35,7 @@ package struct NodeResolver: Sendable {
         let (names, shown) = (scenario.overlay.names, scenario.overlay.nodeNames.list)
         self.init(
             nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.namedGroups,
-            names: names.isEmpty ? shown : names, shown: shown)
+            names: names.isEmpty ? shown : names, displayNames: shown)
         seed = scenario.seed
     }
 
@@ -43,11 +43,14 @@ package struct NodeResolver: Sendable {
     package init(_ scenario: Scenario, realNodes names: NodeNames) {
         self.init(
             nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.namedGroups,
-            names: names.list, shown: names.list)
+            names: names.list, displayNames: names.list)
         (prefersNames, seed) = (true, scenario.seed)
     }
 
-    init(nodeCount: Int, groups: NamedGroups? = nil, names: [String] = [], shown: [String] = []) {
+    init(
+        nodeCount: Int, groups: NamedGroups? = nil, names: [String] = [],
+        displayNames shown: [String] = []
+    ) {
         (self.nodeCount, self.groups, self.names, self.shown) = (nodeCount, groups, names, shown)
         hasClash = names.indices.contains { index in
             [names[index], shown[index]].contains {
@@ -68,13 +71,13 @@ package struct NodeResolver: Sendable {
 
     /// Returns the node of the cluster that `reference` names.
     package func node(_ reference: NodeReference) throws -> NodeID {
-        let nodes = try ends(of: reference)
+        let nodes = try endpoints(of: reference)
         guard nodes.count == 1 else { throw unknown(reference) }
         return nodes[0]
     }
 
     /// Returns a node of the cluster, or the two nodes of a word such as `n3-n0`, in that order.
-    package func ends(of reference: NodeReference) throws -> [NodeID] {
+    package func endpoints(of reference: NodeReference) throws -> [NodeID] {
         guard let nodes = lookUp(reference) else { throw unknown(reference) }
         if let missing = nodes.first(where: { $0.index >= nodeCount }) {
             throw unknown(NodeReference("\(missing)"))
@@ -83,9 +86,9 @@ package struct NodeResolver: Sendable {
     }
 
     /// Returns the ends of a link. A hyphen that is not part of a name separates them: `n0 - n3`.
-    func ends(ofLink references: [NodeReference]) throws -> [NodeID] {
+    func endpoints(ofLink references: [NodeReference]) throws -> [NodeID] {
         guard names.isEmpty else {
-            return try references.filter { $0.text != "-" || isNode($0) }.flatMap(ends)
+            return try references.filter { $0.text != "-" || isNode($0) }.flatMap(endpoints)
         }
         return try references.flatMap { $0.text.split(separator: "-") }
             .map { try node(NodeReference(String($0))) }
@@ -122,7 +125,8 @@ package struct NodeResolver: Sendable {
         // A single word may be a mistyped kind. A share would need another rest for each seed.
         if side.count == 1, !isNode(side[0]), groups?.nodes(of: side[0].text) == nil {
             throw ValidationError(
-                "expected \(CommandSyntax.partitionArguments), found '\(side[0].text.visible)'")
+                "expected \(CommandSyntax.partitionArguments), found '\(side[0].text.terminalEscaped)'"
+            )
         }
         guard case .nodes(let nodes) = try list(side).nodes else {
             return LinkGroup(from: .everyone, to: .nodes(NodeSet()), isMutual: true)
@@ -183,7 +187,7 @@ package struct NodeResolver: Sendable {
     private func lookUp(_ reference: NodeReference) -> [NodeID]? {
         guard prefersNames || !isReserved(reference.text) else { return nil }
         // In this form, a hyphen in quotes separates nothing.
-        let word = reference.text.withQuotationsAsWords[...]
+        let word = reference.text.withQuotationsPercentEncoded[...]
         if let node = named(word) { return [node] }
         // Names may have hyphens themselves.
         for hyphen in word.indices where word[hyphen] == "-" {
@@ -193,7 +197,7 @@ package struct NodeResolver: Sendable {
         }
         guard !hasClash, Self.isPositions(word) else { return nil }
         let positions = word.split(separator: "-").compactMap(Self.position)
-        return positions.contains { $0 > NodeRangeText.highestNode }
+        return positions.contains { $0 > NodeRangeText.maxNodeIndex }
             ? nil : positions.map(NodeID.init)
     }
 
@@ -221,10 +225,10 @@ package struct NodeResolver: Sendable {
     }
 
     private func unknown(_ reference: NodeReference, inList: Bool = false) -> ValidationError {
-        let name = reference.text.withQuotationsAsWords.percentDecoded
+        let name = reference.text.withQuotationsPercentEncoded.percentDecoded
         if isReserved(reference.text), shown.contains(name) || names.contains(name) {
             return ValidationError(
-                "'\(name.visible)' is a keyword or a group: for the node, write \"\(name.visible)\""
+                "'\(name.terminalEscaped)' is a keyword or a group: for the node, write \"\(name.terminalEscaped)\""
             )
         }
         let list = shown.prefix(9).map { $0.contains(" ") ? "\"\($0)\"" : $0 }
@@ -242,7 +246,8 @@ package struct NodeResolver: Sendable {
         // Every position is similar to the others.
         if Self.isPositions(name[...]) { candidates = [] }
         return ValidationError(
-            "there is no node '\(name.visible)'" + name.suggestion(among: candidates, or: known))
+            "there is no node '\(name.terminalEscaped)'"
+                + name.didYouMeanSuffix(among: candidates, or: known))
     }
 
     // MARK: Writing
@@ -262,7 +267,7 @@ package struct NodeResolver: Sendable {
             let isDescending = positions.count == 2 && positions[0] > positions[1]
             return ends.map { name in
                 isDescending || isReserved(name)
-                    ? name.asLiteralWord : name.percentEncoded()
+                    ? name.percentEncodedAsLiteral : name.percentEncoded()
             }.joined(separator: "-")
         }
     }

@@ -5,7 +5,7 @@ package import JSON
 /// earlier file may imply a flag by lacking it.
 extension LegacyModel {
     /// Returns the models under which the commands of the session in `file` were given.
-    static func ofCommands(in file: JSONValue) -> [LegacyModel] {
+    static func models(forCommandsIn file: JSONValue) -> [LegacyModel] {
         let release = ReleaseNumber(of: file)
         return all.filter { release <= $0.lastRelease }
     }
@@ -21,7 +21,7 @@ extension LegacyModel {
     }
 
     /// Puts the flags that matter to `run` into `object`, its scenario as JSON.
-    static func state(in object: inout JSONObject, for run: PlannedRun) {
+    static func writeFlags(to object: inout JSONObject, for run: PlannedRun) {
         for model in all {
             guard let setting = model.flag?.setting, model.affects(run),
                 case .flag(let isSet) = setting.value(run.scenario)
@@ -36,12 +36,15 @@ extension Scenario {
     /// file implies. Throws the errors of `init(_:allowsNoTimeLimit:)`.
     package init(storedIn file: JSONValue, allowsNoTimeLimit: Bool = false) throws {
         let json = file.value(at: "scenario") ?? .null
-        self = try Scenario(json, allowsNoTimeLimit: allowsNoTimeLimit).asMeant(by: file)
+        self = try Scenario(json, allowsNoTimeLimit: allowsNoTimeLimit).adoptingModels(
+            impliedBy: file)
     }
 
     /// Returns the scenario with the models that `file`, from which it was read, implies.
     /// `commands` are those of the file's session.
-    package func asMeant(by file: JSONValue, with commands: [LiveCommand] = []) throws -> Scenario {
+    package func adoptingModels(impliedBy file: JSONValue, commands: [LiveCommand] = []) throws
+        -> Scenario
+    {
         let models = LegacyModel.implied(by: file, for: PlannedRun(self, commands: commands))
         return try adopting(models, keepsCommands: true)
     }

@@ -3,7 +3,7 @@ import Engine
 /// The models of `--do` lines, and the words that such lines could have in each release.
 extension LegacyModel {
     /// Returns the models with which `release` would make the `run` of a line.
-    static func ofLines(by release: ReleaseNumber, in run: PlannedRun) -> [LegacyModel] {
+    static func modelsForLine(from release: ReleaseNumber, in run: PlannedRun) -> [LegacyModel] {
         all.filter { model in
             let concernsLines = model.flag != nil || model.isInferredForLines
             return concernsLines && release <= model.lastRelease && model.affects(run)
@@ -20,9 +20,9 @@ extension PlannedRun {
 
 extension ReleaseNumber {
     /// The words of the vocabulary that stand for features.
-    static let singleMessages = "(single-messages)"
-    static let percentages = "(percentages)"
-    static let anyGraph = "(any-graph)"
+    static let singleMessagesFeature = "(single-messages)"
+    static let percentagesFeature = "(percentages)"
+    static let anyGraphFeature = "(any-graph)"
 
     /// The words that each release has added to the lines that it prints. The first row also has
     /// those of earlier releases.
@@ -47,7 +47,7 @@ extension ReleaseNumber {
             """
             legacy-memberlist rejoin-interval dead-gossip-time until-converged round-interval \
             rumor-counter gossip-peers strict-rounds epidemic rumor push-sum \
-            \(singleMessages) \(anyGraph)
+            \(singleMessagesFeature) \(anyGraphFeature)
             """
         ),
         (
@@ -56,7 +56,7 @@ extension ReleaseNumber {
             legacy-convergence topology-format link-latency protocol value-interval warm-up d \
             d-low d-high d-out d-lazy heartbeat-interval prune-backoff gossip-factor mcache-len \
             mcache-gossip idontwant idontwant-threshold validation flood-publish \
-            flood-publish-limit silent-nodes ethereum gossipsub \(percentages)
+            flood-publish-limit silent-nodes ethereum gossipsub \(percentagesFeature)
             """
         ),
         (
@@ -67,7 +67,7 @@ extension ReleaseNumber {
 
     /// Returns true if this release could print `word`. Releases after the last row of the
     /// vocabulary count as having every word.
-    func has(_ word: String) -> Bool {
+    func hasInVocabulary(_ word: String) -> Bool {
         Self.vocabulary.allSatisfy { $0.release < self }
             || Self.vocabulary.contains { $0.release <= self && $0.words.contains(word[...]) }
     }

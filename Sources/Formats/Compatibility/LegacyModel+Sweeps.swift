@@ -34,8 +34,10 @@ extension [LegacyModel] {
         for model in self where model.flaw != nil {
             guard let name = model.flag?.setting.name else { continue }
             if !model.affects(run) {
-                model.undone.apply(to: &scenario)
-            } else if !model.isSelected(in: run), release > model.lastRelease, !release.has(name) {
+                model.withInvertedFlag.apply(to: &scenario)
+            } else if !model.isSelected(in: run), release > model.lastRelease,
+                !release.hasInVocabulary(name)
+            {
                 model.apply(to: &scenario)
                 isDifferent = true
             }
@@ -55,18 +57,18 @@ extension GivenSettings {
     ///
     /// `commands` is the text of `--do`; nil if there is none. Throws a `ValidationError`.
     package func firstRun(
-        seed: UInt64, doing commands: String?, models: [LegacyModel], skipsInactive: Bool
+        seed: UInt64, commandText commands: String?, models: [LegacyModel], skipsInactive: Bool
     ) throws -> Scenario {
         var run = try scenario(
-            base: commands == nil ? Scenario() : .opening, skipsInactive: skipsInactive)
+            base: commands == nil ? Scenario() : .dashboardBase, skipsInactive: skipsInactive)
         let commonSeed = models.seedOfCommands(firstSeed: seed)
         run.seed = commonSeed ?? seed
-        if let commands { run = try session(doing: commands, in: run).scripted() }
+        if let commands { run = try session(commandText: commands, in: run).scriptedScenario() }
 
         let planned = PlannedRun(run)
         run = try run.adopting(models.filter { $0.affects(planned) })
         if commonSeed != nil, let script = run.script {
-            run = try run.session(following: script.text).spelledOut()
+            run = try run.session(scriptText: script.text).scenarioWithExplicitNodes()
         }
         return run.seeded(seed)
     }

@@ -28,7 +28,7 @@ package struct LegacyModel: Sendable, Equatable {
     /// such a mark may then be an old one.
     var isInferredForLines = false
     /// The settings, besides the flag, that rule the model out if the user gives them.
-    var contradictions: [String] = []
+    var overrulingSettingNames: [String] = []
     /// The mistake of which reports warn, as a clause; nil if the run is as sound as today's.
     package var flaw: String?
     /// Returns true if the model changes the run.
@@ -39,13 +39,13 @@ package struct LegacyModel: Sendable, Equatable {
     /// All models, by their last releases.
     package static let all = [
         LegacyModel(
-            subject: "the failure detector", effect: .flag(.declared("probes"), false),
+            subject: "the failure detector", effect: .flag(.requireNamed("probes"), false),
             lastRelease: ReleaseNumber(0, 5), lastImplyingRelease: ReleaseNumber(0, 5),
             affects: \.hasProbes),
         LegacyModel(
             subject: "memberlist", effect: .flag(.legacyMemberlist, true),
             lastRelease: ReleaseNumber(0, 6), isInferredForLines: true,
-            contradictions: ["rejoin-interval", "dead-gossip-time"],
+            overrulingSettingNames: ["rejoin-interval", "dead-gossip-time"],
             flaw: "values reach nodes that were declared dead", affects: \.hasProbes),
         LegacyModel(
             subject: "failed nodes", effect: .flag(.legacyConvergence, true),
@@ -56,7 +56,10 @@ package struct LegacyModel: Sendable, Equatable {
         LegacyModel(
             subject: "the first value", effect: .firstBroadcastInTheMiddle,
             lastRelease: ReleaseNumber(0, 7), isInferredForLines: true,
-            affects: { $0.start.firstBroadcast != $0.start.broadcastInTheMiddle }),
+            affects: {
+                $0.scenarioWithoutScript.firstBroadcast
+                    != $0.scenarioWithoutScript.broadcastAtMiddleNode
+            }),
         LegacyModel(
             subject: "protocol files", effect: .flag(.legacyCopying, true),
             lastRelease: ReleaseNumber(0, 8), lastImplyingRelease: ReleaseNumber(0, 8),
@@ -89,7 +92,7 @@ package struct LegacyModel: Sendable, Equatable {
     }
 
     /// The option that selects the model, in quotes, or else its `subject`.
-    package var selection: String {
+    package var optionOrSubject: String {
         guard let (setting, isSet) = flag else { return subject }
         return "'\(SettingValue.flag(isSet).arguments(of: setting.name).joined())'"
     }
@@ -98,7 +101,7 @@ package struct LegacyModel: Sendable, Equatable {
     package var title: String { "\(subject) as in \(lastRelease)" }
 
     /// The model with its flag turned round, which leads back to today's run.
-    var undone: LegacyModel {
+    var withInvertedFlag: LegacyModel {
         var model = self
         if let (setting, isSet) = flag { model.effect = .flag(setting, !isSet) }
         return model
@@ -106,16 +109,17 @@ package struct LegacyModel: Sendable, Equatable {
 
     /// Returns true if the user's own settings decide about the model.
     package func isOverruled(by given: GivenSettings) -> Bool {
-        (contradictions + [flag?.setting.name].compactMap(\.self)).contains(where: given.contains)
+        (overrulingSettingNames + [flag?.setting.name].compactMap(\.self)).contains(
+            where: given.contains)
     }
 
     /// Returns true if `run` has what the model gives it.
     func isSelected(in run: PlannedRun) -> Bool {
         switch effect {
         case .flag(let setting, let isSet):
-            run.scenarios.contains { setting.value($0) == .flag(isSet) }
+            run.successiveScenarios.contains { setting.value($0) == .flag(isSet) }
         case .firstBroadcastInTheMiddle:
-            affects(run) && run.allCommands.first == run.start.broadcastInTheMiddle
+            affects(run) && run.allCommands.first == run.scenarioWithoutScript.broadcastAtMiddleNode
         case .noAntiEntropy: affects(run) && run.scenario.broadcastProtocol.antiEntropy == nil
         case .commandsOfOneSeed: run.scenario.hasSpelledOutScript
         }
@@ -124,7 +128,7 @@ package struct LegacyModel: Sendable, Equatable {
     /// Gives the settings of `scenario` the model.
     func apply(to scenario: inout Scenario) {
         switch effect {
-        case .flag(let setting, let isSet): setting.given(.flag(isSet))?.apply(&scenario)
+        case .flag(let setting, let isSet): setting.givenSetting(.flag(isSet))?.apply(&scenario)
         case .noAntiEntropy: scenario.broadcastProtocol.antiEntropy = nil
         case .firstBroadcastInTheMiddle, .commandsOfOneSeed: break
         }
@@ -133,7 +137,7 @@ package struct LegacyModel: Sendable, Equatable {
 
 extension [LegacyModel] {
     /// Returns what `command` means under these models, in a cluster that runs `scenario`.
-    func meaning(of command: LiveCommand, in scenario: Scenario) -> LiveCommand {
+    func reinterpreting(command: LiveCommand, in scenario: Scenario) -> LiveCommand {
         guard case .change(.broadcastProtocol(let next)) = command else { return command }
         var stage = scenario
         stage.broadcastProtocol = next
@@ -143,7 +147,7 @@ extension [LegacyModel] {
 
     /// Returns the settings that a command must name under these models: those in `typed`, and the
     /// flags that the models set.
-    func settings(typedAs typed: [String]) -> [String] {
+    func settingNames(typedAs typed: [String]) -> [String] {
         let flags = compactMap(\.flag)
         let others = typed.filter { name in !flags.contains { $0.setting.name == name } }
         return others + flags.filter(\.isSet).map(\.setting.name)
@@ -152,7 +156,7 @@ extension [LegacyModel] {
     /// Returns the node at which a `--do` line begins under these models; nil for the usual node.
     func origin(in scenario: Scenario) -> NodeID? {
         for case .firstBroadcastInTheMiddle in map(\.effect) {
-            if case .broadcast(let node)? = scenario.broadcastInTheMiddle { return node }
+            if case .broadcast(let node)? = scenario.broadcastAtMiddleNode { return node }
         }
         return nil
     }
@@ -160,16 +164,16 @@ extension [LegacyModel] {
 
 extension PlannedRun {
     /// The flawed models that the run uses, of which its report warns.
-    package var legacyModels: [LegacyModel] {
+    package var flawedLegacyModels: [LegacyModel] {
         LegacyModel.all.filter { $0.flaw != nil && $0.affects(self) && $0.isSelected(in: self) }
     }
 }
 
 extension Scenario {
-    /// True if the scenario has a script in the form of `Session.spelledOut`.
+    /// True if the scenario has a script in the form of `Session.scenarioWithExplicitNodes`.
     fileprivate var hasSpelledOutScript: Bool {
         guard let script else { return false }
-        return (try? session(following: script.text).spelledOut())?.script == script
+        return (try? session(scriptText: script.text).scenarioWithExplicitNodes())?.script == script
     }
 
     /// A phrase that names the oldest flawed model that the settings select; nil if there is none.
@@ -182,16 +186,16 @@ extension Scenario {
     /// The same run without any flawed model; nil if its commands have no text.
     package var withoutLegacyModels: Scenario? {
         guard script?.text != "" else { return nil }
-        return try? adopting(PlannedRun(self).legacyModels.map(\.undone))
+        return try? adopting(PlannedRun(self).flawedLegacyModels.map(\.withInvertedFlag))
     }
 
     /// Returns the scenario with `models`. They also change its script's commands, unless
     /// `keepsCommands` is true. Throws a `ValidationError` if the script does not fit.
     func adopting(_ models: [LegacyModel], keepsCommands: Bool = false) throws -> Scenario {
         guard !models.isEmpty else { return self }
-        var start = PlannedRun(self).start
+        var start = PlannedRun(self).scenarioWithoutScript
         for model in models { model.apply(to: &start) }
         guard let script else { return start }
-        return try start.following(script.text, with: keepsCommands ? [] : models)
+        return try start.withScript(script.text, with: keepsCommands ? [] : models)
     }
 }

@@ -3,10 +3,10 @@ import Engine
 extension ReleaseNumber {
     /// Returns a notice if `run` may have other events today, because of a correction after this
     /// release; otherwise nil. Unlike a `LegacyModel`, the earlier behaviour cannot be selected.
-    package func correction(of run: PlannedRun) -> String? {
+    package func correctionNotice(for run: PlannedRun) -> String? {
         let ending = "corrected after version \(self), so details may differ"
         let hasOutdatedSwitch = self < ReleaseNumber(0, 13) && run.switchesToPlumtree
-        if hasOutdatedSwitch || run.stages.contains(where: hasOutdatedProtocol) {
+        if hasOutdatedSwitch || run.scenariosPerProtocol.contains(where: hasOutdatedProtocol) {
             return "the protocol was \(ending)"
         }
 
@@ -35,7 +35,7 @@ extension ReleaseNumber {
 extension PlannedRun {
     /// True if Plumtree may get the values that another protocol still has in flight.
     fileprivate var switchesToPlumtree: Bool {
-        let isPlumtree = stages.map {
+        let isPlumtree = scenariosPerProtocol.map {
             $0.broadcastProtocol.rule.name == DisseminationRule.plumtree().name
         }
         return isPlumtree.contains([false, true])

@@ -6,20 +6,22 @@ extension Quantity {
     /// Parses a metric, or arithmetic on metrics, for clusters with the names `scenes`.
     ///
     /// Throws a `ValidationError` that says what would be right.
-    package init(parsing text: String, scenes: [String] = [""]) throws {
-        guard let quantity = try TermParser.term(in: text, scenes: scenes).quantity(text.trimmed)
+    package init(parsing text: String, sceneNames scenes: [String] = [""]) throws {
+        guard
+            let quantity = try TermParser.parse(text: text, sceneNames: scenes).asQuantity(
+                text.trimmed)
         else { throw ValidationError("'\(text.trimmed)' has no metric: use one, such as 'max'") }
         self = quantity
     }
 
     /// Returns true if `text` is a quantity.
-    package static func canParse(_ text: String, scenes: [String]) -> Bool {
-        let term = try? TermParser.term(in: text, scenes: scenes, suggestsNames: false)
+    package static func canParse(_ text: String, sceneNames scenes: [String]) -> Bool {
+        let term = try? TermParser.parse(text: text, sceneNames: scenes, suggestsNames: false)
         return term?.operands.isEmpty == false
     }
 
     /// Parses a metric with an optional cluster and time.
-    init(plain text: String, scenes: [String]) throws {
+    init(singleMetric text: String, sceneNames scenes: [String]) throws {
         let text = text.trimmed
         var rest = text.replacing("@", with: " at ").split(separator: " ")
         let metric = try Metric.named(String(rest.first ?? ""))
@@ -57,12 +59,15 @@ extension Condition {
     ]
 
     /// Returns true if `character` can be part of a relation.
-    package static func isSign(_ character: Character) -> Bool { "<>=≤≥≈~".contains(character) }
+    package static func isRelationSymbol(_ character: Character) -> Bool {
+        "<>=≤≥≈~".contains(character)
+    }
 
     /// Parses conditions that are joined by `and`, or by a comma and a space.
     ///
     /// Throws a `ValidationError` that says what would be right.
-    package static func all(in text: String, scenes: [String] = [""], line: Int = 0) throws
+    package static func parseAll(in text: String, sceneNames scenes: [String] = [""], line: Int = 0)
+        throws
         -> [Condition]
     {
         let text = text.filter { $0 != "'" && $0 != "\"" }
@@ -85,7 +90,7 @@ extension Condition {
         var (parts, separators) = ([String](), [String]())
         var (start, rest) = (text.startIndex, text[...])
         while !rest.isEmpty {
-            if let reference = rest.reference(toOneOf: scenes) {
+            if let reference = rest.leadingSceneReference(among: scenes) {
                 rest = rest[reference.endIndex...]
             } else if case let separator = rest.prefix(length(rest)), !separator.isEmpty {
                 parts.append(text[start..<rest.startIndex].trimmed)
@@ -103,9 +108,10 @@ extension Condition {
         -> [Condition]
     {
         let (sides, signs) = split(text, scenes: scenes) { rest in
-            rest.first.map(isSign) == true ? rest.prefix { isSign($0) || $0 == " " }.count : 0
+            rest.first.map(isRelationSymbol) == true
+                ? rest.prefix { isRelationSymbol($0) || $0 == " " }.count : 0
         }
-        let found = signs.map { $0.filter(isSign) }.compactMap {
+        let found = signs.map { $0.filter(isRelationSymbol) }.compactMap {
             relations[$0] ?? Relation(rawValue: $0)
         }
         guard found.count == signs.count, (1...2).contains(found.count), !sides[0].isEmpty else {
@@ -114,7 +120,7 @@ extension Condition {
         }
         return try found.enumerated().map { index, relation in
             let (left, right) = (sides[index], sides[index + 1])
-            let isReversed = try TermParser.term(in: left, scenes: scenes).operands.isEmpty
+            let isReversed = try TermParser.parse(text: left, sceneNames: scenes).operands.isEmpty
             return try isReversed && !right.isEmpty
                 ? Condition(right, relation.reversed, left, scenes: scenes, line: line)
                 : Condition(left, relation, right, scenes: scenes, line: line)
@@ -125,13 +131,13 @@ extension Condition {
         _ left: String, _ relation: Relation, _ right: String, scenes: [String], line: Int
     ) throws {
         let text = "\(left) \(relation.rawValue) \(right)"
-        var quantity = try Quantity(parsing: left, scenes: scenes)
+        var quantity = try Quantity(parsing: left, sceneNames: scenes)
         // The nodes that are reached can also be given as a share.
         if quantity.metric.name == "reached", right.hasSuffix("%"),
             MetricUnit.share.value(in: right) != nil
         {
             let name = "reached-share" + quantity.text.dropFirst("reached".count)
-            quantity = try Quantity(plain: name, scenes: scenes)
+            quantity = try Quantity(singleMetric: name, sceneNames: scenes)
         }
         let (unit, isPlain) = (quantity.metric.unit, quantity.operands == [quantity])
         let isNever = right == "never" && quantity.metric.canBeNever
@@ -148,36 +154,37 @@ extension Condition {
                 "'\(text)' must end with a value\(hint), as in "
                     + "'\(quantity.text) \(relation.rawValue) \(unit.example)'")
         }
-        let term = try TermParser.term(in: right, scenes: scenes)
+        let term = try TermParser.parse(text: right, sceneNames: scenes)
         // Arithmetic turns a share into a number, so only plain metrics must agree in that.
         let distinct: [MetricUnit] =
-            [.milliseconds] + (isPlain && term.plain != nil ? [.share] : [])
+            [.milliseconds] + (isPlain && term.soleQuantity != nil ? [.share] : [])
         guard distinct.allSatisfy({ (unit == $0) == (term.unit == $0) }) || term.constant == 0
         else {
             throw ValidationError(
                 "'\(text)' compares different units: use two times, shares or numbers")
         }
         guard
-            let bound = term.quantity(right).map(Bound.quantity) ?? term.constant.map(Bound.number)
+            let bound = term.asQuantity(right).map(Bound.quantity)
+                ?? term.constant.map(Bound.number)
         else { throw ValidationError("'\(right)' is undefined or too large: use another value") }
         self.init(quantity, relation, bound, line: line)
     }
 
     /// Returns the measured side: `diameter 6`.
-    package func finding(in readings: Readings) -> String {
-        let value = quantity.metric.text(of: readings[quantity], beside: limit(in: readings))
+    package func measuredText(in readings: Readings) -> String {
+        let value = quantity.metric.text(of: readings[quantity], distinctFrom: limit(in: readings))
         return "\(quantity.text) \(value)"
     }
 
     /// Returns the wanted side: `<= 4`.
-    package func requirement(in readings: Readings) -> String {
-        let limit = quantity.metric.text(of: limit(in: readings), beside: readings[quantity])
+    package func requirementText(in readings: Readings) -> String {
+        let limit = quantity.metric.text(of: limit(in: readings), distinctFrom: readings[quantity])
         return relation == .equal ? limit : "\(relation.rawValue) \(limit)"
     }
 
     /// Returns both sides: `diameter 6, needs <= 4`.
     package func shortfall(in readings: Readings) -> String {
-        "\(finding(in: readings)), needs \(requirement(in: readings))"
+        "\(measuredText(in: readings)), needs \(requirementText(in: readings))"
     }
 }
 

@@ -9,13 +9,13 @@ package enum GoalText {
         A goal is a condition on a metric, as in a lesson. 'p99 <= 1s' means that 99 % of the \
         values reach all nodes within a second. Others are 'msgs/op < 20 and residue <= 1%', \
         'reached at 1.5 >= 20' and 'max <= 2 * median'. The metrics are \
-        \(Metric.list(of: Metric.all.filter { $0.subject != .moves })); \
+        \(Metric.nameList(of: Metric.all.filter { $0.subject != .moves })); \
         docs/reference/metrics.md defines them.
         """
 
     /// Parses the goals in `text`. Throws a `ValidationError` that says what is expected.
     package static func parse(_ text: String) throws -> [Goal] {
-        let goals = try Condition.all(in: text)
+        let goals = try Condition.parseAll(in: text)
         guard !goals.isEmpty else {
             throw ValidationError("a goal must compare a metric, as in 'p99 <= 1s'")
         }
@@ -44,7 +44,7 @@ package enum GoalText {
 
     /// Returns the goal as a sentence without a full stop:
     /// `99 % of the values are at all nodes within 1 s`.
-    package static func words(for goal: Goal) -> String {
+    package static func sentence(for goal: Goal) -> String {
         if goal.relation == .atMost, goal.quantity.instant == nil, let limit = goal.upperLimit,
             let words = words(for: goal.metric, atMost: limit)
         {
@@ -52,7 +52,7 @@ package enum GoalText {
         }
         let bound =
             switch goal.bound {
-            case .number(let number): goal.metric.text(of: number, beside: number.rounded())
+            case .number(let number): goal.metric.text(of: number, distinctFrom: number.rounded())
             case .quantity(let other): other.text
             }
         return "\(goal.quantity.text) \(goal.relation.rawValue) \(bound)"
@@ -72,12 +72,13 @@ package enum GoalText {
         }
         let percent = ((1 - limit) * 1e8).rounded() / 1e6
         return switch metric {
-        case .messagesPerOperation, .bytesPerOperation: "at most \(limit.plain) \(metric.title)"
-        case .rounds: "convergence within \(limit.plain) rounds"
-        case .residue: "a value reaches at least \(percent.plain) % of the nodes"
+        case .messagesPerOperation, .bytesPerOperation:
+            "at most \(limit.compactText) \(metric.title)"
+        case .rounds: "convergence within \(limit.compactText) rounds"
+        case .residue: "a value reaches at least \(percent.compactText) % of the nodes"
         case .detectionTime: "95 % of the crashes are known to all within \(time)"
         case .falseDeaths where limit == 0: "no live node is declared dead"
-        case .falseDeaths: "at most \(limit.plain) live nodes are declared dead in a run"
+        case .falseDeaths: "at most \(limit.compactText) live nodes are declared dead in a run"
         default: nil
         }
     }

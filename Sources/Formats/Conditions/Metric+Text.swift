@@ -14,11 +14,12 @@ extension Metric {
         if word == "latency-max" { return .latency(1) }
         let spelling = String(word.trimmingPrefix("--"))
         guard !spelling.hasPrefix("no-"),
-            let unit = Setting.names(for: spelling).first.flatMap(Setting.named)?.unit
+            let unit = Setting.canonicalNames(for: spelling).first.flatMap(Setting.named)?.unit
         else { return nil }
 
         return .setting(byName[spelling] == nil ? spelling : word, unit) { scenario in
-            let setting = Setting.declared(Setting.names(for: spelling, in: scenario)[0])
+            let setting = Setting.requireNamed(
+                Setting.canonicalNames(for: spelling, in: scenario)[0])
             return switch setting.value(scenario) {
             case .duration(let span): span.inMilliseconds
             case .integer(let integer): Double(integer)
@@ -45,14 +46,14 @@ extension Metric {
         let similar = names.last { word.hasPrefix($0) } ?? names.first { $0.hasPrefix(word + "-") }
         let advice =
             similar.map { "; did you mean '\($0)'?" }
-            ?? ": use \(list(of: all)), or '\(name.shortened(to: 30)).mean' for a number that a protocol file records"
+            ?? ": use \(nameList(of: all)), or '\(name.shortened(to: 30)).mean' for a number that a protocol file records"
         throw ValidationError(
             "there is no metric '\(name.shortened(to: 30))'"
-                + name.suggestion(among: names + settings, or: advice))
+                + name.didYouMeanSuffix(among: names + settings, or: advice))
     }
 
     /// Returns the names of `metrics`, with one name for all kinds of messages.
-    static func list(of metrics: [Metric]) -> String {
+    static func nameList(of metrics: [Metric]) -> String {
         let names = metrics.map { metric in
             guard metric.jsonPath.starts(with: kindsPath) else { return metric.name }
             return metric.unit == .bytes ? "KIND-bytes (such as ihave-bytes)" : "KIND-messages"
@@ -71,7 +72,7 @@ extension Metric {
         guard let value else { return "–" }
         guard value.isFinite else { return infinityText }
         switch unit {
-        case .count where value == value.rounded() && value < 1e12: return value.whole
+        case .count where value == value.rounded() && value < 1e12: return value.withNoDecimals
         case .count, .number, .bytes: return Self.rounded(value, digits: abs(value) < 1 ? 3 : 1)
         case .real: return value.significant()
         case .decimal:
@@ -81,12 +82,12 @@ extension Metric {
         case .share: return Self.rounded(value * 100, digits: value < 0.02 ? 2 : 1) + " %"
         case .milliseconds:
             return abs(value) < 3_000
-                ? value.whole + " ms" : Self.rounded(value / 1_000, digits: 1) + " s"
+                ? value.withNoDecimals + " ms" : Self.rounded(value / 1_000, digits: 1) + " s"
         }
     }
 
     /// Like `text(of:)`, but with more digits if `other` would look the same although it differs.
-    package func text(of value: Double?, beside other: Double?) -> String {
+    package func text(of value: Double?, distinctFrom other: Double?) -> String {
         guard let value, let other, abs(value - other) > 1e-9, text(of: value) == text(of: other)
         else { return text(of: value) }
         let suffix = unit == .milliseconds ? " ms" : unit == .share ? " %" : ""
@@ -102,7 +103,7 @@ extension Metric {
     }
 
     /// Returns a mean over runs for a table, in the unit of `heading`.
-    package func cell(_ value: Double) -> String {
+    package func tableCellText(_ value: Double) -> String {
         guard value != .infinity else { return infinityText }
         guard unit != .real, abs(value) < 1e14 else { return value.significant() }
         let isWhole = isTime || unit == .bytes || unit == .count
@@ -121,7 +122,7 @@ extension MetricUnit {
         let text = groups.joined()[...]
         switch self {
         case .milliseconds:
-            return text == "never" ? .infinity : OptionText.span(text)?.inMilliseconds
+            return text == "never" ? .infinity : OptionText.timeSpan(text)?.inMilliseconds
         case .share: return OptionText.share(text)
         case .real: return Double(text).flatMap { $0.isFinite ? $0 : nil }
         case .count, .number, .decimal, .bytes:

@@ -10,7 +10,7 @@ struct Term: Sendable {
     /// Returns the value; nil if an operand has none.
     private let evaluate: @Sendable (Readings) -> Double?
     /// The quantity, if the term is nothing else.
-    private(set) var plain: Quantity?
+    private(set) var soleQuantity: Quantity?
 
     var isTime: Bool { unit == .milliseconds }
 
@@ -23,7 +23,7 @@ struct Term: Sendable {
 
     init(_ quantity: Quantity) {
         self.init(unit: quantity.metric.unit, operands: [quantity]) { $0[quantity] }
-        plain = quantity
+        soleQuantity = quantity
     }
 
     private init(
@@ -42,8 +42,8 @@ struct Term: Sendable {
     /// Arithmetic becomes a derived `Metric`, so conditions, placeholders, scores and goals need no
     /// code of their own for it. Runs measure only the operands, so an expression can combine
     /// different clusters and times.
-    func quantity(_ text: String) -> Quantity? {
-        guard plain == nil, !operands.isEmpty else { return plain }
+    func asQuantity(_ text: String) -> Quantity? {
+        guard soleQuantity == nil, !operands.isEmpty else { return soleQuantity }
         return Quantity(.derived(text, unit, from: operands) { value(in: $0) })
     }
 

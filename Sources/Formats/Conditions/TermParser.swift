@@ -23,7 +23,9 @@ struct TermParser {
     ///
     /// Throws a `ValidationError` that says what would be right. With `suggestsNames`, it names
     /// the metric nearest to an unknown name, which is slow.
-    static func term(in text: String, scenes: [String], suggestsNames: Bool = true) throws -> Term {
+    static func parse(text: String, sceneNames scenes: [String], suggestsNames: Bool = true) throws
+        -> Term
+    {
         let text = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         guard text.utf8.count <= maxLength || !text.contains(where: isOperator) else {
             throw ValidationError("arithmetic has at most \(maxLength) characters: shorten it")
@@ -103,7 +105,7 @@ struct TermParser {
             else {
                 throw error("a metric")
             }
-            return Term(try Quantity(plain: String(source), scenes: scenes))
+            return Term(try Quantity(singleMetric: String(source), sceneNames: scenes))
         }
         rest = rest[word.endIndex...].drop { $0 == " " }
         guard rest.first == "(" else { throw error("'('") }
@@ -141,7 +143,7 @@ struct TermParser {
             if Metric.find(word) == nil || Metric.find(name) != nil { rest.removeFirst() }
         }
         while let next = rest.first {
-            if let reference = rest.reference(toOneOf: scenes) {
+            if let reference = rest.leadingSceneReference(among: scenes) {
                 rest = rest[reference.endIndex...]
             } else if !Self.isOperator(next) || hasHyphen(inName: start[..<rest.startIndex]) {
                 rest.removeFirst()
@@ -163,7 +165,7 @@ struct TermParser {
 
 extension Substring {
     /// Returns the start of the text if it names a cluster, as in ` of push-pull`; nil otherwise.
-    func reference(toOneOf scenes: [String]) -> Substring? {
+    func leadingSceneReference(among scenes: [String]) -> Substring? {
         guard scenes.count > 1, first == " ", hasPrefix(" of ") else { return nil }
         let lengths = scenes.filter { dropFirst(4).hasPrefix($0) }.map(\.count)
         return lengths.max().map { prefix(4 + $0) }

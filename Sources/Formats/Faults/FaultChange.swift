@@ -10,7 +10,7 @@ enum FaultChange: Hashable {
     /// chosen its nodes; nil if they were named.
     ///
     /// Throws a `ValidationError` if nodes would be restarted or resumed at random.
-    func command(share: FaultShare?) throws -> ScriptCommand {
+    func scriptCommand(share: FaultShare?) throws -> ScriptCommand {
         func nodes(of target: NodeTarget?) throws -> NodeGroup {
             switch target {
             case nil: .everyone
@@ -32,10 +32,10 @@ enum FaultChange: Hashable {
 
 extension FaultCommand {
     /// True if the command ends faults.
-    var isEnd: Bool {
+    var endsFaults: Bool {
         switch self {
         case .heal, .restart, .resume: true
-        case .cut, .cutOff, .partition, .loss, .duplicate, .clog, .kill, .pause: false
+        case .cut, .partitionNodes, .partition, .loss, .duplicate, .clog, .kill, .pause: false
         }
     }
 
@@ -48,31 +48,32 @@ extension FaultCommand {
             .heal(let links?):
             try nodes.share(links.sources).map { FaultShare($0, isDestination: false) }
                 ?? nodes.share(links.destinations).map { FaultShare($0, isDestination: true) }
-        case .partition, .cutOff, .heal(nil), .restart(nil), .resume(nil): nil
+        case .partition, .partitionNodes, .heal(nil), .restart(nil), .resume(nil): nil
         }
     }
 
     /// Returns the command for a cluster of `nodeCount`, given as `line`.
     ///
     /// Throws a `ValidationError` if it does not fit the cluster.
-    func checked(as line: String, _ nodes: NodeResolver, nodeCount: Int) throws -> ScriptCommand {
-        let change = try change(nodes)
+    func checkedCommand(line: String, _ nodes: NodeResolver, nodeCount: Int) throws -> ScriptCommand
+    {
+        let change = try resolvedChange(nodes)
         let share = try share(nodes)
-        guard isEnd || share?.isEmpty != true else {
+        guard endsFaults || share?.isEmpty != true else {
             throw ValidationError("\(line) affects no node: give a share above 0%")
         }
 
-        var bounds = FaultBounds(nodeCount: nodeCount, timeLimit: nil, names: nodes.nodeNames)
+        var bounds = FaultBounds(nodeCount: nodeCount, timeLimit: nil, nodeNames: nodes.nodeNames)
         bounds.hasShare = share != nil
         try bounds.check(change, of: line)
-        return try change.command(share: share)
+        return try change.scriptCommand(share: share)
     }
 
     /// Looks up the command's `nodes`. `FaultBounds` checks that they are in the cluster.
-    func change(_ nodes: NodeResolver) throws -> FaultChange {
+    func resolvedChange(_ nodes: NodeResolver) throws -> FaultChange {
         switch self {
         case .cut(let links): .begin(.cut(try nodes.links(links)))
-        case .cutOff(let side): .begin(.cut(try nodes.links(around: side)))
+        case .partitionNodes(let side): .begin(.cut(try nodes.links(around: side)))
         case .partition(let kind): .begin(.partition(kind))
         case .loss(let links, let share): .begin(.loss(try nodes.links(links), share: share))
         case .duplicate(let links, let share):

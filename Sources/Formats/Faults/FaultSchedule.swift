@@ -35,10 +35,11 @@ struct FaultSchedule {
         _ statement: FaultStatement, _ end: FaultEnd, _ time: TimeSpan
     ) -> ValidationError {
         let open = openFaults(at: time).map { faults[$0] }
-        let ofSameKind = open.filter { end.everywhere.undoes($0.fault) }
+        let ofSameKind = open.filter { end.withoutTarget.undoes($0.fault) }
         guard ofSameKind.isEmpty else {
             return ValidationError(
-                "\(statement.option) ends nothing: \(Self.advice(toEnd: ofSameKind, at: time)).")
+                "\(statement.optionText) ends nothing: \(Self.advice(toEnd: ofSameKind, at: time))."
+            )
         }
 
         let advice =
@@ -46,7 +47,7 @@ struct FaultSchedule {
             ? "leave it out, or begin such a fault earlier, without 'for' or 'until'"
             : Self.advice(toEnd: open, at: time)
         return ValidationError(
-            "\(statement.option) ends nothing: no \(end.faultVerbs) without an end of its own "
+            "\(statement.optionText) ends nothing: no \(end.faultVerbs) without an end of its own "
                 + "is in force at \(time); \(advice).")
     }
 
@@ -54,7 +55,7 @@ struct FaultSchedule {
         let statements = faults.map { scheduled in
             let end = FaultEnd(of: scheduled.fault)
             // The seed chooses the nodes of a share, so an end cannot name them.
-            return "'\(scheduled.share == nil ? end : end.everywhere) at \(time)'"
+            return "'\(scheduled.share == nil ? end : end.withoutTarget) at \(time)'"
         }
         let shown = statements.listed(atMost: 3, separator: " or ")
         return "end the faults in force at \(time) by \(shown)"
@@ -69,7 +70,7 @@ struct FaultBounds {
     /// The time at which clients stop; nil for never.
     let timeLimit: TimeSpan?
     /// The names of the nodes in errors.
-    var names = NodeNames()
+    var nodeNames = NodeNames()
     /// True if the seed chooses one end of the links, which may then be empty, or the other end.
     var hasShare = false
 
@@ -82,7 +83,7 @@ struct FaultBounds {
             case .end(let end): try check(end)
             }
         } catch {
-            throw ValidationError("\(line) " + names.naming("\(error)"))
+            throw ValidationError("\(line) " + nodeNames.naming("\(error)"))
         }
     }
 
@@ -103,7 +104,7 @@ struct FaultBounds {
                 if time != timeLimit { try check(time, "is", advice: "leave it out") }
             }
         } catch {
-            throw ValidationError("\(statement.option) " + names.naming("\(error)"))
+            throw ValidationError("\(statement.optionText) " + nodeNames.naming("\(error)"))
         }
     }
 

@@ -17,7 +17,7 @@ struct FaultStatement: Hashable {
     let meaning: Meaning
 
     /// The statement as a command-line option, for error messages.
-    var option: String { "--fault '\(text)'" }
+    var optionText: String { "--fault '\(text)'" }
 }
 
 extension FaultStatement {
@@ -27,7 +27,7 @@ extension FaultStatement {
     /// Parses `text`, and looks up its `nodes`. Throws a `ValidationError`.
     init(_ text: String, nodes: NodeResolver) throws {
         let (command, time) = try Self.parse(text)
-        switch try command.change(nodes) {
+        switch try command.resolvedChange(nodes) {
         case .begin(let fault):
             var scheduled = ScheduledFault(fault, from: time.start, to: time.end)
             scheduled.share = try command.share(nodes)
@@ -39,18 +39,20 @@ extension FaultStatement {
     /// Returns the command and the time in `text`, for which the cluster need not be known.
     ///
     /// Throws a `ValidationError` unless `text` begins or ends a fault at a given time.
-    static func parse(_ text: String) throws -> (command: FaultCommand, time: TimedText.Time) {
-        let timed = try TimedText(text)
+    static func parse(_ text: String) throws -> (command: FaultCommand, time: TimedCommandText.Time)
+    {
+        let timed = try TimedCommandText(text)
         var reader = CommandReader(timed.command)
-        let verb = try verb(called: reader.word())
+        let verb = try verb(called: reader.readWord())
         let example = "--fault '\(verb.example) at \(timed.time?.start ?? .seconds(2))'"
         guard let time = timed.time else {
             throw ValidationError("expected 'at' or '@' and a time; an example is \(example)")
         }
-        guard case .fault(let command) = try verb.command(reading: reader, example: example) else {
+        guard case .fault(let command) = try verb.parseCommand(from: reader, example: example)
+        else {
             throw ValidationError("'\(timed.command)' is not a fault: give it to '--do'")
         }
-        guard time.end == nil || !command.isEnd else {
+        guard time.end == nil || !command.endsFaults else {
             throw ValidationError(
                 "'\(verb.name)' has no duration: write '\(timed.command) at \(time.start)'")
         }
@@ -67,7 +69,8 @@ extension FaultStatement {
 
         let isOtherCommand = CommandSyntax.named(name) != nil || (try? Command(name)) != nil
         let advice =
-            isOtherCommand ? "; '--do' takes the other commands" : name.suggestion(among: names)
+            isOtherCommand
+            ? "; '--do' takes the other commands" : name.didYouMeanSuffix(among: names)
         throw ValidationError("there is no fault '\(name)': \(rule)\(advice)")
     }
 }
@@ -105,7 +108,7 @@ enum FaultEnd: Hashable {
     }
 
     /// The same verb without a target, which undoes as many faults as it can.
-    var everywhere: FaultEnd {
+    var withoutTarget: FaultEnd {
         switch self {
         case .heal: .heal(nil)
         case .restart: .restart(nil)

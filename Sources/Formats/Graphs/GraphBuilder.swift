@@ -16,7 +16,7 @@ struct GraphBuilder {
         let isDirected: Bool
     }
 
-    private(set) var names: [String] = []
+    private(set) var nodeNames: [String] = []
     private var indices: [String: Int] = [:]
     private var labels: [Int: String] = [:]
     private var positions: [Int: TopologyGraph.Position] = [:]
@@ -37,22 +37,22 @@ struct GraphBuilder {
     }
 
     /// Returns the node called `name`, adding it if it is new.
-    mutating func node(_ name: String) throws(GraphFileError) -> Int {
+    mutating func findOrAddNode(_ name: String) throws(GraphFileError) -> Int {
         if let index = existingNode(name) { return index }
         guard name.utf8.count <= Self.maximumNameLength else {
             throw GraphFileError(
-                "the name \(name.excerpt) is longer than \(Self.maximumNameLength) bytes",
+                "the name \(name.quotedExcerpt) is longer than \(Self.maximumNameLength) bytes",
                 line: line)
         }
         let name = Self.plain(name)
         guard !name.isEmpty else { throw GraphFileError("a node's name is empty", line: line) }
-        guard names.count < Self.maximumNodeCount else {
+        guard nodeNames.count < Self.maximumNodeCount else {
             throw GraphFileError(
                 "a topology may have at most \(Self.maximumNodeCount.grouped) nodes", line: line)
         }
-        indices[name] = names.count
-        names.append(name)
-        return names.count - 1
+        indices[name] = nodeNames.count
+        nodeNames.append(name)
+        return nodeNames.count - 1
     }
 
     /// Returns the name without line breaks and control characters.
@@ -67,7 +67,7 @@ struct GraphBuilder {
             "a topology may have at most \(Self.maximumLinkCount.grouped) links", line: line)
     }
 
-    mutating func link(_ source: Int, _ target: Int, isDirected: Bool) throws(GraphFileError) {
+    mutating func addLink(_ source: Int, _ target: Int, isDirected: Bool) throws(GraphFileError) {
         try checkRoom(forLinks: 1)
         links.append(Link(source: Int32(source), target: Int32(target), isDirected: isDirected))
     }
@@ -90,7 +90,7 @@ struct GraphBuilder {
     /// Sets a label, unless it is empty or repeats the name. A long label is cut.
     mutating func setLabel(_ text: String, of node: Int) {
         let label = String(text.withSingleSpaces.unicodeScalars.prefix(Self.maximumNameLength))
-        labels[node] = label.isEmpty || label == names[node] ? nil : label
+        labels[node] = label.isEmpty || label == nodeNames[node] ? nil : label
     }
 
     /// Sets a position, and returns true, if the coordinates are numbers of a usable size.
@@ -131,13 +131,13 @@ struct GraphBuilder {
 
     /// Returns the graph, and adds the warnings about it.
     mutating func finish() throws(GraphFileError) -> TopologyGraph {
-        guard !names.isEmpty else {
+        guard !nodeNames.isEmpty else {
             throw GraphFileError("there are no nodes: write one link per line, such as 'a b'")
         }
         let order = nodeOrder
         var graph = TopologyGraph(neighbors: neighbors(in: order))
-        if !order.indices.allSatisfy({ names[order[$0]] == "n\($0)" }) {
-            graph.names = order.map { names[$0] }
+        if !order.indices.allSatisfy({ nodeNames[order[$0]] == "n\($0)" }) {
+            graph.names = order.map { nodeNames[$0] }
         }
         if !labels.isEmpty { graph.labels = order.map { labels[$0] } }
         if !positions.isEmpty { graph.positions = order.map { positions[$0] } }
@@ -146,7 +146,8 @@ struct GraphBuilder {
         // In a directed graph, such as the heap, they are part of the design.
         if !statistics.isDirected && !isDeclaredDirected && statistics.selfLoopCount > 0 {
             for node in order.indices { graph.neighbors[node].removeAll { $0.index == node } }
-            let loops = statistics.selfLoopCount.grouped("self-loop is", plural: "self-loops are")
+            let loops = statistics.selfLoopCount.groupedWithNoun(
+                "self-loop is", plural: "self-loops are")
             warnings.append(GraphFileError("\(loops) ignored"))
         }
         if let path = statistics.missingPath {
@@ -155,7 +156,9 @@ struct GraphBuilder {
                 count > 1
                 ? "the graph has \(count.grouped) parts that are not connected"
                 : "the graph is directed, and not strongly connected"
-            let ends = [path.source, path.destination].map { names[order[$0.index]].excerpt }
+            let ends = [path.source, path.destination].map {
+                nodeNames[order[$0.index]].quotedExcerpt
+            }
             warnings.append(GraphFileError("\(cause): no value gets from \(ends[0]) to \(ends[1])"))
         }
         return graph
@@ -163,17 +166,17 @@ struct GraphBuilder {
 
     /// The nodes by number if all names are one prefix and a number, otherwise as they appeared.
     private var nodeOrder: [Int] {
-        let digitCount = names[0].utf8.reversed().prefix(while: \.isASCIIDigit).count
-        let prefix = Array(names[0].utf8.dropLast(digitCount))
+        let digitCount = nodeNames[0].utf8.reversed().prefix(while: \.isASCIIDigit).count
+        let prefix = Array(nodeNames[0].utf8.dropLast(digitCount))
         var numbers: [Int] = []
-        for name in names {
+        for name in nodeNames {
             let digits = name.utf8.dropFirst(prefix.count)
             guard name.utf8.starts(with: prefix), (1...18).contains(digits.count),
                 digits.allSatisfy(\.isASCIIDigit)
-            else { return Array(names.indices) }
+            else { return Array(nodeNames.indices) }
             numbers.append(digits.reduce(0) { 10 * $0 + Int($1 - 0x30) })
         }
-        return names.indices.sorted { numbers[$0] < numbers[$1] }
+        return nodeNames.indices.sorted { numbers[$0] < numbers[$1] }
     }
 
     private static func ranks(in order: [Int]) -> [Int] {

@@ -6,15 +6,15 @@ extension GraphFileError {
     static func unlistedNodes(_ names: [String], line: Int) -> GraphFileError {
         let problem =
             names.count == 1
-            ? "a link names \(names[0].excerpt), which is not among the nodes: it is added"
+            ? "a link names \(names[0].quotedExcerpt), which is not among the nodes: it is added"
             : "links name \(names.count.grouped) nodes that are not listed, such as "
-                + "\(names[0].excerpt): they are added"
+                + "\(names[0].quotedExcerpt): they are added"
         return GraphFileError(problem, line: line)
     }
 
     /// Returns the warning about frames around nodes, which are left out.
     static func unlinkedGroups(_ count: Int, line: Int) -> GraphFileError {
-        let groups = count.grouped("group has", plural: "groups have")
+        let groups = count.groupedWithNoun("group has", plural: "groups have")
         return GraphFileError("\(groups) no links: only the members are nodes", line: line)
     }
 

@@ -28,7 +28,7 @@ package enum GraphFormat: String, CaseIterable, Sendable {
         let words = tokens.map { $0.keyword ?? "" }
         let hasBrace = tokens.contains { $0.kind == .symbol("{") }
         if head.utf8.first?.ascii == "{" || Self.beginsWithArray(head) {
-            self = RowFileParser.isLiteral(Array(bytes[start...])) ? .edgeList : .json
+            self = RowFileParser.isNonJSONLiteral(Array(bytes[start...])) ? .edgeList : .json
         } else if tokens.dropFirst().first?.kind == .symbol("=") {
             // An assignment, such as 'graph = {0: [1]}'.
             self = .edgeList
@@ -64,44 +64,54 @@ package enum GraphFormat: String, CaseIterable, Sendable {
         if ["graph", "flowchart"].contains(first) && isFlowchart
             && words.dropFirst(2).first?.hasPrefix("{") != true
         {
-            return refusal("Mermaid", advice: "keep only the links, one per line, as in 'a -> b'")
+            return unsupportedFormatError(
+                "Mermaid", advice: "keep only the links, one per line, as in 'a -> b'")
         }
         if first == "%%matrixmarket" {
-            return refusal(
+            return unsupportedFormatError(
                 "Matrix Market",
                 advice: "delete the lines with '%' and the line with the sizes, which leaves an "
                     + "edge list if the matrix is in coordinate format")
         }
         let lines = head.split(whereSeparator: \.isNewline)
         if lines.contains(where: { $0.hasPrefix("*vertices") }) {
-            return refusal("Pajek", reader: "read_pajek")
+            return unsupportedFormatError("Pajek", networkxReader: "read_pajek")
         }
         if lines.contains(where: { line in
             ["p edge ", "p sp ", "p col "].contains { line.hasPrefix($0) }
         }) {
-            return refusal("DIMACS", advice: "convert it with: awk '/^[ae] / {print $2, $3}' FILE")
+            return unsupportedFormatError(
+                "DIMACS", advice: "convert it with: awk '/^[ae] / {print $2, $3}' FILE")
         }
-        if first.hasPrefix(">>graph6") { return refusal("graph6", reader: "read_graph6") }
-        if first.hasPrefix(">>sparse6") { return refusal("sparse6", reader: "read_sparse6") }
-        if first == "leda.graph" { return refusal("LEDA", reader: "read_leda") }
+        if first.hasPrefix(">>graph6") {
+            return unsupportedFormatError("graph6", networkxReader: "read_graph6")
+        }
+        if first.hasPrefix(">>sparse6") {
+            return unsupportedFormatError("sparse6", networkxReader: "read_sparse6")
+        }
+        if first == "leda.graph" {
+            return unsupportedFormatError("LEDA", networkxReader: "read_leda")
+        }
         let gephi = "open it in Gephi, and export the edge table as CSV"
-        if first.hasPrefix("nodedef>") { return refusal("GDF", advice: gephi) }
+        if first.hasPrefix("nodedef>") { return unsupportedFormatError("GDF", advice: gephi) }
         if first == "dl" && head.prefix(12).contains("=") {
-            return refusal("UCINET DL", advice: gephi)
+            return unsupportedFormatError("UCINET DL", advice: gephi)
         }
         return nil
     }
 
     /// Returns the refusal of a format that a function of networkx reads.
-    static func refusal(_ format: String, reader: String) -> GraphFileError {
-        refusal(
+    static func unsupportedFormatError(_ format: String, networkxReader reader: String)
+        -> GraphFileError
+    {
+        unsupportedFormatError(
             format,
             advice: "convert it with: python3 -c \"import json, sys, networkx as nx; "
                 + "print(json.dumps(nx.node_link_data(nx.\(reader)(sys.argv[1]))))\" "
                 + "FILE > graph.json")
     }
 
-    static func refusal(_ format: String, advice: String) -> GraphFileError {
+    static func unsupportedFormatError(_ format: String, advice: String) -> GraphFileError {
         GraphFileError(
             "it is \(format), which is not read; \(advice)")
     }

@@ -79,8 +79,8 @@ enum InlineGraph {
         let entries = text.pieces(between: "/")
         let given = Int(digits: text)
         let count = given ?? entries.count
-        guard !text.isEmpty, (1...NodeRangeText.highestNode + 1).contains(count) else {
-            throw ValidationError("a graph has 1 to \(NodeRangeText.highestNode + 1) nodes")
+        guard !text.isEmpty, (1...NodeRangeText.maxNodeIndex + 1).contains(count) else {
+            throw ValidationError("a graph has 1 to \(NodeRangeText.maxNodeIndex + 1) nodes")
         }
         var graph = TopologyGraph(neighbors: Array(repeating: [], count: count))
         for entry in given == nil ? entries : [] {

@@ -59,6 +59,6 @@ extension LinkLatencies {
 
     private static func latency(_ text: Substring) -> TimeSpan? {
         Int(digits: text).map { TimeSpan.microseconds(Int64($0)) }
-            .flatMap { $0 <= LinkLatencyReader.longest ? $0 : nil }
+            .flatMap { $0 <= LinkLatencyReader.maximumLatency ? $0 : nil }
     }
 }

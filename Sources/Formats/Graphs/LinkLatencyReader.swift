@@ -8,7 +8,7 @@ struct LinkLatencyReader {
     /// The value of `--link-latency` that means the nodes' locations.
     static let distance = "distance"
     /// No link is slower, so a larger number is in another unit, or no latency at all.
-    static let longest = TimeSpan.seconds(1_000)
+    static let maximumLatency = TimeSpan.seconds(1_000)
     /// The metres in each unit of length.
     private static let metres: [String: Double] = [
         "km": 1_000, "kilometers": 1_000, "kilometres": 1_000, "meters": 1, "metres": 1,
@@ -67,11 +67,12 @@ struct LinkLatencyReader {
     private func missing(_ name: String) -> ValidationError {
         let lack =
             name == Self.distance
-            ? "no longitudes and latitudes" : "no column or attribute \(name.excerpt) with numbers"
+            ? "no longitudes and latitudes"
+            : "no column or attribute \(name.quotedExcerpt) with numbers"
         let advice =
             choices.isEmpty
             ? "add a column with milliseconds, as in 'a b 20', and give '--link-latency 3'"
-            : "'--link-latency' can be \(choices.map(\.excerpt).listed(atMost: 8, separator: ", "))"
+            : "'--link-latency' can be \(choices.map(\.quotedExcerpt).listed(atMost: 8, separator: ", "))"
         return ValidationError("\(file) has \(lack): \(advice).")
     }
 
@@ -84,20 +85,21 @@ struct LinkLatencyReader {
         let values = attribute.values.filter { $0.source != $0.target }
         let numbers = values.map { Self.number($0.text[...], scale: scale) }
         var notation = LatencyNotation(hasSemicolons: metadata.hasSemicolons)
-        for case let number? in numbers { notation.note(number) }
+        for case let number? in numbers { notation.observe(number) }
         var lists = [[(target: NodeID, rank: Int, latency: TimeSpan)]](
             repeating: [], count: graph.nodeCount)
         for (value, number) in zip(values, numbers) {
             guard let latency = number.flatMap(notation.latency) else {
-                let ends = [value.source, value.target].map { overlay.nodeNames[$0].excerpt }
+                let ends = [value.source, value.target].map { overlay.nodeNames[$0].quotedExcerpt }
                 let problem =
                     number == nil
-                    ? "but a latency is a single number from 0 to \(Self.longest.spaced), such as "
+                    ? "but a latency is a single number from 0 to \(Self.maximumLatency.spaced), such as "
                         + "12.5 for milliseconds, or 80us"
-                    : "which \(LatencyNumber.doubt(about: value.text[...]))"
+                    : "which \(LatencyNumber.ambiguityMessage(for: value.text[...]))"
                 throw ValidationError(
                     "\(file): the link from \(ends[0]) to \(ends[1]) has "
-                        + "\(value.text.excerpt) in \(attribute.name.excerpt), \(problem).")
+                        + "\(value.text.quotedExcerpt) in \(attribute.name.quotedExcerpt), \(problem)."
+                )
             }
             lists[value.source.index].append((value.target, 0, latency))
             lists[value.target.index].append((value.source, 1, latency))
@@ -118,7 +120,7 @@ struct LinkLatencyReader {
             let unit = text.suffix(text.reversed().prefix(while: \.isLetter).count)
             guard let count = Double(String(text.dropLast(unit.count)).trimmed),
                 let scale = unit.isEmpty ? scale : microseconds(per: unit),
-                (0...Double(longest.microseconds)).contains(count * scale)
+                (0...Double(maximumLatency.microseconds)).contains(count * scale)
             else { throw ValidationError("it is no latency") }
             return .microseconds(Int64((count * scale).rounded()))
         }
@@ -140,9 +142,10 @@ struct LinkLatencyReader {
         if let length = metres[unit.lowercased()] {
             return length / EarthPoint.metresPerMicrosecond
         }
-        guard let time = OptionText.Unit(name: unit), time.length <= OptionText.Unit.seconds.length
+        guard let time = OptionText.Unit(name: unit),
+            time.nanosecondCount <= OptionText.Unit.seconds.nanosecondCount
         else { return nil }
-        return Double(time.length) / 1_000
+        return Double(time.nanosecondCount) / 1_000
     }
 
     /// Splits a heading at signs and at the humps of camel case, into lower case.
@@ -192,15 +195,15 @@ struct LinkLatencyReader {
         guard let latencies = network.linkLatencies else {
             guard network.latencyMap == nil, let name = likelyLatency?.name else { return [] }
             return [
-                "\(file): the numbers in the column \(name.excerpt) are ignored, and every link takes "
-                    + "\(network.latency.mean.spaced); '--link-latency \(name.shellWord)' uses them "
+                "\(file): the numbers in the column \(name.quotedExcerpt) are ignored, and every link takes "
+                    + "\(network.latency.mean.spaced); '--link-latency \(name.shellQuoted)' uses them "
                     + "as latencies"
             ]
         }
         guard latencies.file == file else { return [] }
         guard case .arcs(let arcs) = latencies.basis else {
             let count = metadata.locations.count { $0 == nil }
-            let subject = count.grouped("node has", plural: "nodes have")
+            let subject = count.groupedWithNoun("node has", plural: "nodes have")
             return count == 0
                 ? [] : ["\(file): \(subject) no location; each is placed amid its neighbours"]
         }
@@ -210,7 +213,7 @@ struct LinkLatencyReader {
     private func remarks(
         onColumn latencies: LinkLatencies, arcs: [[LinkLatencies.Arc]], in network: NetworkModel
     ) -> [String] {
-        let (name, words) = (latencies.name.excerpt, Self.words(in: latencies.name))
+        let (name, words) = (latencies.name.quotedExcerpt, Self.words(in: latencies.name))
         var remarks: [String] = []
         let lacking = TopologyGraph(
             neighbors: zip(graph.neighbors, arcs).enumerated().map { node, lists in
@@ -220,7 +223,7 @@ struct LinkLatencyReader {
         ).linkCount
         if lacking > 0 {
             remarks.append(
-                "\(lacking.grouped("link has", plural: "links have")) no \(name); each takes the "
+                "\(lacking.groupedWithNoun("link has", plural: "links have")) no \(name); each takes the "
                     + "fastest path over the others, or else \(network.latency.mean.spaced)")
         }
         if !latencies.isRoundTrip, words.contains(where: ["rtt", "ping", "round"].contains) {

@@ -53,7 +53,7 @@ struct NodeAttributes {
 
     /// Sets the best position that the attributes give, and returns true if there is one.
     @discardableResult
-    func place(_ node: Int, in builder: inout GraphBuilder) -> Bool {
+    func applyPosition(_ node: Int, in builder: inout GraphBuilder) -> Bool {
         if let longitude, let latitude {
             builder.setLocation(longitude: longitude, latitude: latitude, of: node)
             return true

@@ -78,7 +78,9 @@ package struct GraphFileError: Error, Equatable, CustomStringConvertible {
 
 extension String {
     /// The start of the text in quotes, for a message.
-    var excerpt: String { "'\(String(unicodeScalars.prefix(80)).shortened(to: 40).visible)'" }
+    var quotedExcerpt: String {
+        "'\(String(unicodeScalars.prefix(80)).shortened(to: 40).terminalEscaped)'"
+    }
 
     /// The text without white space at its ends, and with one space for each run inside.
     var withSingleSpaces: String {

@@ -18,7 +18,7 @@ extension TopologyGraph {
                     "label=" + Self.quoted(label.replacingBytes(of: "&", with: "&amp;")))
             }
             if !points.isEmpty, let point = points[node] {
-                attributes.append("pos=\"\(point.x.plain),\(point.y.plain)\"")
+                attributes.append("pos=\"\(point.x.compactText),\(point.y.compactText)\"")
             }
             let list = attributes.isEmpty ? "" : " [\(attributes.joined(separator: ", "))]"
             text += "  \(ids[node])\(list);\n"

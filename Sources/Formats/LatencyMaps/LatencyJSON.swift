@@ -13,7 +13,7 @@ enum LatencyJSON {
     /// Returns the lines for `text`; nil if it does not begin like JSON.
     ///
     /// Throws if it cannot be read, or has no latencies.
-    static func lines(in text: String) throws -> [String]? {
+    static func csvLines(from text: String) throws -> [String]? {
         let first = text.unicodeScalars.first { !$0.properties.isWhitespace }
         guard first == "{" || first == "[" else { return nil }
         let rows = rows(in: try JSONValue(parsing: Array(text.utf8)[...]))

@@ -7,7 +7,7 @@ struct LatencyMapLine {
     static let dialect = TableDialect(
         separators: [";", "\t", "|", ","], hasSeparatorPerRow: true, comments: .anywhere,
         expectsStrayQuotes: true,
-        inlineQuotes: { text in
+        inlineQuoteTransform: { text in
             text[...].split(atScalars: { $0 == "\"" }).map { part in
                 let words = part.split(atScalars: isBetweenWords)
                 return words.contains(where: NodeRangeText.looksLikeNodes)
@@ -46,12 +46,13 @@ struct LatencyMapLine {
     }
 
     /// The cells of the line up to the last one that is not empty.
-    var filledCells: [Substring] { Array(cells.prefix(cells.filledCount)) }
+    var filledCells: [Substring] { Array(cells.prefix(cells.countToLastFilledCell)) }
 
     /// Returns the original spelling of the cell that became `word`, in line `number` of `text`.
-    static func spelling(of word: Substring, inLine number: Int, of text: [UInt8]) -> String {
+    static func originalSpelling(of word: Substring, inLine number: Int, of text: [UInt8]) -> String
+    {
         var verbatim = dialect
-        verbatim.inlineQuotes = { $0 }
+        verbatim.inlineQuoteTransform = { $0 }
         let row = TableReader(text, dialect: verbatim).rows(separatedBy: nil).first {
             $0.line == number
         }
@@ -65,7 +66,10 @@ struct LatencyMapLine {
         guard cell.utf8.contains(UInt8(ascii: ",")) else { return words }
         return words.flatMap { word in
             hasDecimalComma && word.first?.isNumber ?? false
-                ? [String(word).replacingBytes(of: ",", with: String(LatencyNumber.comma))[...]]
+                ? [
+                    String(word).replacingBytes(of: ",", with: String(LatencyNumber.commaStandIn))[
+                        ...]
+                ]
                 : word.split(atScalars: { $0 == "," })
         }
     }
@@ -96,7 +100,9 @@ struct LatencyMapLine {
         return zip(parts, parts.dropFirst()).reduce(into: first) { word, pair in
             if pair.1.first?.isNumber ?? false {
                 let gap = cell.unicodeScalars[pair.0.endIndex..<pair.1.startIndex]
-                word += gap.map { $0 == "," ? LatencyNumber.comma : LatencyNumber.space }
+                word += gap.map {
+                    $0 == "," ? LatencyNumber.commaStandIn : LatencyNumber.spaceStandIn
+                }
             }
             word += pair.1
         }

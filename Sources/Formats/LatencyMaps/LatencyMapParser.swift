@@ -53,7 +53,7 @@ struct LatencyMapParser {
     private let hasLineNumbers: Bool
 
     private init(_ source: String) throws {
-        let converted = try LatencyJSON.lines(in: source)?.joined(separator: "\n")
+        let converted = try LatencyJSON.csvLines(from: source)?.joined(separator: "\n")
         text = Array((converted ?? source).utf8).withPlainLineBreaks
         hasLineNumbers = converted == nil
         let hasSemicolons = text.split(separator: 0x0A).contains { line in
@@ -63,11 +63,14 @@ struct LatencyMapParser {
     }
 
     /// Reads the latency map in the file at `path`.
-    static func map(inFileAt path: String) throws -> LatencyMap {
+    static func readMap(fromFileAt path: String) throws -> LatencyMap {
         guard !path.isEmpty else { throw ValidationError("it must be the path of a file") }
-        if let file = InlineFile(word: path) { return try map(in: file.contents, file: file.name) }
+        if let file = InlineFile(word: path) {
+            return try parseMap(from: file.contents, fileName: file.name)
+        }
         do {
-            return try map(in: TextFile(path: FileScope.current.path(of: path)).text, file: path)
+            return try parseMap(
+                from: TextFile(path: FileScope.current.path(of: path)).text, fileName: path)
         } catch let failure as SystemFailure {
             throw ValidationError("\(path): \(failure)")
         }
@@ -75,7 +78,7 @@ struct LatencyMapParser {
 
     /// Parses `text`, the contents of `file`. The map has no nodes if the groups share the
     /// cluster's nodes evenly.
-    static func map(in text: String, file: String) throws -> LatencyMap {
+    static func parseMap(from text: String, fileName file: String) throws -> LatencyMap {
         do {
             var parser = try LatencyMapParser(text)
             try parser.readLines()
@@ -93,7 +96,7 @@ struct LatencyMapParser {
         while let row = reader.next() {
             let line = try self.line(of: row)
             if isEmpty, UnlabeledMatrix.canBegin(with: line),
-                let matrix = UnlabeledMatrix.named(
+                let matrix = UnlabeledMatrix.addingLabels(
                     try [line] + reader.rows(separatedBy: nil).map(self.line(of:)))
             {
                 for line in matrix { try read(line) }
@@ -134,7 +137,7 @@ struct LatencyMapParser {
             let name = words[..<firstNode].joined(separator: "-")
             guard firstNode == 1 || text.cells.first.map({ $0 == name }) ?? false,
                 words[firstNode...].allSatisfy(NodeRangeText.looksLikeNodes)
-            else { throw LatencyMapError.unknown(line: line) }
+            else { throw LatencyMapError.unrecognizedLine(line: line) }
             let group = try index(ofGroup: Substring(name), line: line)
             for word in words[firstNode...] { try assign(word, to: group, line: line) }
         } else if table.isEmpty,
@@ -144,8 +147,8 @@ struct LatencyMapParser {
         } else {
             guard means.isEmpty else {
                 let cells = text.filledCells
-                guard text.separator != nil, cells.count == 3, cells[1].isName else {
-                    throw LatencyMapError.unknown(line: line)
+                guard text.separator != nil, cells.count == 3, cells[1].isNameCell else {
+                    throw LatencyMapError.unrecognizedLine(line: line)
                 }
                 return try readLatency(
                     Direction(from: cells[0], to: cells[1]), cells[2], line: line)
@@ -181,7 +184,7 @@ struct LatencyMapParser {
     private mutating func assign(_ word: Substring, to group: Int, line: Int) throws {
         let nodes: ClosedRange<Int>
         do {
-            nodes = try NodeRangeText(word).nodes
+            nodes = try NodeRangeText(word).nodeIndices
         } catch {
             throw LatencyMapError("\(error)", line: line)
         }
@@ -217,8 +220,8 @@ struct LatencyMapParser {
             throw LatencyMapError(
                 "'\(spelling(of: word, line: line))' is not a latency: \(error)", line: line)
         }
-        notation.note(number)
-        if number.ifThousands != nil { ambiguous.append((direction, word, number)) }
+        notation.observe(number)
+        if number.latencyIfThousands != nil { ambiguous.append((direction, word, number)) }
         if let other = means[direction] {
             throw LatencyMapError(
                 "the latency from '\(direction.from)' to '\(direction.to)' is already in line "
@@ -233,7 +236,7 @@ struct LatencyMapParser {
             let line = means[direction]?.line ?? 0
             guard let mean = notation.latency(of: number) else {
                 throw LatencyMapError(
-                    "'\(spelling(of: word, line: line))' \(LatencyNumber.doubt(about: word))",
+                    "'\(spelling(of: word, line: line))' \(LatencyNumber.ambiguityMessage(for: word))",
                     line: line)
             }
             means[direction] = Entry(content: Int(mean.microseconds / 1_000), line: line)
@@ -241,7 +244,7 @@ struct LatencyMapParser {
     }
 
     private func spelling(of word: Substring, line: Int) -> String {
-        LatencyMapLine.spelling(of: word, inLine: line, of: text)
+        LatencyMapLine.originalSpelling(of: word, inLine: line, of: text)
     }
 
     // MARK: Result
@@ -257,7 +260,7 @@ struct LatencyMapParser {
         }
         for direction in directions {
             for name in [direction.from, direction.to] where indices[name] == nil {
-                let suggestion = String(name).suggestion(among: groups.map { String($0) })
+                let suggestion = String(name).didYouMeanSuffix(among: groups.map { String($0) })
                 throw LatencyMapError(
                     "there is no group '\(name)': add it with a line such as '\(name) n0-n8'\(suggestion)",
                     line: means[direction]?.line ?? 0)
@@ -279,7 +282,8 @@ struct LatencyMapParser {
         var map = LatencyMap(
             name: file, groups: groups.map(String.init), groupOfNode: groupIndices, means: means)
         map.warning = gaps.first.map { gap in
-            let others = gaps.count > 1 ? ", nor for \((gaps.count - 1).grouped("other pair"))" : ""
+            let others =
+                gaps.count > 1 ? ", nor for \((gaps.count - 1).groupedWithNoun("other pair"))" : ""
             return "\(file): there is no latency between '\(gap.from)' and '\(gap.to)'\(others); "
                 + "such messages take the fastest path through other groups"
         }
@@ -342,7 +346,7 @@ struct LatencyMapError: Error {
     }
 
     /// Returns the error about a line that has none of the known forms.
-    static func unknown(line: Int) -> LatencyMapError {
+    static func unrecognizedLine(line: Int) -> LatencyMapError {
         LatencyMapError(
             "a line must be a group with its nodes, such as 'eu n0-n8', or a latency in "
                 + "milliseconds, such as 'eu us 80'", line: line)

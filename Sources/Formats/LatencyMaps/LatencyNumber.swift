@@ -7,23 +7,23 @@ import Engine
 /// the number is an error, because a guess could be wrong by a factor of a thousand.
 struct LatencyNumber {
     /// Stand-ins for a comma and a space within a number, at which a line must not be split.
-    static let (comma, space): (Character, Character) = ("\u{E000}", "\u{E001}")
+    static let (commaStandIn, spaceStandIn): (Character, Character) = ("\u{E000}", "\u{E001}")
 
     /// The latency. An ambiguous mark is read as a decimal mark.
     let latency: TimeSpan
     /// The latency if the mark separates thousands; nil if the number is unambiguous.
-    private(set) var ifThousands: TimeSpan?
+    private(set) var latencyIfThousands: TimeSpan?
     /// The decimal mark, a point or a comma; nil for a whole number.
-    private(set) var mark: Character?
+    private(set) var decimalMark: Character?
 
     /// The latency in whole milliseconds.
     var milliseconds: Int { Int(latency.microseconds / 1_000) }
 
     /// Creates the readings of `number`. `parse` converts a number with a decimal point.
     init(_ number: CellNumber, parse: (String) throws -> TimeSpan) rethrows {
-        latency = try parse(number.plain)
-        mark = number.mark
-        if let text = number.ifThousands { ifThousands = try? parse(text) }
+        latency = try parse(number.normalizedText)
+        decimalMark = number.decimalMark
+        if let text = number.textIfMarkIsThousands { latencyIfThousands = try? parse(text) }
     }
 
     /// Parses a word of a latency map, and rounds it to milliseconds. Throws a `ValidationError`
@@ -39,7 +39,7 @@ struct LatencyNumber {
         }
         // No link takes minutes, so '45m' is a mistake.
         if let unit = OptionText.Unit(name: number.suffix),
-            unit.length > OptionText.Unit.seconds.length
+            unit.nanosecondCount > OptionText.Unit.seconds.nanosecondCount
         {
             throw ValidationError("its unit must be ms, s or us")
         }
@@ -50,11 +50,11 @@ struct LatencyNumber {
 
     /// Returns `word` with its commas and spaces.
     static func withoutStandIns(_ word: Substring) -> String {
-        String(word.map { $0 == comma ? "," : $0 == space ? " " : $0 })
+        String(word.map { $0 == commaStandIn ? "," : $0 == spaceStandIn ? " " : $0 })
     }
 
     /// Returns the two readings of an ambiguous `word`, and how to avoid them.
-    static func doubt(about word: Substring) -> String {
+    static func ambiguityMessage(for word: Substring) -> String {
         let digits = word.filter(\.isNumber)
         return "may be \(digits) or \(digits.dropLast(3)).\(digits.suffix(3)): write it without a "
             + "thousands separator, or with fewer decimals"
@@ -74,11 +74,11 @@ struct LatencyNotation {
 
     init(hasSemicolons: Bool) { self.hasSemicolons = hasSemicolons }
 
-    mutating func note(_ number: LatencyNumber) {
-        if number.ifThousands != nil {
+    mutating func observe(_ number: LatencyNumber) {
+        if number.latencyIfThousands != nil {
             ambiguousCount += 1
             if isPlausibleOnlyAsDecimal(number) { hasThreeDecimals = true }
-        } else if let mark = number.mark {
+        } else if let mark = number.decimalMark {
             marks.insert(mark)
         } else if number.latency > .zero {
             hasWholeNumbers = true
@@ -87,23 +87,26 @@ struct LatencyNotation {
 
     /// Returns the latency of a number; nil if it is ambiguous, and the file does not resolve it.
     func latency(of number: LatencyNumber) -> TimeSpan? {
-        if number.ifThousands == nil || isPlausibleOnlyAsDecimal(number) { return number.latency }
+        if number.latencyIfThousands == nil || isPlausibleOnlyAsDecimal(number) {
+            return number.latency
+        }
         if let mark = marks.first, marks.count == 1 {
-            if mark == number.mark { return number.latency }
+            if mark == number.decimalMark { return number.latency }
             // Without semicolons, a decimal comma is unusual, and proves nothing about points.
-            return hasSemicolons || mark == "." ? number.ifThousands : nil
+            return hasSemicolons || mark == "." ? number.latencyIfThousands : nil
         }
         // A column that is formatted with three decimals has no whole numbers.
         let isDecimal =
             hasSemicolons
             ? marks.isEmpty && (hasThreeDecimals || !hasWholeNumbers && ambiguousCount > 1)
-            : number.mark == "."
+            : number.decimalMark == "."
         return isDecimal ? number.latency : nil
     }
 
     /// True for a number such as `80.125`: nobody gives a latency of 80 s to the millisecond.
     private func isPlausibleOnlyAsDecimal(_ number: LatencyNumber) -> Bool {
-        guard let large = number.ifThousands, hasSemicolons || number.mark == "." else {
+        guard let large = number.latencyIfThousands, hasSemicolons || number.decimalMark == "."
+        else {
             return false
         }
         return large >= .seconds(10) && !large.microseconds.isMultiple(of: 100_000)

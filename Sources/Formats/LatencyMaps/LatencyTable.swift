@@ -27,7 +27,7 @@ struct LatencyTable {
         let rows = Self.withPairsFirst(LatencyTableRow.rows(in: lines))
         // If there is no latency at all, the second row still shows the table's shape.
         guard let start = rows.firstIndex(where: \.hasLatency) ?? rows.indices.dropFirst().first
-        else { throw LatencyMapError.unknown(line: lines[0].number) }
+        else { throw LatencyMapError.unrecognizedLine(line: lines[0].number) }
         let heads = rows[..<start].enumerated()
             .filter { $0 == 0 || !$1.hasOnlyUnits && !$1.isWithoutLatencies }.map(\.element)
         let names = rows[start].leadingNames
@@ -54,7 +54,7 @@ struct LatencyTable {
             let header = rows[..<start].lastIndex(where: { linkColumns($0) != nil }),
             let (source, target) = linkColumns(rows[header]), (source, target) != (0, 1),
             rows[start...].allSatisfy({ $0.cells.count > max(source, target) }),
-            rows[start].cells[source].isName, rows[start].cells[target].isName
+            rows[start].cells[source].isNameCell, rows[start].cells[target].isNameCell
         else { return rows }
         return rows[header...].map { row in
             guard row.cells.count > max(source, target) else { return row }
@@ -72,11 +72,13 @@ struct LatencyTable {
         let names = Set(rows[start...].flatMap(\.leadingNames).map { $0.lowercased() })
         return rows[..<start].indices.first { index in
             let cells = rows[index].cells
-            guard cells.filledCount > 2, cells[0].isName, cells[1].isName, !cells[2].isEmptyCell,
+            guard cells.countToLastFilledCell > 2, cells[0].isNameCell, cells[1].isNameCell,
+                !cells[2].isEmptyCell,
                 !names.contains(cells[2].lowercased())
             else { return false }
             return cells[..<2].contains { names.contains($0.lowercased()) }
-                || index > 0 && cells.filledCount == 3 && cells[2].contains(where: \.isNumber)
+                || index > 0 && cells.countToLastFilledCell == 3
+                    && cells[2].contains(where: \.isNumber)
         }
     }
 
@@ -85,9 +87,9 @@ struct LatencyTable {
         in rows: ArraySlice<LatencyTableRow>, below heads: [LatencyTableRow]
     ) throws {
         guard let first = rows.first(where: \.hasLatency) ?? rows.first else { return }
-        let numbers = first.cells.indices.filter { first.cells[$0].isLatency }
+        let numbers = first.cells.indices.filter { first.cells[$0].isLatencyCell }
         let units = numbers.map { column in
-            heads.lazy.compactMap { $0.cells.dropFirst(column).first?.unit }.first
+            heads.lazy.compactMap { $0.cells.dropFirst(column).first?.latencyUnit }.first
         }
         let named = zip(numbers, units).filter { $1 != nil }
         guard let (column, unit) = numbers.count == 1 ? (numbers[0], units[0]) : named.first,
@@ -100,20 +102,24 @@ struct LatencyTable {
         let names = Set(rows.flatMap(\.leadingNames))
         // A malformed row must not pass as a title.
         if let wrong = heads.first(where: { !names.isDisjoint(with: $0.cells) }) {
-            throw LatencyMapError.unknown(line: wrong.line)
+            throw LatencyMapError.unrecognizedLine(line: wrong.line)
         }
-        let width = heads.map(\.cells.filledCount).filter { $0 > column }.max()
+        let width = heads.map(\.cells.countToLastFilledCell).filter { $0 > column }.max()
         for row in rows where row.cells.count > column && !row.cells[column].isEmptyCell {
-            guard row.leadingNames.count >= 2 else { throw LatencyMapError.unknown(line: row.line) }
+            guard row.leadingNames.count >= 2 else {
+                throw LatencyMapError.unrecognizedLine(line: row.line)
+            }
             let next = row.cells.dropFirst(column + 1).first ?? ""
             // An unquoted comma splits a number into two cells.
-            guard row.cells.filledCount <= width ?? first.cells.filledCount || !next.isLatency
+            guard
+                row.cells.countToLastFilledCell <= width ?? first.cells.countToLastFilledCell
+                    || !next.isLatencyCell
             else {
                 throw LatencyMapError(
                     "'\(row.cells[column])' and '\(next)' are two cells, one more than the table has "
                         + "columns: write one number, such as 45.5 or 1160", line: row.line)
             }
-            let latency = row.cells[column].inUnit(OptionText.Unit(ofLatency: next) ?? unit)
+            let latency = row.cells[column].appendingUnit(OptionText.Unit(ofLatency: next) ?? unit)
             entries.append(
                 Entry(from: row.cells[0], to: row.cells[1], latency: latency, line: row.line))
         }
@@ -148,29 +154,29 @@ private struct LatencyMatrix {
     init(_ rows: [LatencyTableRow], below heads: [LatencyTableRow], nameCount: Int) throws {
         // The header row has more names than a title.
         guard let head = heads.max(by: { $0.nameCount < $1.nameCount }) else {
-            throw LatencyMapError.unknown(line: rows[0].line)
+            throw LatencyMapError.unrecognizedLine(line: rows[0].line)
         }
         let others = heads.filter { $0.line != head.line && $0.nameCount > nameCount }
         let body = rows.filter { row in
             row.line > head.line && !others.contains { $0.line == row.line }
         }
         let start = Self.firstColumn(of: head, above: body, nameCount)
-        let receivers = head.cells[..<head.cells.filledCount].dropFirst(start)
-        guard !receivers.isEmpty, receivers.allSatisfy(\.isName),
+        let receivers = head.cells[..<head.cells.countToLastFilledCell].dropFirst(start)
+        guard !receivers.isEmpty, receivers.allSatisfy(\.isNameCell),
             Set(receivers).count == receivers.count
-        else { throw LatencyMapError.unknown(line: head.line) }
+        else { throw LatencyMapError.unrecognizedLine(line: head.line) }
         let names =
             [receivers] + others.map { $0.cells.dropFirst(start).prefix(receivers.count) }
         groups = Array(receivers)
         // Names also match in lowercase.
         indexByName = Dictionary(
             (names + names.map { $0.map { Substring($0.lowercased()) }[...] })
-                .flatMap { zip($0, 0...) }.filter { $0.0.isName },
+                .flatMap { zip($0, 0...) }.filter { $0.0.isNameCell },
             uniquingKeysWith: { first, _ in first })
         self.head = head
         self.nameCount = nameCount
         let unit = heads.lazy.flatMap(\.cells).filter { [indexByName] in indexByName[$0] == nil }
-            .compactMap(\.unit).first
+            .compactMap(\.latencyUnit).first
         try read(body, in: unit)
     }
 
@@ -180,8 +186,8 @@ private struct LatencyMatrix {
         of head: LatencyTableRow, above body: [LatencyTableRow], _ nameCount: Int
     ) -> Int {
         if body.contains(where: { $0.cells.prefix(nameCount).contains(head.cells[0]) }) { return 0 }
-        let width = body.filter(\.hasLatency).map(\.cells.filledCount).max() ?? 0
-        return max(0, nameCount - max(0, width - head.cells.filledCount))
+        let width = body.filter(\.hasLatency).map(\.cells.countToLastFilledCell).max() ?? 0
+        return max(0, nameCount - max(0, width - head.cells.countToLastFilledCell))
     }
 
     private mutating func read(_ body: [LatencyTableRow], in unit: OptionText.Unit?) throws {
@@ -192,7 +198,8 @@ private struct LatencyMatrix {
             for (index, cell) in zip(start..., sender.latencies) where !cell.isEmptyCell {
                 entries.append(
                     LatencyTable.Entry(
-                        from: groups[sender.index], to: groups[index], latency: cell.inUnit(unit),
+                        from: groups[sender.index], to: groups[index],
+                        latency: cell.appendingUnit(unit),
                         line: sender.line))
             }
         }
@@ -216,7 +223,7 @@ private struct LatencyMatrix {
         }
         guard let index = known.first else {
             guard row.hasLatency else { return nil }
-            guard let name = names.first, name.isName else { throw incomplete(row.line) }
+            guard let name = names.first, name.isNameCell else { throw incomplete(row.line) }
             throw LatencyMapError(
                 "'\(name)' is not one of the groups in line \(head.line): add it there, or "
                     + "delete this line", line: row.line)

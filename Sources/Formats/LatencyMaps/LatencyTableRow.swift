@@ -17,7 +17,7 @@ struct LatencyTableRow {
         // cells.
         let areAligned =
             lines.contains { $0.separator == "\t" }
-            && Set(cells.map(\.filledCount)).count > 1
+            && Set(cells.map(\.countToLastFilledCell)).count > 1
             && Set(lines.map(\.words.count)).count == 1
         if areAligned { cells = lines.map(\.words) }
         let width = cells.map(\.count).max() ?? 0
@@ -34,13 +34,13 @@ struct LatencyTableRow {
     }
 
     /// The names at the start of the row, before the first latency or empty cell.
-    var leadingNames: ArraySlice<Substring> { cells.prefix(while: \.isName) }
+    var leadingNames: ArraySlice<Substring> { cells.prefix(while: \.isNameCell) }
 
     /// The number of names.
-    var nameCount: Int { cells.count(where: \.isName) }
+    var nameCount: Int { cells.count(where: \.isNameCell) }
 
     /// True if one of the cells is a latency.
-    var hasLatency: Bool { cells.contains(where: \.isLatency) }
+    var hasLatency: Bool { cells.contains(where: \.isLatencyCell) }
 
     /// True if the row has one or two names, and only empty cells after them.
     var isWithoutLatencies: Bool {
@@ -60,7 +60,7 @@ struct LatencyTableRow {
 
 extension [Substring] {
     /// The number of cells up to the last one that is not empty.
-    var filledCount: Int { (lastIndex { !$0.isEmpty } ?? -1) + 1 }
+    var countToLastFilledCell: Int { (lastIndex { !$0.isEmpty } ?? -1) + 1 }
 }
 
 extension Substring {
@@ -70,7 +70,7 @@ extension Substring {
     }
 
     /// True for a cell with a number that is not a percentage.
-    var isLatency: Bool {
+    var isLatencyCell: Bool {
         guard utf8.last != UInt8(ascii: "%") else { return false }
         return beginsWithDigit || first?.isLetter == false && contains(where: \.isNumber)
             || isFailedNumber
@@ -85,10 +85,10 @@ extension Substring {
     }
 
     /// True for a cell with text.
-    var isName: Bool { first?.isLetter ?? false && lowercased() != "n/a" && !isFailedNumber }
+    var isNameCell: Bool { first?.isLetter ?? false && lowercased() != "n/a" && !isFailedNumber }
 
     /// The unit that the cell names, as in `Latency (ms)`, `rtt_ms` or `seconds`; nil for none.
-    var unit: OptionText.Unit? {
+    var latencyUnit: OptionText.Unit? {
         if let unit = OptionText.Unit(ofLatency: self) { return unit }
         return split { !$0.isLetter }.dropFirst().lazy.compactMap { word in
             let mark = self[index(before: word.startIndex)]
@@ -99,7 +99,7 @@ extension Substring {
     }
 
     /// Returns the latency with `unit` appended, unless it already has a unit.
-    func inUnit(_ unit: OptionText.Unit?) -> Substring {
+    func appendingUnit(_ unit: OptionText.Unit?) -> Substring {
         guard let unit, unit != .milliseconds, last?.isNumber ?? false else { return self }
         return self + unit.rawValue
     }
@@ -108,7 +108,8 @@ extension Substring {
 extension OptionText.Unit {
     /// Creates the unit that is written as `name`, up to seconds: in a table, `min` is a minimum.
     init?(ofLatency name: Substring) {
-        guard let unit = Self(name: name), unit.length <= Self.seconds.length else { return nil }
+        guard let unit = Self(name: name), unit.nanosecondCount <= Self.seconds.nanosecondCount
+        else { return nil }
         self = unit
     }
 }

@@ -6,16 +6,17 @@
 enum UnlabeledMatrix {
     /// Returns true if `line` has only numbers.
     static func canBegin(with line: LatencyMapLine) -> Bool {
-        (2...1_000).contains(line.words.count) && line.words.allSatisfy(\.isLatency)
+        (2...1_000).contains(line.words.count) && line.words.allSatisfy(\.isLatencyCell)
     }
 
     /// Returns `lines` with the row and column labels `group-1`, `group-2` …; nil if they are not
     /// such a matrix.
-    static func named(_ lines: [LatencyMapLine]) -> [LatencyMapLine]? {
+    static func addingLabels(_ lines: [LatencyMapLine]) -> [LatencyMapLine]? {
         let rows = lines.filter { !$0.words.isEmpty }
             .map { (cells: $0.filledCells, number: $0.number) }
         let isMatrix = rows.enumerated().allSatisfy { index, row in
-            row.cells.count <= rows.count && row.cells.allSatisfy { $0.isLatency || $0.isEmptyCell }
+            row.cells.count <= rows.count
+                && row.cells.allSatisfy { $0.isLatencyCell || $0.isEmptyCell }
                 && isLowest(index, in: row.cells)
         }
         // Empty cells at the end of a row may be missing.

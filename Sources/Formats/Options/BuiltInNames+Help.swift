@@ -4,7 +4,7 @@ import Text
 /// The answers of the subcommands `list` and `help`.
 extension BuiltInNames {
     /// The subcommands that print these names, as the help lists them.
-    static let commands: KeyValuePairs<String, HelpEntry> = [
+    static let subcommandEntries: KeyValuePairs<String, HelpEntry> = [
         "list": HelpEntry(
             label: "list [<kind>]", summary: "List topologies, protocols, presets or courses."),
         "help": HelpEntry(
@@ -22,18 +22,18 @@ extension BuiltInNames {
 
         let subjects = words.dropFirst(isCommand ? 1 : 0).prefix { !$0.hasPrefix("-") }
         if subjects.isEmpty { return wrapped(allLists) }
-        return subjects.map { answer(to: $0) ?? missingList(of: $0) }.joined(separator: "\n")
+        return subjects.map { helpText(for: $0) ?? missingList(of: $0) }.joined(separator: "\n")
     }
 
     /// Returns the list of the kind that `word` means, or the description of that name; nil for any
     /// other word.
-    static func answer(to word: String) -> String? {
+    static func helpText(for word: String) -> String? {
         (Kind(word: word)?.list ?? description(of: word)).map(wrapped)
     }
 
     private static func missingList(of word: String) -> String {
         let kinds = Kind.allCases.map(\.rawValue)
-        let advice = word.suggestion(among: kinds + all, or: ".")
+        let advice = word.didYouMeanSuffix(among: kinds + allNames, or: ".")
         return wrapped(
             "There is no list of '\(word)'\(advice)\n"
                 + "The lists are \(kinds.joined(separator: ", ")).")
@@ -43,17 +43,17 @@ extension BuiltInNames {
     /// For example, `gossipsub` is both a protocol and a course.
     private static func description(of name: String) -> String? {
         do {
-            if Overlay.isName(name) { _ = try Overlay.parse(name) }
+            if Overlay.isFilelessTopology(name) { _ = try Overlay.parse(name) }
         } catch {
             return "'\(name)' is not a valid topology: \(error)"
         }
 
         var parts: [String] = []
         if let summary = summary(of: name) {
-            let word = name.shellWord
+            let word = name.shellQuoted
             parts.append("\(name): \(summary)\n\n  gossip-tui \(word)\n  gossip-lab run \(word)")
         }
-        if let subject = subject(ofCourse: name) {
+        if let subject = summary(ofCourse: name) {
             parts.append("\(name): a course. \(subject)\n\n  gossip-tui lesson \(name)")
         }
         if BroadcastChallenge.named(name) != nil {
@@ -70,7 +70,9 @@ extension BuiltInNames {
         }
         if let overlay = try? Overlay.parse(name) { return overlay.summary }
 
-        let listed = Setting.protocols.first { $0.name.nameKey == name.nameKey }?.summary
+        let listed = Setting.builtInProtocols.first {
+            $0.name.normalizedName == name.normalizedName
+        }?.summary
         let summary = listed ?? Setting.rule(called: name).map { "another name for \($0.name)" }
         return summary.map { "a protocol (\($0))" }
     }

@@ -61,8 +61,9 @@ enum CommandHints {
     /// exist.
     ///
     /// `others` returns the pages of the program's other commands that take all of the options.
-    static func unknownOption(
-        in arguments: [String], among entries: [HelpEntry], others: () -> [HelpPage] = { [] }
+    static func unknownOptionError(
+        in arguments: [String], among entries: [HelpEntry],
+        otherPages others: () -> [HelpPage] = { [] }
     ) -> String? {
         var rest = arguments.prefix { $0 != "--" }
         while let word = rest.popFirst() {
@@ -70,9 +71,10 @@ enum CommandHints {
             guard option.wholeMatch(of: /--?[A-Za-z][A-Za-z0-9_.-]*/) != nil,
                 !["--help", "--version"].contains(option)
             else { continue }
-            if let entry = entries.first(where: { $0.names.contains(option) }) {
+            if let entry = entries.first(where: { $0.optionNames.contains(option) }) {
                 if entry.label.hasSuffix(">"), word == option { _ = rest.popFirst() }
-            } else if !entries.contains(where: { $0.names.contains(String(option.prefix(2))) }) {
+            } else if !entries.contains(where: { $0.optionNames.contains(String(option.prefix(2))) }
+            ) {
                 let use = MistakenOption(at: rest.startIndex - 1, in: arguments, among: entries)
                 let hint = use.advice ?? hint(for: option, in: arguments, among: entries, others)
                 return "Unknown option '\(option)'." + (hint.map { " " + $0 } ?? "")
@@ -86,9 +88,10 @@ enum CommandHints {
         _ others: () -> [HelpPage]
     ) -> String? {
         let word = String(option.drop { $0 == "-" })
-        let names = entries.filter(\.isShown).flatMap(\.names).filter { $0.hasPrefix("--") }.map {
-            String($0.dropFirst(2))
-        }
+        let names = entries.filter(\.isShown).flatMap(\.optionNames).filter { $0.hasPrefix("--") }
+            .map {
+                String($0.dropFirst(2))
+            }
         // Beside a protocol, '--retry' means one of its settings, and not another protocol.
         let hasProtocol = arguments.contains(where: BareWord.protocolNames.contains)
         let byMeaning =
@@ -96,14 +99,14 @@ enum CommandHints {
                 !(hasProtocol && $0.hasPrefix("--protocol "))
             }
             + [
-                MemberlistNames.setting(of: word).map { "--" + Setting.usualName(of: $0) },
-                BareWord.names.contains(word)
+                MemberlistNames.settingName(of: word).map { "--" + Setting.usualName(of: $0) },
+                BareWord.allNames.contains(word)
                     ? BareWord.option(for: word).map { "\($0) \(word)" } : nil,
             ].compactMap(\.self)
         let works = { (text: String) in
             let words = text.split(separator: " ").map(String.init)
             return entries.contains {
-                $0.names.contains(words[0])
+                $0.optionNames.contains(words[0])
                     && (words[0] != "--format" || $0.offers(format: words[1]))
             }
         }
@@ -126,25 +129,27 @@ enum CommandHints {
             return
                 "Space pauses the dashboard, and '--speed 0.01' starts it in extreme slow motion."
         }
-        if let owner = others().first(where: { $0.entries.contains { $0.names.contains(option) } })
-        {
+        if let owner = others().first(where: {
+            $0.entries.contains { $0.optionNames.contains(option) }
+        }) {
             return "It is an option of '\(owner.name)'."
         }
         let longer = names.filter { word.count > 2 && $0.hasPrefix(word) }
-        return (word.nearest(among: names) ?? (longer.count == 1 ? longer[0] : nil)).map {
+        return (word.closestMatch(among: names) ?? (longer.count == 1 ? longer[0] : nil)).map {
             "Did you mean '--\($0)'?"
         }
     }
 
     /// Returns the advice for a name after the wrong option; nil if there is none.
-    static func misplacedName(in arguments: [String]) -> String? {
+    static func misplacedNameAdvice(in arguments: [String]) -> String? {
         for (option, value) in zip(arguments, arguments.dropFirst())
         where ["--topology", "--protocol", "--preset"].contains(option) {
-            if MemberlistNames.isProgram(value), let advice = BareWord.advice(for: value) {
+            if MemberlistNames.isMemberlistProgram(value), let advice = BareWord.advice(for: value)
+            {
                 return "'\(value)' is not a \(option.dropFirst(2))\(advice)"
             }
             let names = value.split(separator: ",").map(String.init)
-            guard names.allSatisfy(BareWord.names.contains),
+            guard names.allSatisfy(BareWord.allNames.contains),
                 let right = names.first.flatMap(BareWord.option)
             else { continue }
             if right != option {
@@ -157,20 +162,20 @@ enum CommandHints {
 
     /// Returns the advice for a list of values after an option that takes one; nil if there is
     /// none.
-    static func misplacedList(in arguments: [String]) -> String? {
+    static func misplacedListAdvice(in arguments: [String]) -> String? {
         guard !["sweep", "advise"].contains(arguments.first) else { return nil }
         let words = arguments.flatMap { $0.split(separator: "=", maxSplits: 1).map(String.init) }
         for (option, value) in zip(words, words.dropFirst()) {
             let items = value.split(separator: ",").map(String.init)
             // In '1,000', the comma groups digits.
             guard let setting = Setting(option: option), !setting.hasCommas, items.count > 1,
-                !value.contains(/,0\d/), items.allSatisfy({ (try? setting.read($0)) != nil }),
-                items.allSatisfy(BareWord.names.contains) || (try? setting.read(value)) == nil
+                !value.contains(/,0\d/), items.allSatisfy({ (try? setting.parse($0)) != nil }),
+                items.allSatisfy(BareWord.allNames.contains) || (try? setting.parse(value)) == nil
             else { continue }
 
             let advice = "only a sweep takes a list. Try: gossip-lab sweep \(option) \(value)"
             let decimal = items.joined(separator: ".")
-            let mayBeDecimal = value.contains(/^0,\d+$/) && (try? setting.read(decimal)) != nil
+            let mayBeDecimal = value.contains(/^0,\d+$/) && (try? setting.parse(decimal)) != nil
             return mayBeDecimal ? "\(advice)\n  For one number, write \(decimal)." : advice
         }
         return nil
@@ -178,9 +183,11 @@ enum CommandHints {
 
     /// Returns the advice if the first of `words` is not among the `names` of the commands of
     /// `program`; nil if there is none.
-    static func advice(forCommand words: [String], of program: String, names: [String]) -> String? {
+    static func advice(forCommand words: [String], program: String, commandNames names: [String])
+        -> String?
+    {
         guard let word = words.first else { return nil }
-        if MemberlistNames.isProgram(word) || BuiltInNames.courses.contains(word) {
+        if MemberlistNames.isMemberlistProgram(word) || BuiltInNames.courseNames.contains(word) {
             return BareWord.advice(for: word)
         }
         if ["new", "init", "template"].contains(word) {
@@ -191,13 +198,13 @@ enum CommandHints {
                 + "for a test"
         }
         guard let command = meanings(of: word, in: commands).first else {
-            return word.nearest(among: names).map { "; did you mean '\($0)'?" }
+            return word.closestMatch(among: names).map { "; did you mean '\($0)'?" }
         }
         return ". Try: " + line(command, with: Array(words.dropFirst()), in: program)
     }
 
     /// Returns the advice for a line such as `grid vs heap`; nil for any other.
-    static func advice(forRivals words: [String], of program: String) -> String? {
+    static func advice(forVersusLine words: [String], program: String) -> String? {
         let rivals = words.dropFirst(["run", "race"].contains(words.first) ? 1 : 0)
         let names = rivals.prefix { !$0.hasPrefix("-") }
         guard let word = names.dropFirst().dropLast().first(where: isVersus),

@@ -20,14 +20,15 @@ extension GivenSettings {
     /// The argument parser takes milliseconds for each call, and a tenth of a second without
     /// optimization, so it reads only the other forms, and words the errors.
     init?(plainArguments arguments: [String]) {
-        guard let settings = GivenSetting.all(in: arguments) else { return nil }
+        guard let settings = GivenSetting.parseAll(in: arguments) else { return nil }
         self.init(settings)
     }
 
     /// The arguments that give these settings, with their values as they were typed.
     package var arguments: [String] {
-        var arguments = Setting.options.compactMap { values[$0.name] }.flatMap(\.arguments)
-        arguments += SettingValue.texts(faults).arguments(of: Setting.fault.name)
+        var arguments = Setting.allOptions.compactMap { settingsByName[$0.name] }.flatMap(
+            \.arguments)
+        arguments += SettingValue.texts(faultTexts).arguments(of: Setting.fault.name)
         arguments += SettingValue.texts(assignments).arguments(of: Setting.assignments.name)
         return arguments
     }
@@ -55,14 +56,14 @@ extension GivenSetting {
 
     /// Returns the settings in valid options of the form `--rate 5`, in order; nil for anything
     /// else.
-    static func all(in arguments: [String]) -> [GivenSetting]? {
+    static func parseAll(in arguments: [String]) -> [GivenSetting]? {
         var settings: [GivenSetting] = []
         var rest = arguments[...]
         while let option = rest.popFirst() {
             let isNegated = option.hasPrefix("--no-")
             guard let setting = Setting(option: option), setting.isFlag || !isNegated,
                 let text = setting.isFlag ? (isNegated ? "off" : "on") : rest.popFirst(),
-                let given = try? setting.read(text)
+                let given = try? setting.parse(text)
             else { return nil }
             settings.append(given)
         }

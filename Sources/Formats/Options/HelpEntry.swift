@@ -4,7 +4,7 @@ import Text
 /// An option, an argument or a subcommand in the help.
 package struct HelpEntry: Sendable {
     /// All spellings, such as `--runs` and `--seeds`; empty unless it is an option.
-    var names: [String] = []
+    var optionNames: [String] = []
     /// The usual spelling with its value: `--runs <n>`.
     package private(set) var label: String
     package var summary: String
@@ -21,7 +21,7 @@ package struct HelpEntry: Sendable {
     /// Returns true if it is.
     mutating func absorb(inverse other: HelpEntry) -> Bool {
         guard other.label == "--no-\(label.dropFirst(2))" else { return false }
-        names += other.names
+        optionNames += other.optionNames
         label += ", \(other.label)"
         return true
     }
@@ -30,7 +30,7 @@ package struct HelpEntry: Sendable {
     func lines(hasDetails: Bool) -> [String] {
         let margin = "".padded(to: Self.indent)
         var lines = summary.wrapped(to: 80 - Self.indent).map { margin + $0 }
-        if label.columns + 3 > Self.indent || lines.isEmpty { lines.insert(margin, at: 0) }
+        if label.displayWidth + 3 > Self.indent || lines.isEmpty { lines.insert(margin, at: 0) }
         lines[0] = ("  " + label).padded(to: Self.indent) + lines[0].dropFirst(Self.indent)
         return lines.map(\.trimmingTrailingBlanks)
             + (hasDetails && !details.isEmpty ? details.helpLines(indent: 6) : [])
@@ -41,7 +41,7 @@ extension HelpEntry {
     init(_ setting: Setting) {
         let name = setting.name
         self.init(
-            names: ["--\(name)"] + (setting.isFlag ? ["--no-\(name)"] : []),
+            optionNames: ["--\(name)"] + (setting.isFlag ? ["--no-\(name)"] : []),
             label: setting.isFlag
                 ? "--\(name), --no-\(name)" : "--\(name) <\(setting.placeholder)>",
             summary: setting.help, details: setting.discussion,
@@ -67,7 +67,8 @@ extension HelpEntry {
             summary += " (default: \(standard))"
         }
         self.init(
-            names: names, label: (shown.joined(separator: ", ") + value).trimmed, summary: summary,
+            optionNames: names, label: (shown.joined(separator: ", ") + value).trimmed,
+            summary: summary,
             details: json.text(at: "discussion"), isShown: json.value(at: "shouldDisplay") == true)
 
         guard names.isEmpty else { return }

@@ -7,16 +7,16 @@ package struct ShortHelp: Sendable {
     /// Whole commands, which must work as they stand.
     package let examples: [String]
     /// The options that `--help` shows, without their dashes; nil for all.
-    let options: [String]?
+    let shownOptionNames: [String]?
     /// True if the command takes the options of a scenario.
     let takesScenario: Bool
     /// The summaries of shared options whose meaning differs here, by name.
-    let summaries: [String: String]
+    let summaryOverrides: [String: String]
     /// The defaults of shared options that differ here, by name.
-    let defaults: [String: String]
+    let defaultOverrides: [String: String]
 
     /// The most common options of a scenario.
-    package static let scenarioOptions = [
+    package static let commonScenarioOptions = [
         "topology", "protocol", "fanout", "batch-interval", "node-count", "latency", "rate", "loss",
         "nemesis",
     ]
@@ -26,10 +26,10 @@ package struct ShortHelp: Sendable {
         summaries: [String: String] = [:], defaults: [String: String] = [:]
     ) {
         self.examples = examples
-        self.options = options
+        self.shownOptionNames = options
         self.takesScenario = takesScenario
-        self.summaries = summaries
-        self.defaults = defaults
+        self.summaryOverrides = summaries
+        self.defaultOverrides = defaults
     }
 }
 
@@ -63,14 +63,14 @@ package struct HelpPage {
         let json = try? JSONValue(parsing: Array(command._dumpHelp().utf8)[...])
         for argument in json?.value(at: "command")?.list(at: "arguments") ?? [] {
             let entry = HelpEntry(argument: argument)
-            if entry.names.contains("--help") { continue }
-            if short.takesScenario, entry.names.first.flatMap(Setting.init(option:)) != nil {
+            if entry.optionNames.contains("--help") { continue }
+            if short.takesScenario, entry.optionNames.first.flatMap(Setting.init(option:)) != nil {
                 continue
             }
             let group = argument.text(at: "sectionTitle")
-            let title = entry.names.isEmpty ? "Arguments" : group.isEmpty ? "Options" : group
+            let title = entry.optionNames.isEmpty ? "Arguments" : group.isEmpty ? "Options" : group
             if !own.contains(where: { $0.title == title }) {
-                own.insert((title, []), at: entry.names.isEmpty ? 0 : own.count)
+                own.insert((title, []), at: entry.optionNames.isEmpty ? 0 : own.count)
             }
             guard let index = own.firstIndex(where: { $0.title == title }) else { continue }
             if let last = own[index].entries.indices.last,
@@ -93,18 +93,18 @@ package struct HelpPage {
 
     /// Everything that the command accepts.
     var entries: [HelpEntry] {
-        own.flatMap(\.entries) + (takesScenario ? Setting.options.map(HelpEntry.init) : [])
+        own.flatMap(\.entries) + (takesScenario ? Setting.allOptions.map(HelpEntry.init) : [])
     }
 
     var shortText: String {
         let entries = entries.filter(\.isShown)
-        let options = short.options?.compactMap { name in
-            entries.first { $0.names.contains("--\(name)") }
+        let options = short.shownOptionNames?.compactMap { name in
+            entries.first { $0.optionNames.contains("--\(name)") }
         }
-        let arguments = entries.filter(\.names.isEmpty)
+        let arguments = entries.filter(\.optionNames.isEmpty)
         let sections = [
             ("Arguments", arguments), subcommands,
-            ("Options", options ?? entries.filter { !$0.names.isEmpty }),
+            ("Options", options ?? entries.filter { !$0.optionNames.isEmpty }),
         ]
         let more =
             configuration.discussion.isEmpty
@@ -120,17 +120,19 @@ package struct HelpPage {
     }
 
     /// The options that this command shares with others, but with its own meaning or default.
-    package var adaptedEntries: [HelpEntry] {
+    package var overriddenEntries: [HelpEntry] {
         entries.filter { $0.isShown && adapted($0).summary != $0.summary }.map(adapted)
     }
 
     /// Returns `entry` with the command's own summary and default.
     private func adapted(_ entry: HelpEntry) -> HelpEntry {
-        guard let name = entry.names.first.map({ String($0.dropFirst(2)) }) else { return entry }
+        guard let name = entry.optionNames.first.map({ String($0.dropFirst(2)) }) else {
+            return entry
+        }
 
         var adapted = entry
-        adapted.summary = short.summaries[name] ?? entry.summary
-        if let value = short.defaults[name] {
+        adapted.summary = short.summaryOverrides[name] ?? entry.summary
+        if let value = short.defaultOverrides[name] {
             adapted.summary.replace(/\ \(default: [^)]*\)/, with: "")
             adapted.summary += " (default: \(value))"
         }
@@ -141,7 +143,10 @@ package struct HelpPage {
     package var subcommands: Section {
         let shown = configuration.subcommands.map { $0.configuration }.filter(\.shouldDisplay)
         let entries = shown.map { HelpEntry(label: $0.commandName ?? "", summary: $0.abstract) }
-        return ("Subcommands", entries.isEmpty ? [] : entries + BuiltInNames.commands.map(\.value))
+        return (
+            "Subcommands",
+            entries.isEmpty ? [] : entries + BuiltInNames.subcommandEntries.map(\.value)
+        )
     }
 
     private func text(_ sections: [Section], hasDetails: Bool) -> String {

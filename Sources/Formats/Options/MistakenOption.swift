@@ -26,7 +26,7 @@ struct MistakenOption {
 
     private var word: String { String(option.drop { $0 == "-" }) }
 
-    private func has(_ name: String) -> Bool { entries.contains { $0.names.contains(name) } }
+    private func has(_ name: String) -> Bool { entries.contains { $0.optionNames.contains(name) } }
 
     // MARK: Faults
 
@@ -41,10 +41,10 @@ struct MistakenOption {
             fault = "\(Self.cut(around: nodes ?? "n3")) at 5s for 3s"
         case "loss":
             let rule = "loss \(value ?? "0.1") *|* at 0s"
-            return "Write it as a fault: --fault \(rule.shellWord), or use '--nemesis loss'."
+            return "Write it as a fault: --fault \(rule.shellQuoted), or use '--nemesis loss'."
         default: return nil
         }
-        return "Write it as a fault: --fault \(fault.shellWord)"
+        return "Write it as a fault: --fault \(fault.shellQuoted)"
             + (nodes == nil ? ". Several nodes are written like n0-n2." : "")
     }
 
@@ -63,7 +63,7 @@ struct MistakenOption {
         let isFile = ["output", "o", "out", "save"].contains(word)
         let file = isFile ? value ?? "FILE" : nil
         let format = file?.split(separator: ".").last.map(String.init) ?? word
-        let redirection = file.map { " > \($0.shellWord)" } ?? ""
+        let redirection = file.map { " > \($0.shellQuoted)" } ?? ""
 
         if format == "csv", others.first == "race" {
             return "A sweep writes CSV, as in: gossip-lab sweep grid heap --format csv"
@@ -73,7 +73,7 @@ struct MistakenOption {
             let names = others.dropFirst().prefix { !$0.hasPrefix("-") }
             let rest = Array(others[names.endIndex...])
             var command = ["gossip-lab", "sweep"] + Array(names)
-            command += (try? BareWord.spellingOut(rest)) ?? rest
+            command += (try? BareWord.insertingOptions(rest)) ?? rest
             command += ["--format", "csv"]
             return "A sweep writes CSV. Try: \(command.shellCommand)\(redirection)"
         }
@@ -100,6 +100,6 @@ struct MistakenOption {
 extension HelpEntry {
     /// Returns true if this is the option `--format`, and takes the value `format`.
     func offers(format: String) -> Bool {
-        names.contains("--format") && summary.contains(" " + format)
+        optionNames.contains("--format") && summary.contains(" " + format)
     }
 }

@@ -17,7 +17,7 @@ extension ParsableCommand {
                 if let text = help(requestedBy: arguments) {
                     return try StandardOutput.writeLine(text)
                 }
-                if !commandNames.isEmpty, let text = BuiltInNames.list(requestedBy: arguments) {
+                if !subcommandNames.isEmpty, let text = BuiltInNames.list(requestedBy: arguments) {
                     return try StandardOutput.writeLine(text)
                 }
                 try checkCommand(arguments)
@@ -33,48 +33,52 @@ extension ParsableCommand {
 
     /// Throws an `InputFailure` if the first word was meant as a command, but is none.
     private static func checkCommand(_ arguments: [String]) throws {
-        guard !commandNames.isEmpty, let word = arguments.first else { return }
-        if let advice = CommandHints.advice(forRivals: arguments, of: program) {
+        guard !subcommandNames.isEmpty, let word = arguments.first else { return }
+        if let advice = CommandHints.advice(forVersusLine: arguments, program: programName) {
             throw InputFailure(advice)
         }
 
-        guard !commandNames.contains(word) else { return }
+        guard !subcommandNames.contains(word) else { return }
         if word.hasPrefix("-") ? Setting(option: word) != nil : BareWord.option(for: word) != nil {
-            guard needsCommand else { return }
+            guard needsSubcommand else { return }
             throw InputFailure(
-                "the subcommand is missing. Try: \(([program, "run"] + arguments).shellCommand)")
+                "the subcommand is missing. Try: \(([programName, "run"] + arguments).shellCommand)"
+            )
         }
-        let advice = CommandHints.advice(forCommand: arguments, of: program, names: commandNames)
-        guard !word.hasPrefix("-"), advice != nil || needsCommand else { return }
+        let advice = CommandHints.advice(
+            forCommand: arguments, program: programName, commandNames: subcommandNames)
+        guard !word.hasPrefix("-"), advice != nil || needsSubcommand else { return }
         throw InputFailure(
-            "there is no command '\(word)'" + (advice ?? ": '\(program) --help' lists them."))
+            "there is no command '\(word)'" + (advice ?? ": '\(programName) --help' lists them."))
     }
 
     /// Returns the text for a wrong command line.
     private static func explanation(of error: any Error, in arguments: [String]) -> String {
-        let (own, text) = (page(of: arguments.first), message(for: error))
+        let (own, text) = (helpPage(for: arguments.first), message(for: error))
         // The value of an unknown option causes other errors first. 'advise' has its own errors for
         // memberlist's names.
         let isMemberlist = { (word: String) in
             let name = word.prefix { $0 != "=" }
             return arguments.first == "advise"
-                && (MemberlistNames.setting(of: name) != nil || MemberlistNames.isOther(name)
+                && (MemberlistNames.settingName(of: name) != nil
+                    || MemberlistNames.isOtherMemberlistOption(name)
                     || name.contains("config"))
         }
-        let isMisplaced = !needsCommand && arguments.contains(where: commandNames.contains)
+        let isMisplaced = !needsSubcommand && arguments.contains(where: subcommandNames.contains)
         let unknown =
             isMisplaced
             ? nil
-            : CommandHints.unknownOption(
+            : CommandHints.unknownOptionError(
                 in: arguments.filter { !isMemberlist($0) }, among: own.entries
             ) {
-                commandNames.map(page).filter {
-                    CommandHints.unknownOption(in: arguments, among: $0.entries) == nil
+                subcommandNames.map(helpPage).filter {
+                    CommandHints.unknownOptionError(in: arguments, among: $0.entries) == nil
                 }
             }
         let misplaced =
             own.takesScenario
-            ? CommandHints.misplacedName(in: arguments) ?? CommandHints.misplacedList(in: arguments)
+            ? CommandHints.misplacedNameAdvice(in: arguments)
+                ?? CommandHints.misplacedListAdvice(in: arguments)
             : nil
         // '--format csv' means the same as the unknown '--csv'.
         let csv = arguments.firstRange(of: ["--format", "csv"]).flatMap { range in

@@ -29,7 +29,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// Creates the options that the argument parser has read.
     package init(from decoder: any Decoder) throws {
         let values = try decoder.container(keyedBy: Label.self)
-        let settings = try Setting.options.flatMap { setting -> [GivenSetting] in
+        let settings = try Setting.allOptions.flatMap { setting -> [GivenSetting] in
             let label = Label(stringValue: setting.name)
             if setting.isRepeatable {
                 return try values.decode(Option<[GivenSetting]>.self, forKey: label).wrappedValue
@@ -44,26 +44,28 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
                 where !kinds.contains(kind) {
                     kinds = kind == "none" ? [] : kinds + [kind]
                 }
-                return [try setting.read(kinds.isEmpty ? "none" : kinds.joined(separator: ","))]
+                return [try setting.parse(kinds.isEmpty ? "none" : kinds.joined(separator: ","))]
             }
             if setting.isFlag {
                 let isSet = try values.decode(Flag<Bool?>.self, forKey: label).wrappedValue
-                return try isSet.map { [try setting.read($0 ? "on" : "off")] } ?? []
+                return try isSet.map { [try setting.parse($0 ? "on" : "off")] } ?? []
             }
             let value = try values.decode(Option<GivenSetting?>.self, forKey: label).wrappedValue
             return value.map { [$0] } ?? []
         }
         guard settings.count(where: { $0.name == "dissemination" }) < 2 else {
-            throw GivenSettings.twoProtocols
+            throw GivenSettings.twoProtocolsError
         }
         given = GivenSettings(settings).markedAsTyped(true)
     }
 
     /// Adds the option for which the user has typed a bare word, `value`. Throws a
     /// `ValidationError` if it is there already, which suggests the command `race`.
-    package mutating func add(_ option: String, _ value: String, race: String = "race") throws {
+    package mutating func addBareWord(
+        _ option: String, _ value: String, raceCommand race: String = "race"
+    ) throws {
         let new = try Self.parse(reading: [option, value], isTyped: true).given
-        if let other = new.values.keys.compactMap({ given.values[$0] }).first {
+        if let other = new.settingsByName.keys.compactMap({ given.settingsByName[$0] }).first {
             let words = [other.text, value]
             let advice =
                 words.first(where: Setting.challenge.choices.contains)
@@ -114,8 +116,8 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
             return options
         } catch {
             throw ValidationError(
-                CommandHints.unknownOption(
-                    in: arguments, among: Setting.options.map(HelpEntry.init))
+                CommandHints.unknownOptionError(
+                    in: arguments, among: Setting.allOptions.map(HelpEntry.init))
                     ?? message(for: error))
         }
     }
@@ -135,11 +137,11 @@ extension Setting {
         if isRepeatable || name == "nemesis" {
             return Option<[GivenSetting]>(
                 wrappedValue: [], name: .customLong(name), parsing: .unconditionalSingleValue,
-                help: help, completion: completion, transform: read)
+                help: help, completion: completion, transform: parse)
         }
         return Option<GivenSetting?>(
             name: .customLong(name), parsing: choices.isEmpty ? .unconditional : .next, help: help,
             completion: completion,
-            transform: { try read($0) })
+            transform: { try parse($0) })
     }
 }

@@ -34,13 +34,15 @@ package struct Contenders: Hashable, Sendable {
     /// `ValidationError` about the first mistake. A run without an end is a mistake unless
     /// `allowsNoTimeLimit` is true.
     package init(
-        _ arguments: [String], of program: String, doing commands: String? = nil,
+        _ arguments: [String], program: String, commands: String? = nil,
         allowsNoTimeLimit: Bool = false
     ) throws {
-        let arguments = try RaceArguments(arguments, of: program)
+        let arguments = try RaceArguments(arguments, program: program)
         let words = arguments.contenders
-        let base = commands == nil ? Scenario() : .opening
-        var readers = try words.map { try ContenderReader($0, common: arguments.common, base) }
+        let base = commands == nil ? Scenario() : .dashboardBase
+        var readers = try words.map {
+            try ContenderReader($0, common: arguments.commonOptions, base)
+        }
         // A graph of a fixed size sets the node count of the contenders that are given by name.
         let sizes = readers.filter { $0.name != nil }.map(\.scenario.overlay.nodeCounts)
         if let size = sizes.first(where: { $0.lowerBound == $0.upperBound })?.lowerBound {
@@ -51,33 +53,36 @@ package struct Contenders: Hashable, Sendable {
                     scenario.overlay.nodeCounts.contains(size)
                 else { continue }
                 readers[index] = try ContenderReader(
-                    words[index], common: [option] + arguments.common, base)
+                    words[index], common: [option] + arguments.commonOptions, base)
             }
         }
-        for option in arguments.common.map(\.name) where option != "--fault" {
+        for option in arguments.commonOptions.map(\.name) where option != "--fault" {
             guard !readers.allSatisfy({ $0.ownOptions.contains(option) }) else {
                 throw ValidationError(
                     "'\(option)' is for \(words.count == 2 ? "both" : "all") contenders, but each has "
                         + "its own: leave it out.")
             }
         }
-        let seedOptions = arguments.common.filter { $0.name == "--seed" }.flatMap(\.words)
+        let seedOptions = arguments.commonOptions.filter { $0.name == "--seed" }.flatMap(\.words)
         let seed = try ScenarioOptions.parse(reading: seedOptions).scenario().seed
         scenarios = try readers.map { reader in
             let scenario = reader.scenario.seeded(seed)
             guard let commands else { return scenario }
-            return try arguments.given.adding(reader.given).session(doing: commands, in: scenario)
-                .scripted()
+            return try arguments.commonSettings.adding(reader.given).session(
+                commandText: commands, in: scenario
+            )
+            .scriptedScenario()
         }
         names = readers.map(\.name)
-        let isTopologyForAll = arguments.common.contains { $0.name == "--topology" }
+        let isTopologyForAll = arguments.commonOptions.contains { $0.name == "--topology" }
         hasChosenTopology = readers.map { isTopologyForAll || $0.ownOptions.contains("--topology") }
-        challenge = arguments.given.challenge
+        challenge = arguments.commonSettings.challenge
         // A command may yet give any option an effect.
-        let common = arguments.given
+        let common = arguments.commonSettings
         warnings =
-            (commands == nil ? common.warnings(in: scenarios) : common.ambiguities(in: scenarios))
-            + Set(readers.flatMap { $0.given.ambiguities(in: [$0.scenario]) }).sorted()
+            (commands == nil
+                ? common.warnings(in: scenarios) : common.ambiguityWarnings(in: scenarios))
+            + Set(readers.flatMap { $0.given.ambiguityWarnings(in: [$0.scenario]) }).sorted()
         let omissions = zip(readers, words).filter { $0.0.commandCount > 0 }.map { reader, word in
             let count = reader.commandCount
             return "the \(count == 1 ? "command" : "\(count) commands") in '\(word)'"
@@ -109,7 +114,7 @@ package struct Contenders: Hashable, Sendable {
             throw ValidationError(
                 "'\(words[0])' and '\(words[1])' are the same scenario: change one of them.")
         }
-        let differing = zip(scenarios[0].options, scenarios[1].options).filter { a, b in
+        let differing = zip(scenarios[0].settingValues, scenarios[1].settingValues).filter { a, b in
             sharedOptions.contains(a.name) && a.value != b.value
         }
         guard !differing.isEmpty else { return }
@@ -144,7 +149,7 @@ private struct ContenderReader {
     init(_ word: String, common: [RaceArguments.Option], _ base: Scenario) throws {
         do {
             if Self.holdsArguments(word) {
-                let words = try BareWord.spellingOut(word.shellWords())
+                let words = try BareWord.insertingOptions(word.shellWords())
                 ownOptions = Set(words.map { RaceArguments.Option(words: [$0]).name })
                 given = try ScenarioOptions.parse(reading: words).given
                 guard !given.contains("seed") else {
@@ -220,7 +225,7 @@ private struct ContenderReader {
             let (presets, topologies) = (NamedScenario.all.map(\.name), Overlay.all.map(\.name))
             throw ValidationError(
                 """
-                '\(path)' is not a contender\(path.suggestion(among: BareWord.names, or: ".")) \
+                '\(path)' is not a contender\(path.didYouMeanSuffix(among: BareWord.allNames, or: ".")) \
                 It must be a preset (\(presets.joined(separator: ", "))), a topology \
                 (\(topologies.joined(separator: ", "))), push, pull, push-pull, \
                 a protocol (\(BareWord.protocolNames.joined(separator: ", "))), a protocol file (fanout.py), \

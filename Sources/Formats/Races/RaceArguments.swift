@@ -14,8 +14,8 @@ struct RaceArguments {
     /// The contenders as the user wrote them.
     let contenders: [String]
     /// The options for all.
-    let common: [Option]
-    let given: GivenSettings
+    let commonOptions: [Option]
+    let commonSettings: GivenSettings
 
     /// Separates contenders from options in `words`, the arguments of `program`, such as
     /// `gossip-lab race`.
@@ -25,7 +25,7 @@ struct RaceArguments {
     ///
     /// Throws a `ValidationError` unless there are from two to `maxCount` contenders and all
     /// options exist.
-    init(_ words: [String], of program: String) throws {
+    init(_ words: [String], program: String) throws {
         var contenders: [String] = []
         var common: [Option] = []
         var rest = words.filter { $0 != "--" }[...]
@@ -45,12 +45,12 @@ struct RaceArguments {
             contenders = both.map { $0 + " " }
             common.removeAll { both.contains($0.name) }
         }
-        given = try ScenarioOptions.parse(reading: common.flatMap(\.words)).given
+        commonSettings = try ScenarioOptions.parse(reading: common.flatMap(\.words)).given
         guard (2...Contenders.maxCount).contains(contenders.count) else {
             throw Self.wrongCount(of: contenders, program)
         }
         self.contenders = contenders
-        self.common = common
+        self.commonOptions = common
     }
 
     /// Returns true if `option` is a flag that `options` also have with `no-`.

@@ -9,14 +9,14 @@ extension ChallengeResult {
 
     /// The runs that have the same word as the verdict on all runs.
     private var agreeingVerdicts: [ChallengeVerdict] {
-        let word = overallVerdict.word
-        return verdicts.filter { $0.word == word }
+        let word = overallVerdict.label
+        return verdicts.filter { $0.label == word }
     }
 
     private var reasons: [String] { overallVerdict.reasons(in: agreeingVerdicts) }
 
     /// The verdict with its proviso or its reasons.
-    package var statement: String {
+    package var verdictText: String {
         var text = [overallVerdict.text(with: reasons), proviso].compactMap(\.self).joined(
             separator: " ")
         // Some protocols choose a longer recovery period, unless a challenge is named.
@@ -27,10 +27,10 @@ extension ChallengeResult {
     }
 
     /// The `statement` and, for several runs, the number of runs for which it holds.
-    package var text: String {
-        guard verdicts.count > 1 else { return statement }
+    package var verdictTextWithRunCount: String {
+        guard verdicts.count > 1 else { return verdictText }
         let verdict = overallVerdict
-        var text = statement
+        var text = verdictText
 
         let count = agreeingVerdicts.count
         if verdict == .passed, count < verdicts.count {
@@ -40,11 +40,11 @@ extension ChallengeResult {
     }
 
     /// The key of `json` in a report.
-    package static let key = "challenge"
+    package static let jsonKey = "challenge"
 
     package var json: JSONValue {
         [
-            "name": .string(name), "verdict": .string(overallVerdict.word),
+            "name": .string(name), "verdict": .string(overallVerdict.label),
             "reasons": .array(reasons.map { .string($0) }),
             "proviso": proviso.map { .string($0) } ?? .null,
             "run-count": JSONValue(verdicts.count), "passed-count": JSONValue(passedCount),
@@ -55,13 +55,13 @@ extension ChallengeResult {
 extension JSONValue {
     /// The challenge in which this stored report was judged; nil if there is none.
     package var challenge: BroadcastChallenge? {
-        value(at: ChallengeResult.key).flatMap { BroadcastChallenge.named($0.text(at: "name")) }
+        value(at: ChallengeResult.jsonKey).flatMap { BroadcastChallenge.named($0.text(at: "name")) }
     }
 
     /// Returns this report with the verdict on `runs`; unchanged if `challenge` is nil.
     package func withVerdict(in challenge: BroadcastChallenge?, on runs: [ChallengeEvidence])
         -> JSONValue
     {
-        with(ChallengeResult.key, challenge?.result(of: runs).json)
+        appendingMember(ChallengeResult.jsonKey, challenge?.result(of: runs).json)
     }
 }

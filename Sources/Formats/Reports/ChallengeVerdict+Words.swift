@@ -3,7 +3,7 @@ import Text
 
 extension ChallengeVerdict {
     /// The verdict without its reasons.
-    package var word: String {
+    package var label: String {
         switch self {
         case .passed: "passed"
         case .notPassed: "not passed"
@@ -20,7 +20,7 @@ extension ChallengeVerdict {
     /// says how many they are.
     func reasons(in runs: [ChallengeVerdict]) -> [String] {
         let clause = { (text: String, count: Int) in
-            count < runs.count ? "\(text) (in \(count.grouped("run")))" : text
+            count < runs.count ? "\(text) (in \(count.groupedWithNoun("run")))" : text
         }
         var kinds: [[Failure]] = []
         for failure in runs.flatMap(\.failures) {
@@ -45,7 +45,7 @@ extension ChallengeVerdict {
     package var text: String { text(with: reasons) }
 
     func text(with reasons: [String]) -> String {
-        self == .passed ? word : "\(word): \(reasons.joined(separator: "; "))"
+        self == .passed ? label : "\(label): \(reasons.joined(separator: "; "))"
     }
 }
 
@@ -82,10 +82,11 @@ extension ChallengeVerdict.Gap {
     fileprivate var text: String {
         switch self {
         case .nodeCount(let count, let required):
-            "it needs --node-count \(required), and the run had \(count.grouped("node"))"
-        case .rate(let rate, let required): "it needs --rate \(required.plain), not \(rate.plain)"
+            "it needs --node-count \(required), and the run had \(count.groupedWithNoun("node"))"
+        case .rate(let rate, let required):
+            "it needs --rate \(required.compactText), not \(rate.compactText)"
         case .duration(let duration, let required):
-            "it needs --time-limit \(required.inSeconds.plain)"
+            "it needs --time-limit \(required.inSeconds.compactText)"
                 + (duration.map { ", and clients worked for \($0.spaced)" } ?? "")
         case .recovery(let time, let required):
             "the recovery period is \(time.spaced), not \(required.spaced)"

@@ -9,7 +9,7 @@ extension ProtocolField {
         case .number(nil): "–"
         case .number(let number?):
             number == number.rounded() || !(abs(number) < 1e12)
-                ? number.plain : number.fixed(abs(number) < 0.01 ? 6 : 3)
+                ? number.compactText : number.fixed(abs(number) < 0.01 ? 6 : 3)
         case .flag(let isOn): isOn ? "yes" : "no"
         case .text(let text): text
         case .nodes(let nodes):

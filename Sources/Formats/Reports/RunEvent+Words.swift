@@ -5,11 +5,11 @@ import Text
 extension RunEvent {
     /// Returns the words that follow the event's node or link. `object` follows the verb, and may
     /// be empty. The content of a message is left out.
-    package func words(_ names: NodeNames = NodeNames()) -> (verb: String, object: String) {
+    package func verbAndObject(_ names: NodeNames = NodeNames()) -> (verb: String, object: String) {
         switch self {
         case .sent(let message): (message.content.kind == .dissemination ? "sends" : "gossips", "")
         case .delivered: ("arrives", "")
-        case .dropped(_, let reason): ("is \(reason.words)", "")
+        case .dropped(_, let reason): ("is \(reason.phrase)", "")
         case .duplicated: ("arrives twice", "")
         case .learned(_, let value, let source):
             ("learns \(value)", "from " + (source.map { names[$0] } ?? "its client"))
@@ -32,14 +32,14 @@ extension RunEvent {
 
     /// Returns the verb and the object as one string.
     package func phrase(_ names: NodeNames = NodeNames()) -> String {
-        let (verb, object) = words(names)
+        let (verb, object) = verbAndObject(names)
         return object.isEmpty ? verb : "\(verb) \(object)"
     }
 }
 
 extension DropReason {
     /// The reason why a message was dropped, in words.
-    package var words: String {
+    package var phrase: String {
         switch self {
         case .cut: "lost, the link is cut"
         case .lost: "lost"
@@ -69,7 +69,7 @@ extension ClientOperation.Action {
 extension LiveChange {
     /// The settings that the change covers, such as `rate 50`.
     fileprivate var words: String {
-        statedSettings.filter { $0.value != .absent }
+        loggedSettings.filter { $0.value != .absent }
             .map { "\($0.setting.name) \($0.value.text)" }.joined(separator: ", ")
     }
 }
@@ -100,5 +100,5 @@ extension LinkGroup {
 
 extension Double {
     /// The fraction as a percentage, without trailing zeros: `30 %`, `0.1 %`.
-    fileprivate var percentage: String { "\(((self * 1e8).rounded() / 1e6).plain) %" }
+    fileprivate var percentage: String { "\(((self * 1e8).rounded() / 1e6).compactText) %" }
 }

@@ -16,27 +16,29 @@ extension RunReport {
             "workload": workload.json(isPartial: isPartial), "propagation": propagationJSON,
             "valid?": isPartial ? "unknown" : .bool(isValid),
         ]
-        return .report(by: Origin.current.members, results, isPartial: isPartial)
-            .with(
+        return .report(by: Provenance.current.jsonMembers, results, isPartial: isPartial)
+            .appendingMember(
                 Self.earlyEndKey,
                 endsEarly ? .some(["stopped-count": JSONValue(stoppedValueCount)]) : .none
             )
-            .with(protocolReport.name, protocolReport.json)
+            .appendingMember(protocolReport.name, protocolReport.json)
     }
 
     private var propagationJSON: JSONValue {
         let hasRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
-        let json = propagation.json.with("reached-share", JSONValue(epidemic.reachedShare))
-            .with("rounds", hasRounds ? .some(JSONValue(epidemic.rounds)) : .none)
-            .with("ending", epidemic.ending.map { .string($0.rawValue) })
-            .with(
-                "down-count", epidemic.downCount > 0 ? .some(JSONValue(epidemic.downCount)) : .none
-            )
-            .with("delivered-share", JSONValue(deliveredShare))
-            .with("delivery-latencies", deliveriesJSON)
-            .with("duplicates-per-node", JSONValue(Metric.duplicatesPerNode.value(in: self)))
+        let json = propagation.json.appendingMember(
+            "reached-share", JSONValue(epidemic.reachedShare)
+        )
+        .appendingMember("rounds", hasRounds ? .some(JSONValue(epidemic.rounds)) : .none)
+        .appendingMember("ending", epidemic.ending.map { .string($0.rawValue) })
+        .appendingMember(
+            "down-count", epidemic.downCount > 0 ? .some(JSONValue(epidemic.downCount)) : .none
+        )
+        .appendingMember("delivered-share", JSONValue(deliveredShare))
+        .appendingMember("delivery-latencies", deliveriesJSON)
+        .appendingMember("duplicates-per-node", JSONValue(Metric.duplicatesPerNode.value(in: self)))
         return Coverage.Level.allCases.reduce(json) {
-            $0.with(Metric.time(to: $1).jsonPath[1], coverageJSON($1))
+            $0.appendingMember(Metric.time(to: $1).jsonPath[1], coverageJSON($1))
         }
     }
 
@@ -45,7 +47,7 @@ extension RunReport {
         let count: JSONValue = ["reached-count": JSONValue(coverage(level).reachedCount)]
         return Metric.coverage(level).reduce(count) { json, metric in
             let value = metric.value(in: self).map { $0.isFinite ? JSONValue($0) : JSONValue.null }
-            return json.with(metric.jsonPath[2], value)
+            return json.appendingMember(metric.jsonPath[2], value)
         }
     }
 
@@ -64,11 +66,11 @@ extension JSONValue {
         by origin: [(String, JSONValue)], _ results: JSONObject, isPartial: Bool = false
     ) -> JSONValue {
         JSONValue(members: origin + results.members.map { ($0.key, $0.value) })
-            .with("partial", isPartial ? .bool(true) : .none)
+            .appendingMember("partial", isPartial ? .bool(true) : .none)
     }
 
     /// Returns the object with a member appended; unchanged if `value` is nil.
-    package func with(_ key: String, _ value: JSONValue?) -> JSONValue {
+    package func appendingMember(_ key: String, _ value: JSONValue?) -> JSONValue {
         guard let value, case .object(var object) = self else { return self }
         object.append(key, value)
         return .object(object)
@@ -120,8 +122,8 @@ extension TrafficCounts {
                 "lost-count": JSONValue(lostCount),
                 "down-count": JSONValue(downCount),
                 "duplicate-count": JSONValue(duplicateCount),
-            ]).with("by-kind", listsKinds ? .some(JSONValue(members: kinds)) : .none)
-                .with("by-outcome", outcomes?.json),
+            ]).appendingMember("by-kind", listsKinds ? .some(JSONValue(members: kinds)) : .none)
+                .appendingMember("by-outcome", outcomes?.json),
         ]
     }
 }
@@ -174,13 +176,13 @@ extension Quantiles {
     /// none.
     fileprivate func json(_ element: (Element) -> JSONValue) -> JSONValue {
         guard !entries.isEmpty else { return .null }
-        return JSONValue(members: entries.map { ($0.share.plain, element($0.value)) })
+        return JSONValue(members: entries.map { ($0.share.compactText, element($0.value)) })
     }
 }
 
 extension Metric {
     /// The metric's name in JSON and CSV: its `jsonPath` without `net`, joined by dots.
-    package var key: String { jsonPath.drop { $0 == "net" }.joined(separator: ".") }
+    package var exportKey: String { jsonPath.drop { $0 == "net" }.joined(separator: ".") }
 
     /// Returns the value in the JSON `report` on a run; nil if there is none, or if it is no
     /// possible value.

@@ -40,8 +40,8 @@ extension Scenario {
 
     /// The options as CSV columns: those of version 0.4.0, the later options, oldest first, and the
     /// newest, which go at the end of a row. Column positions therefore never change.
-    package var columns: (first: [NamedValue], later: [NamedValue], newest: [NamedValue]) {
-        let options = options
+    package var csvColumns: (first: [NamedValue], later: [NamedValue], newest: [NamedValue]) {
+        let options = settingValues
         let later = Self.laterOptions.compactMap { name in options.first { $0.name == name } }
         let new = options.filter {
             !Self.firstOptions.contains($0.name) && !Self.laterOptions.contains($0.name)
@@ -49,7 +49,7 @@ extension Scenario {
         return (options.filter { Self.firstOptions.contains($0.name) }, later, new)
     }
 
-    private static let standardOptions = Scenario().options
+    private static let standardOptions = Scenario().settingValues
 
     /// The options by name, and the latencies and the graph that came from files, so that
     /// the scenario can be run again without any other file.
@@ -57,7 +57,7 @@ extension Scenario {
 
     /// Returns the JSON with the members that `complete` adds after the options.
     fileprivate func json(completedBy complete: (inout JSONObject) -> Void) -> JSONValue {
-        let written = zip(options, Self.standardOptions).filter { option, standard in
+        let written = zip(settingValues, Self.standardOptions).filter { option, standard in
             Self.firstOptions.contains(option.name)
                 || option.value != standard.value && option.value != .absent
                     && option.name != Setting.topologyFormat.name
@@ -114,7 +114,7 @@ extension Scenario {
         }
         self = try GivenSettings(settings).scenario()
         if object["time-limit"] == .null { workload.timeLimit = nil }
-        if case .string(let text)? = object[Self.scriptKey] { self = try following(text) }
+        if case .string(let text)? = object[Self.scriptKey] { self = try withScript(text) }
         guard allowsNoTimeLimit || plannedDuration != nil else {
             throw ValidationError(
                 "the scenario has no time limit: only the dashboard runs without end")
@@ -177,11 +177,11 @@ extension PlannedRun {
     var json: JSONValue { scenario.json(completedBy: complete) }
 
     private func complete(_ object: inout JSONObject) {
-        LegacyModel.state(in: &object, for: self)
+        LegacyModel.writeFlags(to: &object, for: self)
 
         // A preset may have set up a failure detector that only a command switches on.
         guard !scenario.detectsFailures, scenario.membership != MembershipSettings(),
-            let probing = stages.first(where: \.detectsFailures)
+            let probing = scenariosPerProtocol.first(where: \.detectsFailures)
         else { return }
         for setting in Setting.membership where setting.value(probing) != .absent {
             object[setting.name] = setting.value(probing).json
@@ -204,7 +204,7 @@ extension Setting {
                 "the scenario: '\(name)' must \(isFlag ? "" : "not ")be true or false")
         }
         do {
-            return try read(text)
+            return try parse(text)
         } catch {
             throw ValidationError(
                 "the scenario: '\(text)' is invalid for '\(name)': \(error)")
@@ -234,7 +234,7 @@ extension JSONValue {
     /// Throws a `SystemFailure` if the file cannot be read, and a `ValidationError` if it does not
     /// begin with such an object.
     init(scenarioFileAt path: String) throws {
-        let text = try TextFile(path: path, isCut: true).text
+        let text = try TextFile(path: path, truncatesIfTooLong: true).text
         let advice =
             "give a file that the dashboard exported, or one that 'gossip-lab run --format json' "
             + "or 'gossip-lab trace' writes."
@@ -283,7 +283,7 @@ extension LiveChange {
         if let overlay {
             return JSONValue(members: [(Setting.topology.name, .string(overlay.text))])
         }
-        let written = statedSettings.filter {
+        let written = loggedSettings.filter {
             Scenario.firstOptions.contains($0.setting.name) || $0.value != .absent
         }
         return JSONValue(members: written.map { ($0.setting.name, $0.value.json) })

@@ -17,20 +17,20 @@ extension Scenario {
         }
         let base = Scenario().seeded(seed)
         guard isGiven, let file = try given.protocolOnly.scenario(base: base).protocolFile else {
-            return try withCode(from: [])
+            return try withProtocolCode(from: [])
         }
-        return replacing(stored, with: file)
+        return swappingProtocolFile(stored, with: file)
     }
 
     /// Returns the scenario with the one of `files` that it ran. Throws if there is none.
-    package func withCode(from files: [ProtocolFile]) throws(InputFailure) -> Scenario {
+    package func withProtocolCode(from files: [ProtocolFile]) throws(InputFailure) -> Scenario {
         guard let stored = protocolFile else { return self }
         if var file = files.first(where: { $0.keepingSettings(of: stored).hash == stored.hash }) {
             file.path = stored.path
-            return replacing(stored, with: file)
+            return swappingProtocolFile(stored, with: file)
         }
         guard let other = files.first(where: { $0.name == stored.name }) ?? files.first else {
-            throw InputFailure(ProtocolFile.request(for: stored.path.shellWord) + ".")
+            throw InputFailure(ProtocolFile.missingCodeMessage(for: stored.path.shellQuoted) + ".")
         }
         throw InputFailure(
             other.name == stored.name
@@ -40,10 +40,10 @@ extension Scenario {
     }
 
     /// Returns the scenario with the code of `file` in place of its `stored` file.
-    func replacing(_ stored: ProtocolFile, with file: ProtocolFile) -> Scenario {
+    func swappingProtocolFile(_ stored: ProtocolFile, with file: ProtocolFile) -> Scenario {
         var scenario = self
         scenario.broadcastProtocol.rule = DisseminationRule(file.keepingSettings(of: stored))
         // The commands of a script name the file, too.
-        return script.flatMap { try? scenario.following($0.text) } ?? scenario
+        return script.flatMap { try? scenario.withScript($0.text) } ?? scenario
     }
 }

@@ -4,7 +4,9 @@ import Text
 /// The remarks of reports on the topology and its nodes.
 extension Scenario {
     /// Returns `text` with the names of groups and nodes in place of `n0`, `n1` ….
-    package func naming(_ text: String) -> String { overlay.nodeNames.naming(network.naming(text)) }
+    package func substitutingNames(_ text: String) -> String {
+        overlay.nodeNames.naming(network.substitutingGroupNames(text))
+    }
 
     /// All warnings before a run.
     package var warnings: [String] { topologyWarnings + settingWarnings }
@@ -51,10 +53,11 @@ extension Scenario {
             } else {
                 "\(node) has links only to \(others)"
             }
-        let size = overlay.requiredNodeCount == nil ? " of \(nodeCount.grouped("node"))" : ""
+        let size =
+            overlay.requiredNodeCount == nil ? " of \(nodeCount.groupedWithNoun("node"))" : ""
         let base = overlay.givenGraph == nil ? overlay.base.name : overlay.base.title
         let name = base + size + (overlay.isRandom ? " with seed \(seed)" : "")
-        let more = (edits.count - 1).grouped("more edit has", plural: "more edits have")
+        let more = (edits.count - 1).groupedWithNoun("more edit has", plural: "more edits have")
         return "'\(edit)' has no effect on \(name): \(reason)"
             + (edits.count > 1 ? "; \(more) no effect" : "")
     }
@@ -82,7 +85,7 @@ extension Scenario {
     }
 
     /// The `connectivityWarning`, if the protocol sends values along the links.
-    package var disconnection: String? {
+    package var unreachableNodesWarning: String? {
         let spreading = broadcastProtocol
         return spreading.routing == .scenarioTopology || spreading.gossipsWithNeighbors
             ? connectivityWarning : nil

@@ -11,7 +11,7 @@ extension Scenario {
     }
 
     /// Returns the phrases that do not depend on how nodes spread values.
-    package func clientPhrases(isBrief: Bool) -> [String] {
+    package func nonProtocolPhrases(isBrief: Bool) -> [String] {
         phrases(isBrief: isBrief).dropFirst(3).map(\.text)
     }
 
@@ -27,7 +27,7 @@ extension Scenario {
         let isPhrase = overlay.title.contains(" ") || overlay.givenGraph != nil
         if links != overlay.title || isPhrase { cluster = "\(nodeCount) nodes, \(links)" }
         if case .fixedTopology = broadcastProtocol.routing, unusedTopologyRemark != nil {
-            cluster = nodeCount.of("node")
+            cluster = nodeCount.withNoun("node")
         }
         return ([cluster] + phrases).joined(separator: ", ") + limit
     }
@@ -84,7 +84,7 @@ extension Scenario {
             .latency, "\(isEarly ? "links " : "")\(network.latencyPhrase)\(distribution)\(delivery)"
         )
         add(.bandwidth, isEarly ? bandwidthPhrase : longBandwidthPhrase)
-        add(.other, network.loss > 0 ? "loss \(network.loss.plain)" : nil)
+        add(.other, network.loss > 0 ? "loss \(network.loss.compactText)" : nil)
         for fault in faults where !isEarly { add(.other, fault) }
         add(.load, requestPhrase(isBrief: !isEarly))
         add(.seed, "seed \(seed)")
@@ -95,12 +95,13 @@ extension Scenario {
     package var bandwidthPhrase: String? {
         guard workload.valueSize > 0 else { return longBandwidthPhrase }
         return network.bandwidthPhrase.map {
-            "\(workload.valueSize.scaled("B")) at \($0.replacing(" per node", with: ""))"
+            "\(workload.valueSize.withSIPrefix("B")) at \($0.replacing(" per node", with: ""))"
         }
     }
 
     private var longBandwidthPhrase: String? {
-        let size = workload.valueSize > 0 ? "values of \(workload.valueSize.scaled("B")), " : ""
+        let size =
+            workload.valueSize > 0 ? "values of \(workload.valueSize.withSIPrefix("B")), " : ""
         return network.bandwidthPhrase.map { size + $0 }
     }
 
@@ -114,7 +115,7 @@ extension Scenario {
                 ? "one value at a time"
                 : "\(Workload.burstSize) values at a time"
         }
-        return "\(workload.rate.plain) \(isBrief ? "op" : "requests")/s"
+        return "\(workload.rate.compactText) \(isBrief ? "op" : "requests")/s"
     }
 
     private var disseminationPhrase: String {
@@ -150,7 +151,7 @@ extension Scenario {
     }
 
     private func phrase(for antiEntropy: AntiEntropy, saysGossip: Bool) -> String {
-        let peers = antiEntropy.fanout.of(
+        let peers = antiEntropy.fanout.withNoun(
             broadcastProtocol.gossipsWithNeighbors ? "neighbour" : "peer")
         if antiEntropy.usesVectors {
             let verb = saysGossip ? "gossip" : "compare vectors"
@@ -176,7 +177,7 @@ extension Scenario {
     private var faultCounts: [String] {
         let count = faults.count
         return (nemesis.families.isEmpty ? [] : ["nemesis"])
-            + (count == 0 ? [] : [count.of("fault")])
+            + (count == 0 ? [] : [count.withNoun("fault")])
     }
 
     private var faultPhrases: [String] {
@@ -186,7 +187,8 @@ extension Scenario {
             words.append("\(families) about every \(nemesis.interval.spaced)")
         }
         if let fault = faults.first {
-            words.append(faults.count == 1 ? naming("\(fault)") : "\(faults.count) faults")
+            words.append(
+                faults.count == 1 ? substitutingNames("\(fault)") : "\(faults.count) faults")
         }
         return words
     }
@@ -206,7 +208,7 @@ extension AntiEntropy.Clock {
 extension NetworkModel {
     /// Returns `text` with the names of groups in the latency map, such as `pause asia` for
     /// `pause n17-n24`.
-    package func naming(_ text: String) -> String {
+    package func substitutingGroupNames(_ text: String) -> String {
         var names = NodeNames()
         names.groups = latencyMap?.namedGroups
         return names.naming(text)
@@ -215,7 +217,7 @@ extension NetworkModel {
     /// The bandwidth limits, `50 Mbit/s per node, 10 Mbit/s per link`; nil if there is none.
     package var bandwidthPhrase: String? {
         let limits = [(nodeBandwidth, "node"), (linkBandwidth, "link")].compactMap { limit, scope in
-            limit.map { "\($0.scaled("bit/s")) per \(scope)" }
+            limit.map { "\($0.withSIPrefix("bit/s")) per \(scope)" }
         }
         return limits.isEmpty ? nil : limits.joined(separator: ", ")
     }
@@ -223,9 +225,9 @@ extension NetworkModel {
     /// The mean latency with its source: `100 ms`, or `1 to 160 ms one way by clouds.map`.
     package var latencyPhrase: String {
         if let linkLatencies {
-            let (range, name) = (linkLatencies.range, linkLatencies.name.visible)
+            let (range, name) = (linkLatencies.range, linkLatencies.name.terminalEscaped)
             let ends = [range.lowerBound, range.upperBound].map(\.inMilliseconds).map {
-                ($0 < 10 ? ($0 * 100).rounded() / 100 : $0.rounded()).plain
+                ($0 < 10 ? ($0 * 100).rounded() / 100 : $0.rounded()).compactText
             }
             return (ends[0] == ends[1] ? ends[0] : "\(ends[0]) to \(ends[1])")
                 + " ms by \(linkLatencies.isRoundTrip ? "half of " : "")\(name)"
@@ -239,12 +241,12 @@ extension NetworkModel {
 
 extension Int {
     /// Returns the quantity in at most three digits, with a prefix before `unit`: `1.5 kB`.
-    package func scaled(_ unit: String) -> String {
+    package func withSIPrefix(_ unit: String) -> String {
         var (number, prefixes) = (Double(self), ["", "k", "M", "G", "T"][...])
         while number >= 999.5, prefixes.count > 1 {
             (number, prefixes) = (number / 1_000, prefixes.dropFirst())
         }
         let scale: Double = number < 10 ? 100 : number < 100 ? 10 : 1
-        return "\(((number * scale).rounded() / scale).plain) \(prefixes.first ?? "")\(unit)"
+        return "\(((number * scale).rounded() / scale).compactText) \(prefixes.first ?? "")\(unit)"
     }
 }

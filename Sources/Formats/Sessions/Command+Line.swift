@@ -6,10 +6,10 @@ extension Command {
     /// Parses `line`, which has no time. Throws a `ValidationError` that says what is expected.
     package init(_ line: String) throws {
         var reader = CommandReader(line)
-        if let verb = reader.word().flatMap(CommandSyntax.named),
+        if let verb = reader.readWord().flatMap(CommandSyntax.named),
             !Self.isSetting(line, despite: verb)
         {
-            self = try verb.command(reading: reader, example: verb.example)
+            self = try verb.parseCommand(from: reader, example: verb.example)
             return
         }
         let words = Self.words(of: line)
@@ -18,7 +18,7 @@ extension Command {
             let names = CommandSyntax.all.map(\.name) + Setting.all.map(\.name) + Overlay.choices
             throw ValidationError(
                 "there is no command '\(name)'"
-                    + name.suggestion(
+                    + name.didYouMeanSuffix(
                         among: names,
                         or: ": it must begin with a topology such as heap, a fault such as cut or "
                             + "kill, the end of one such as heal, broadcast, or a setting such as "
@@ -29,7 +29,8 @@ extension Command {
 
     /// Returns true if `word` is a verb, a setting or the name of a topology.
     package static func canBegin(with word: String) -> Bool {
-        CommandSyntax.named(word) != nil || Setting(word: word) != nil || Overlay.isName(word)
+        CommandSyntax.named(word) != nil || Setting(word: word) != nil
+            || Overlay.isFilelessTopology(word)
     }
 
     /// Returns true if a verb is the name of a setting in `line`. `loss 0.1 n0>n1` is a fault of
@@ -55,11 +56,11 @@ extension Command {
                 words.append(word)
             }
         }
-        return words.first.map(Overlay.isName) == true ? ["topology"] + words : words
+        return words.first.map(Overlay.isFilelessTopology) == true ? ["topology"] + words : words
     }
 
     private static func isQuantity(_ text: Substring) -> Bool {
-        OptionText.span(text) != nil || OptionText.bytes(text) != nil
+        OptionText.timeSpan(text) != nil || OptionText.bytes(text) != nil
             || OptionText.bitsPerSecond(text) != nil
             || text.first?.isNumber == true && OptionText.rate(text) != nil
     }

@@ -14,11 +14,12 @@ package enum CommandEffect: Hashable, Sendable {
     /// Parses `line`, and looks up its nodes in `scenario`, or else in `nodes` if that is given.
     ///
     /// Throws a `ValidationError` if `line` is malformed, or does not fit the cluster.
-    package init(of line: String, in scenario: Scenario, nodes: NodeResolver? = nil) throws {
+    package init(line: String, in scenario: Scenario, resolver nodes: NodeResolver? = nil) throws {
         let nodes = nodes ?? NodeResolver(scenario)
         switch try Command(line) {
         case .fault(let command):
-            let checked = try command.checked(as: line, nodes, nodeCount: scenario.nodeCount)
+            let checked = try command.checkedCommand(
+                line: line, nodes, nodeCount: scenario.nodeCount)
             self = .commands(checked.resolved(in: scenario))
         case .message(let effect, .number(let number)):
             self = .commands([.message(MessageCommand(effect, .number(number)))])
@@ -28,7 +29,7 @@ package enum CommandEffect: Hashable, Sendable {
             self = .commands([.message(MessageCommand(effect, target))])
         case .broadcast(let node): self = .commands([.broadcast(at: try nodes.node(node))])
         case .link(let references, let isPresent, let isOneWay):
-            let ends = try nodes.ends(ofLink: references)
+            let ends = try nodes.endpoints(ofLink: references)
             guard ends.count == 2 else {
                 let verb = isPresent ? "link" : "unlink"
                 throw ValidationError(
@@ -37,7 +38,7 @@ package enum CommandEffect: Hashable, Sendable {
             }
             do {
                 self = .edit(
-                    try scenario.setting(
+                    try scenario.editing(
                         link: (ends[0], ends[1]), isPresent: isPresent, isOneWay: isOneWay))
             } catch {
                 throw ValidationError(nodes.nodeNames.naming("\(error)"))
@@ -64,16 +65,17 @@ extension ScriptCommand {
     /// any other line, whose `CommandEffect` is the same in all runs.
     ///
     /// Throws a `ValidationError` if `line` is malformed, or does not fit the cluster.
-    init?(varying line: String, in scenario: Scenario) throws {
+    init?(runDependentLine line: String, in scenario: Scenario) throws {
         let nodes = NodeResolver(scenario)
         switch try Command(line) {
         case .fault(let command):
-            self = try command.checked(as: line, nodes, nodeCount: scenario.nodeCount)
+            self = try command.checkedCommand(line: line, nodes, nodeCount: scenario.nodeCount)
         case .link(let references, let isPresent, let isOneWay) where scenario.overlay.isRandom:
-            let ends = try nodes.ends(ofLink: references)
+            let ends = try nodes.endpoints(ofLink: references)
             guard ends.count == 2, ends[0] != ends[1] else { return nil }
             self = .edit(
-                try scenario.edit(of: (ends[0], ends[1]), isPresent: isPresent, isOneWay: isOneWay))
+                try scenario.topologyEdit(
+                    forLink: (ends[0], ends[1]), isPresent: isPresent, isOneWay: isOneWay))
         default: return nil
         }
     }

@@ -52,7 +52,8 @@ extension ComparisonFacts {
                 "commands": JSONValue(change.commandCount),
             ]
         }
-        return session.with("predecessor", predecessor?.json).with("closed-comparison", closed)
+        return session.appendingMember("predecessor", predecessor?.json).appendingMember(
+            "closed-comparison", closed)
     }
 
     /// Returns nil if the predecessor needs another protocol file than the run itself, because a
@@ -71,7 +72,7 @@ extension ComparisonFacts {
         guard own.path == stored.protocolFile?.path, let file = loaded.protocolFile else {
             return nil
         }
-        return predecessor.replacing(own, with: file)
+        return predecessor.swappingProtocolFile(own, with: file)
     }
 
     private static func change(in json: JSONValue) throws -> ChangeID {

@@ -7,17 +7,17 @@ extension LiveCommand {
     ///
     /// A change names the `typedSettings` if they are enough, and otherwise the settings that
     /// differ from `scenario`, the current scenario.
-    package func line(over scenario: Scenario, naming typedSettings: [String] = []) -> String {
+    package func line(over scenario: Scenario, typedSettings: [String] = []) -> String {
         let line = numberedLine(over: scenario, naming: typedSettings)
         if case .change = self { return line }
-        return scenario.unambiguous(line)
+        return scenario.disambiguatingNodeNames(line)
     }
 
     private func numberedLine(over scenario: Scenario, naming typedSettings: [String]) -> String {
         switch self {
         case .broadcast(let node): "broadcast \(node)"
         case .change(let change):
-            change.overlay.map(scenario.line(changingTo:))
+            change.overlay.map(scenario.commandText(changingTo:))
                 ?? Self.line(of: change, over: scenario, naming: typedSettings)
         case .partition(let kind): "partition \(kind.rawValue)"
         case .strike(let fault): "\(fault)"
@@ -72,7 +72,7 @@ extension LiveCommand {
     ///
     /// Throws a `ValidationError` if `line` does not change a running cluster.
     package static func commands(in line: String, over scenario: Scenario) throws -> [LiveCommand] {
-        try commands(with: CommandEffect(of: line, in: scenario), of: line, over: scenario)
+        try commands(with: CommandEffect(line: line, in: scenario), of: line, over: scenario)
     }
 
     /// Returns the commands that have the `effect` of `line` in a running cluster.

@@ -48,7 +48,7 @@ extension WatchedRun {
         guard let number = command.messageNumber, number < messageCount,
             !isInFlight(message: number)
         else { return }
-        let time = now.sinceStart.inSeconds.plain
+        let time = now.sinceStart.inSeconds.compactText
         guard let record = message(number: number), let end = record.endedAt else {
             throw ValidationError(
                 "message \(number) is no longer in flight at \(time) s: give an earlier time")
@@ -56,7 +56,7 @@ extension WatchedRun {
         let fate = record.fate == .delivered ? "has already arrived" : "is already lost"
         throw ValidationError(
             "message \(number) \(fate) at \(time) s: give a time before "
-                + "\(end.sinceStart.inSeconds.plain) s")
+                + "\(end.sinceStart.inSeconds.compactText) s")
     }
 
     /// Throws a `ValidationError` if one of `commands` names a message that has not been sent.
@@ -64,8 +64,8 @@ extension WatchedRun {
         guard let highest = commands.compactMap(\.messageNumber).max(), messageCount <= highest
         else { return }
         throw ValidationError(
-            "there is no message \(highest): by \(now.sinceStart.inSeconds.plain) s, the nodes "
-                + "have sent \(messageCount.of("message")), numbered from 0")
+            "there is no message \(highest): by \(now.sinceStart.inSeconds.compactText) s, the nodes "
+                + "have sent \(messageCount.withNoun("message")), numbered from 0")
     }
 }
 

@@ -11,7 +11,9 @@ extension Scenario {
     package static let editVerbs = ["link", "unlink", "add-node", "remove-node"]
 
     /// Returns the edit that adds or removes the link. Throws if the topology cannot have it.
-    func edit(of link: (NodeID, NodeID), isPresent: Bool, isOneWay: Bool) throws -> TopologyEdit {
+    func topologyEdit(forLink link: (NodeID, NodeID), isPresent: Bool, isOneWay: Bool) throws
+        -> TopologyEdit
+    {
         guard link.0 != link.1 || !isPresent else {
             throw ValidationError("a link needs two different nodes")
         }
@@ -22,11 +24,11 @@ extension Scenario {
     }
 
     /// Returns the scenario with the link added or removed. Throws if that changes nothing.
-    package func setting(
+    package func editing(
         link: (NodeID, NodeID), isPresent: Bool, isOneWay: Bool = false
     ) throws -> Scenario {
         let (one, other) = link
-        let edit = try edit(of: link, isPresent: isPresent, isOneWay: isOneWay)
+        let edit = try topologyEdit(forLink: link, isPresent: isPresent, isOneWay: isOneWay)
         let neighbors = overlay.neighbors(nodeCount: nodeCount)
         let arcs = isOneWay ? [(one, other)] : [(one, other), (other, one)]
         guard arcs.contains(where: { neighbors[$0.0.index].contains($0.1) != isPresent }) else {
@@ -41,7 +43,7 @@ extension Scenario {
 
     /// Returns the scenario with one more node, which is the last one.
     package func addingNode(linkedTo nodes: [NodeID]) throws -> Scenario {
-        guard nodeCount <= NodeRangeText.highestNode else {
+        guard nodeCount <= NodeRangeText.maxNodeIndex else {
             throw ValidationError("a cluster has at most \(nodeCount) nodes")
         }
         let new = overlay.editNumber(of: NodeID(nodeCount))
@@ -75,22 +77,22 @@ extension Scenario {
 
     /// Returns the command that changes the topology to `next`: the edit of a link if that is the
     /// only difference, and otherwise the topology's text.
-    func line(changingTo next: Overlay) -> String {
+    func commandText(changingTo next: Overlay) -> String {
         let undone = overlay.edits.filter { !next.edits.contains($0) }.compactMap(\.inverse)
         for edit in next.edits.suffix(1) + undone.prefix(1) where !edit.changesNodes {
             let nodes = edit.editNumbers.map(overlay.node(withEditNumber:))
             guard nodes.allSatisfy({ $0.index < nodeCount }) else { continue }
-            let edited = try? setting(
+            let edited = try? editing(
                 link: (nodes[0], nodes[1]), isPresent: edit.addsLink, isOneWay: edit.isOneWay)
-            if edited?.overlay == next.seeded(seed) { return line(of: edit) }
+            if edited?.overlay == next.seeded(seed) { return commandText(for: edit) }
         }
         return next.text
     }
 
     /// Returns the command for the `edit` of a link.
-    func line(of edit: TopologyEdit) -> String {
+    func commandText(for edit: TopologyEdit) -> String {
         let ends = edit.editNumbers.map { "\(overlay.node(withEditNumber: $0))" }
             .joined(separator: edit.isOneWay ? ">" : " ")
-        return unambiguous("\(edit.addsLink ? "link" : "unlink") \(ends)")
+        return disambiguatingNodeNames("\(edit.addsLink ? "link" : "unlink") \(ends)")
     }
 }

@@ -3,7 +3,7 @@ package import Engine
 /// Scenarios as the dashboard runs them.
 extension Scenario {
     /// The dashboard's base scenario: slow enough to follow, and without a time limit.
-    package static var opening: Scenario {
+    package static var dashboardBase: Scenario {
         var scenario = Scenario()
         scenario.workload.rate = 2
         scenario.workload.timeLimit = nil
@@ -15,8 +15,8 @@ extension Scenario {
     /// reached all nodes.
     ///
     /// The options of stored commands still apply to `opening`, so that they repeat the same run.
-    package static var playground: Scenario {
-        var scenario = opening
+    package static var interactiveDefault: Scenario {
+        var scenario = dashboardBase
         scenario.workload.pauseAfterSpread = .milliseconds(250)
         return scenario
     }
@@ -31,7 +31,7 @@ extension Scenario {
     package var withAntiEntropy: Scenario {
         guard !broadcastProtocol.hasFullLossRepair else { return self }
         var scenario = self
-        scenario.broadcastProtocol.antiEntropy = Self.opening.broadcastProtocol.antiEntropy
+        scenario.broadcastProtocol.antiEntropy = Self.dashboardBase.broadcastProtocol.antiEntropy
         let fanout = scenario.broadcastProtocol.antiEntropy?.fanout ?? 1
         scenario.broadcastProtocol.antiEntropy?.fanout = max(1, min(fanout, nodeCount - 1))
         return scenario
@@ -46,7 +46,7 @@ extension Scenario {
     /// The broadcast that starts an endless run, so that there is something to see at once. Nil for
     /// a run with a warm-up, or with a time limit, whose statistics must match `gossip-lab`'s.
     package var firstBroadcast: LiveCommand? {
-        broadcastInTheMiddle == nil ? nil : .broadcast(at: defaultOrigin)
+        broadcastAtMiddleNode == nil ? nil : .broadcast(at: defaultOrigin)
     }
 
     /// The broadcast that starts a new run on the dashboard. If values follow the links of a grid,
@@ -65,7 +65,7 @@ extension Scenario {
 
     /// The `firstBroadcast` at the middle node, whatever the faults. Without clients, a
     /// protocol file that ignores values gets none, except as in version 0.8.0.
-    var broadcastInTheMiddle: LiveCommand? {
+    var broadcastAtMiddleNode: LiveCommand? {
         let isIgnored =
             !hasClients && broadcastProtocol.antiEntropy == nil
             && protocolFile?.declarations?.spreadsValues == false && !hasLegacyCopying

@@ -28,7 +28,7 @@ extension Scenario {
             .filter { workload.timeLimit != nil || $0.base.workload.timeLimit == nil }
             .map { $0.options + arguments(over: $0.base, topology: topology) }
         // With the protocol file in the base, checking the options starts no code.
-        var base = Scenario.opening
+        var base = Scenario.dashboardBase
         if var file = protocolFile {
             file.settings = []
             file.hasLegacyCopying = false
@@ -45,7 +45,9 @@ extension Scenario {
     ) -> [(options: [String], base: Scenario)] {
         let presets = NamedScenario.all.map { (options: ["--preset", $0.name], base: $0.scenario) }
         let chosen = presets.filter { $0.options.last == preset }
-        guard let challenge else { return preset == nil ? [([], .opening)] + presets : chosen }
+        guard let challenge else {
+            return preset == nil ? [([], .dashboardBase)] + presets : chosen
+        }
 
         var start = chosen.first ?? ([], Scenario())
         start.options += ["--challenge", challenge.name]
@@ -78,7 +80,7 @@ extension Scenario {
             if setting.name == Setting.protocolFile.name {
                 implied.broadcastProtocol.antiEntropy = nil
             } else if !setting.isRepeatable {
-                setting.given(value)?.apply(&implied)
+                setting.givenSetting(value)?.apply(&implied)
             }
         }
         return arguments

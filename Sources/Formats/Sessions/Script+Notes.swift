@@ -11,7 +11,7 @@ extension Script {
             if case .fixed(let command) = step.command { named.append(command) }
             if case .edit(let edit) = step.command, editNote == nil {
                 editNote =
-                    "the topology is random, so '\(scenario.line(of: edit))' has no effect with "
+                    "the topology is random, so '\(scenario.commandText(for: edit))' has no effect with "
                     + "seeds that \(edit.addsLink ? "draw" : "do not draw") this link"
             }
         }
@@ -32,7 +32,7 @@ extension Script {
                 let verb: FaultEnd
                 switch command {
                 case .strike(let fault):
-                    fitting.append(FaultEnd(of: fault).everywhere)
+                    fitting.append(FaultEnd(of: fault).withoutTarget)
                     continue
                 case .partition:
                     fitting.append(.heal(nil))
@@ -45,7 +45,7 @@ extension Script {
                 }
 
                 if let latest = fitting.last, !fitting.contains(verb) {
-                    return "'\(verb)' at \(step.instant.inSeconds)s ends nothing: after a "
+                    return "'\(verb)' at \(step.instant.secondsText)s ends nothing: after a "
                         + "\(latest.faultVerbs), use '\(latest)'"
                 }
             }
@@ -82,7 +82,7 @@ extension Script {
     private static func note(
         on end: FaultEnd, at instant: Instant, among open: [Fault], in scenario: Scenario
     ) -> String {
-        let command = "\(scenario.unambiguous("\(end)"))@\(instant.inSeconds)s"
+        let command = "\(scenario.disambiguatingNodeNames("\(end)"))@\(instant.secondsText)s"
         let advice =
             open.isEmpty
             ? "no earlier command has left a fault on these links"

@@ -6,9 +6,9 @@ import Engine
 /// That text depends neither on the seed nor on the size of the cluster.
 struct ScriptWriter {
     /// The scenario before the first command.
-    let start: Scenario
+    let initialScenario: Scenario
     /// The scenario after the commands so far.
-    private(set) var current: Scenario
+    private(set) var currentScenario: Scenario
     /// The commands so far, as a run of `start` gets them.
     private(set) var entries: [RunHistory.Entry] = []
     private var steps: [Script.Step] = []
@@ -17,8 +17,8 @@ struct ScriptWriter {
     /// Begins a script for `scenario`. If that is endless, its first value goes to `origin` or, if
     /// that is nil, to the usual node.
     init(_ scenario: Scenario, origin: NodeID?) {
-        start = scenario
-        current = scenario
+        initialScenario = scenario
+        currentScenario = scenario
         guard scenario.firstBroadcast != nil else { return }
 
         if let origin, origin != scenario.defaultOrigin || scenario.hasRandomOrigin {
@@ -33,33 +33,36 @@ struct ScriptWriter {
     /// the names of those that the user gave.
     mutating func add(_ command: ScriptCommand, at instant: Instant, typedSettings: [String] = []) {
         let line = line(of: command, typedSettings: typedSettings)
-        lines.append("\(line)@\(instant.inSeconds)")
+        lines.append("\(line)@\(instant.secondsText)")
         append(command, at: WatchedRun.Moment(instant: instant, eventCount: .max))
     }
 
     /// Returns the script, which stops the run at `end` unless that is nil.
     func script(endingAt end: Instant?) -> Script {
-        let lines = lines + (end.map { ["end@\($0.inSeconds)"] } ?? [])
+        let lines = lines + (end.map { ["end@\($0.secondsText)"] } ?? [])
         var words = ["\(SessionLine.enginePrefix)\(EngineVersion.current.number)"]
-        if start.workload.timeLimit == nil { words.append(SessionLine.endless) }
+        if initialScenario.workload.timeLimit == nil { words.append(SessionLine.endlessKeyword) }
         return Script((words + lines).joined(separator: " "), lines: lines, steps: steps, end: end)
     }
 
     private mutating func append(_ command: ScriptCommand, at moment: WatchedRun.Moment) {
         steps.append(Script.Step(command, at: moment.instant))
-        for resolved in command.resolved(in: current) {
-            if case .change(let change) = resolved { change.apply(to: &current) }
+        for resolved in command.resolved(in: currentScenario) {
+            if case .change(let change) = resolved { change.apply(to: &currentScenario) }
             entries.append(RunHistory.Entry(moment: moment, command: resolved))
         }
     }
 
     private func line(of command: ScriptCommand, typedSettings: [String]) -> String {
         switch command {
-        case .fixed(let command): command.line(over: current, naming: typedSettings)
-        case .firstBroadcast: LiveCommand.broadcast(at: current.defaultOrigin).line(over: current)
-        case .edit(let edit): current.line(of: edit)
-        case .strike(let fault, let share): current.unambiguous(fault.text(with: share))
-        case .heal(let links, let share): current.unambiguous("heal \(share.targetText(in: links))")
+        case .fixed(let command): command.line(over: currentScenario, typedSettings: typedSettings)
+        case .firstBroadcast:
+            LiveCommand.broadcast(at: currentScenario.defaultOrigin).line(over: currentScenario)
+        case .edit(let edit): currentScenario.commandText(for: edit)
+        case .strike(let fault, let share):
+            currentScenario.disambiguatingNodeNames(fault.text(with: share))
+        case .heal(let links, let share):
+            currentScenario.disambiguatingNodeNames("heal \(share.targetText(in: links))")
         case .restart(let nodes, let share): line("restart", nodes, or: share)
         case .resume(let nodes, let share): line("resume", nodes, or: share)
         }
@@ -67,6 +70,7 @@ struct ScriptWriter {
 
     private func line(_ verb: String, _ nodes: NodeGroup, or share: FaultShare?) -> String {
         if let share { return "\(verb) \(share.targetText(in: nil))" }
-        return nodes == .everyone ? verb : current.unambiguous("\(verb) \(nodes)")
+        return nodes == .everyone
+            ? verb : currentScenario.disambiguatingNodeNames("\(verb) \(nodes)")
     }
 }

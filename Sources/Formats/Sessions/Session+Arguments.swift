@@ -7,7 +7,7 @@ extension Session {
     /// version, the models are today's.
     ///
     /// Throws a `ValidationError` that says what is wrong.
-    init(doing text: String, in scenario: Scenario) throws {
+    init(commandText text: String, in scenario: Scenario) throws {
         self = try SessionLine(text).session(
             in: scenario, given: GivenSettings(), mayBePrinted: false)
     }
@@ -15,8 +15,8 @@ extension Session {
     /// Returns the commands in the text of `--do`, without the first broadcast of an endless run.
     ///
     /// Throws a `ValidationError` that says what is wrong.
-    package static func script(_ text: String, in scenario: Scenario) throws -> Session {
-        let session = try Session(doing: text, in: scenario)
+    package static func parseScript(_ text: String, in scenario: Scenario) throws -> Session {
+        let session = try Session(commandText: text, in: scenario)
         let entries = session.entries.dropFirst(session.scenario.firstBroadcast == nil ? 0 : 1)
         return Session(scenario: session.scenario, entries: Array(entries), end: session.end)
     }
@@ -29,7 +29,7 @@ extension Session {
         guard let options = preset ?? judged ?? scenario.shortestArguments() else { return nil }
         guard let lines = timedLines, lines.allSatisfy({ !$0.isLongGraph }) else { return nil }
 
-        var words = planned.lineStart(hasEnd: end != nil, isEndless: preset != nil) + lines
+        var words = plannedRun.linePrefixWords(hasEnd: end != nil, isEndless: preset != nil) + lines
         if !engine.hasSameEvents(as: .current) {
             words.insert("\(SessionLine.enginePrefix)\(engine.number)", at: 0)
         }
@@ -45,9 +45,9 @@ extension Session {
 extension PlannedRun {
     /// Returns the words before the commands of a line for this run. They name the version if the
     /// line could otherwise be taken for that of an earlier one.
-    package func lineStart(hasEnd: Bool, isEndless: Bool) -> [String] {
+    package func linePrefixWords(hasEnd: Bool, isEndless: Bool) -> [String] {
         let needsVersion = hasEnd && !modelsOfUnmarkedLines.isEmpty
         return (needsVersion ? ["\(SessionLine.versionPrefix)\(ReleaseNumber.current)"] : [])
-            + (isEndless ? [SessionLine.endless] : [])
+            + (isEndless ? [SessionLine.endlessKeyword] : [])
     }
 }

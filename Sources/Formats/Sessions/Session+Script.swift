@@ -5,30 +5,31 @@ package import Engine
 extension Session {
     /// Returns the scenario with the session's commands as its script, which files and commands can
     /// express. Throws a `ValidationError`.
-    package func scripted() throws -> Scenario {
+    package func scriptedScenario() throws -> Scenario {
         // A run that finished by itself may take longer with another seed.
-        try scenario(with: typed ?? recordedScript(endingAt: isFinished ? nil : end?.instant))
+        try scenario(
+            with: scriptAsTyped ?? recordedScript(endingAt: isFinished ? nil : end?.instant))
     }
 
     /// Returns the scenario with a script that names the nodes of this run, and has one `restart`
     /// or `resume` for each node. Sweeps up to 0.11.0 stored that. Throws a `ValidationError`.
-    func spelledOut() throws -> Scenario {
+    func scenarioWithExplicitNodes() throws -> Scenario {
         try scenario(with: recordedScript(endingAt: end?.instant, joinsNodes: false))
     }
 
     /// Returns the scenario that repeats a stored session up to its last event. Unlike the result
     /// of `scripted`, it may have no text. Throws a `ValidationError`.
-    package func replayed() throws -> Scenario {
+    package func replayScenario() throws -> Scenario {
         try checkEnd()
-        guard isRecorded else { return scenario }
+        guard hasActivity else { return scenario }
 
         // The dashboard may have added commands to a scenario that had a script.
         let added = entries.map { Script.Step(.fixed($0.liveCommand), at: $0.moment.instant) }
         let steps = ((scenario.script?.steps ?? []) + added).sorted { $0.instant < $1.instant }
-        var script = (try? scripted())?.script ?? Script("", steps: steps, end: nil)
+        var script = (try? scriptedScenario())?.script ?? Script("", steps: steps, end: nil)
         script.end = end?.instant
         script.eventCountAtEnd = end?.eventCount
-        if !hasFinalFaults || scenario.script != nil {
+        if !hasPermanentFaults || scenario.script != nil {
             script.faultsPermanentAfter = scenario.script?.faultsPermanentAfter
         }
 
@@ -77,7 +78,7 @@ extension Session {
 
     private func scenario(with script: Script?) throws -> Scenario {
         try checkEnd()
-        guard isRecorded else { return scenario }
+        guard hasActivity else { return scenario }
         guard let script, scenario.script == nil else {
             throw ValidationError(
                 "only 'gossip-lab run' and the dashboard can repeat this session.")
@@ -93,7 +94,7 @@ extension Session {
         guard end == nil, scenario.plannedDuration == nil else { return }
         let last = Int(entries.last?.moment.instant.sinceStart.inSeconds ?? 0)
         let seconds = last < 20 ? 20 : last + 20
-        let start = planned.lineStart(hasEnd: true, isEndless: false).first
+        let start = plannedRun.linePrefixWords(hasEnd: true, isEndless: false).first
         throw ValidationError(
             "the session has no end: add one, such as end@\(seconds) after the commands"
                 + (start.map { " with \($0) before them" } ?? "")
@@ -106,16 +107,16 @@ extension Scenario {
     /// a `restart` of each node. A script that depends on the seed stays as it is.
     package var withComparableScript: Scenario {
         guard let script, !script.dependsOnSeed, !hasRandomOrigin else { return self }
-        return (try? session(following: script.text).spelledOut()) ?? self
+        return (try? session(scriptText: script.text).scenarioWithExplicitNodes()) ?? self
     }
 
     /// Returns the scenario with the script in `text`, under `models`. Throws a `ValidationError`.
-    func following(_ text: String, with models: [LegacyModel] = []) throws -> Scenario {
-        try session(following: text, with: models).scripted()
+    func withScript(_ text: String, with models: [LegacyModel] = []) throws -> Scenario {
+        try session(scriptText: text, with: models).scriptedScenario()
     }
 
     /// Returns the session with the script in `text`, in place of the scenario's own.
-    func session(following text: String, with models: [LegacyModel] = []) throws -> Session {
-        try SessionLine(text).session(in: PlannedRun(self).start, with: models)
+    func session(scriptText text: String, with models: [LegacyModel] = []) throws -> Session {
+        try SessionLine(text).session(in: PlannedRun(self).scenarioWithoutScript, with: models)
     }
 }

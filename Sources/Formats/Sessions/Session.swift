@@ -17,20 +17,20 @@ package struct Session: Equatable {
     package let engine: EngineVersion
     /// The commands as they were typed in `--do`, where `entries` has the nodes that this run chose
     /// for them; nil for a session of the dashboard.
-    package var typed: Script?
+    package var scriptAsTyped: Script?
     /// True if the run was over at `end`, and nobody stopped it there.
     private(set) var isFinished = false
     /// True if the stored run treated its faults as permanent after its last command. A session of
     /// the dashboard cannot do that, since another command may come. In JSON, this is
     /// `final-faults`.
-    package var hasFinalFaults = false
+    package var hasPermanentFaults = false
     /// The oldest model that a line got because it looks printed; nil if there is none.
-    var assumedModel: LegacyModel?
+    var assumedLegacyModel: LegacyModel?
     /// The challenge in which the run is judged; nil if there is none.
     package var challenge: BroadcastChallenge?
     package var comparisonFacts = ComparisonFacts()
     /// A warning that the protocol does not run as it did when the session was saved.
-    var protocolRemark: String?
+    var protocolWarning: String?
     /// The version that has saved the session; nil unless that is another version.
     private var otherVersion: String?
     /// The digest in the report of an ordinary run; nil for anything else.
@@ -51,22 +51,22 @@ package struct Session: Equatable {
     /// The `remark`, and notes on commands that may not do what was meant.
     package var notes: [String] {
         let isolation = entries.map(\.liveCommand).isolationNote(in: scenario)
-        let ofCommands = typed?.notes(in: scenario) ?? [isolation].compactMap(\.self)
-        return [remark].compactMap(\.self) + ofCommands
+        let ofCommands = scriptAsTyped?.notes(in: scenario) ?? [isolation].compactMap(\.self)
+        return [replayWarning].compactMap(\.self) + ofCommands
     }
 
     /// A warning that the run may differ from the one that was saved or meant; otherwise nil.
-    package var remark: String? {
-        let assumption = assumedModel.map {
+    package var replayWarning: String? {
+        let assumption = assumedLegacyModel.map {
             "\($0.title); for today's, begin '--do' with "
                 + "\(SessionLine.versionPrefix)\(ReleaseNumber.current)"
         }
-        return protocolRemark ?? assumption ?? engine.remark
+        return protocolWarning ?? assumption ?? engine.replayWarning
     }
 
     /// The same commands at the same times, for a session of another version whose protocol
     /// gives other events today; nil for any other session.
-    var approximated: Session? {
+    var approximateReplay: Session? {
         guard let versionRemark else { return nil }
         var session = Session(
             scenario: scenario,
@@ -74,7 +74,7 @@ package struct Session: Equatable {
                 RunHistory.Entry(moment: $0.moment.byTimeOnly, command: $0.liveCommand)
             },
             end: end?.byTimeOnly, engine: engine)
-        session.protocolRemark = versionRemark
+        session.protocolWarning = versionRemark
         session.challenge = challenge
         session.comparisonFacts = comparisonFacts
         return session
@@ -82,7 +82,7 @@ package struct Session: Equatable {
 
     /// Returns a warning if another version has saved the session or report with a different
     /// digest than `today`, and may have run its protocol differently; otherwise nil.
-    package func remark(onDigest today: UInt64) -> String? {
+    package func mismatchWarning(forDigest today: UInt64) -> String? {
         let saved: JSONValue? = reportedDigest ?? digest.map { .string($0.digestText) }
         guard let saved, saved != .string(today.digestText) else { return nil }
         return versionRemark
@@ -90,8 +90,8 @@ package struct Session: Equatable {
 
     private var correctionRemark: String? {
         guard let otherVersion, let release = ReleaseNumber(otherVersion) else { return nil }
-        return release.correction(of: planned)
-            ?? (try? scripted()).flatMap { release.correction(of: PlannedRun($0)) }
+        return release.correctionNotice(for: plannedRun)
+            ?? (try? scriptedScenario()).flatMap { release.correctionNotice(for: PlannedRun($0)) }
     }
 
     private var versionRemark: String? {
@@ -100,19 +100,19 @@ package struct Session: Equatable {
             + "may have run \(file.name) differently"
     }
 
-    var planned: PlannedRun { PlannedRun(scenario, commands: entries.map(\.liveCommand)) }
+    var plannedRun: PlannedRun { PlannedRun(scenario, commands: entries.map(\.liveCommand)) }
 
     /// The repeated run, at the end of the session.
     package var history: RunHistory {
         let end = end ?? entries.last?.moment ?? .start
-        if hasFinalFaults, let scripted = try? scripted() {
+        if hasPermanentFaults, let scripted = try? scriptedScenario() {
             return RunHistory(scripted, repeating: [], to: end)
         }
         return RunHistory(scenario, repeating: entries, to: end)
     }
 
     /// The commands as text, each for the scenario in force at its moment.
-    var lines: [String] {
+    var commandTexts: [String] {
         var scenario = scenario
         return entries.map { entry in
             let line = entry.liveCommand.line(over: scenario)
@@ -134,14 +134,18 @@ extension Session {
     /// `commands`, and the typed `do` if that says more.
     package func json(extending report: JSONValue) -> JSONValue {
         guard case .object(var object) = report else { return report }
-        object["scenario"] = planned.json
+        object["scenario"] = plannedRun.json
         // A session has its end.
         object[RunReport.earlyEndKey] = .none
 
-        let commands = zip(entries, lines).map { Self.json(of: $0.moment).with("do", .string($1)) }
-        let session = JSONValue.object(object).with("commands", .array(commands))
-            .with("end", end.map(Self.json)).with("do", typed.map { .string($0.text) })
-            .with("final-faults", hasFinalFaults ? .some(true) : .none)
+        let commands = zip(entries, commandTexts).map {
+            Self.json(of: $0.moment).appendingMember("do", .string($1))
+        }
+        let session = JSONValue.object(object).appendingMember("commands", .array(commands))
+            .appendingMember("end", end.map(Self.json)).appendingMember(
+                "do", scriptAsTyped.map { .string($0.text) }
+            )
+            .appendingMember("final-faults", hasPermanentFaults ? .some(true) : .none)
         return comparisonFacts.added(to: session)
     }
 
@@ -164,8 +168,8 @@ extension Session {
         var session = Session(scenario: scenario, entries: known, end: end, digest: report.digest)
         // The typed line is kept only if it says more than the entries.
         let derived = session.recordedScript(endingAt: report.isPartial ? end.instant : nil)
-        if !report.isInterrupted, typed != derived { session.typed = typed }
-        session.hasFinalFaults = report.scenario.hasPermanentScriptedFaults && !report.isPartial
+        if !report.isInterrupted, scriptAsTyped != derived { session.scriptAsTyped = scriptAsTyped }
+        session.hasPermanentFaults = report.scenario.hasPermanentScriptedFaults && !report.isPartial
         session.challenge = challenge
         session.comparisonFacts = comparisonFacts
         return session
@@ -188,7 +192,7 @@ extension Session {
         self.scenario = try load(stored)
         let isChanged = self.scenario.protocolFile?.hash != stored.protocolFile?.hash
         if isChanged, let file = self.scenario.protocolFile {
-            protocolRemark =
+            protocolWarning =
                 "\(file.name) has changed since this run was saved, so the run may differ"
         }
         if case .string(let version)? = json.value(at: "version"), version != Release.version {
@@ -201,14 +205,14 @@ extension Session {
             (entries, end, digest) = ([], nil, nil)
             if !isChanged { reportedDigest = json.value(at: "digest") }
             // The head of a trace has no digest that could show a difference.
-            if reportedDigest == nil, !isChanged { protocolRemark = correctionRemark }
+            if reportedDigest == nil, !isChanged { protocolWarning = correctionRemark }
             return
         }
         guard case .array(let list) = commands else {
             throw ValidationError("'commands' must be an array")
         }
         let hasSameEvents = engine.hasSameEvents(as: .current) && !isChanged
-        let models = LegacyModel.ofCommands(in: json)
+        let models = LegacyModel.models(forCommandsIn: json)
         var live = self.scenario
         var last = WatchedRun.Moment.start
         entries = try list.enumerated().map { index, entry in
@@ -219,7 +223,8 @@ extension Session {
                     "\(name) must have 'us', 'events' and 'do', and come after the one before")
             }
             do {
-                let command = models.meaning(of: try LiveCommand(line: line, over: live), in: live)
+                let command = models.reinterpreting(
+                    command: try LiveCommand(line: line, over: live), in: live)
                 if case .change(let change) = command { change.apply(to: &live) }
                 last = moment
                 return RunHistory.Entry(moment: moment, command: command)
@@ -238,29 +243,30 @@ extension Session {
             let digest = UInt64(text, radix: 16)
         else { throw ValidationError("'digest' must be sixteen hexadecimal digits") }
         self.digest = isChanged ? nil : digest
-        self.scenario = try self.scenario.asMeant(by: json, with: entries.map(\.liveCommand))
+        self.scenario = try self.scenario.adoptingModels(
+            impliedBy: json, commands: entries.map(\.liveCommand))
         isFinished = json.value(at: "partial") == nil && stored.workload.timeLimit != nil
-        typed = typedScript(in: json, until: end.instant)
-        hasFinalFaults = json.value(at: "final-faults") == true
+        scriptAsTyped = typedScript(in: json, until: end.instant)
+        hasPermanentFaults = json.value(at: "final-faults") == true
         comparisonFacts = try ComparisonFacts(in: json, stored: stored, loaded: scenario)
     }
 
     /// Returns the script in `json`; nil if it has none, or if that does not lead to the `entries`.
     private func typedScript(in json: JSONValue, until end: Instant) -> Script? {
         guard case .string(let text)? = json.value(at: "do"),
-            let session = try? scenario.session(following: text)
+            let session = try? scenario.session(scriptText: text)
         else { return nil }
 
         // The commands after the end of a finished run are stored at its end.
         let isSame = session.entries.elementsEqual(entries) {
             $0.liveCommand == $1.liveCommand && min($0.moment.instant, end) == $1.moment.instant
         }
-        return isSame ? session.typed : nil
+        return isSame ? session.scriptAsTyped : nil
     }
 
     /// True if the run has advanced, or the user has given commands or has changed an earlier run.
-    package var isRecorded: Bool {
-        end ?? .start > .start || !entries.isEmpty || typed?.steps.isEmpty == false
+    package var hasActivity: Bool {
+        end ?? .start > .start || !entries.isEmpty || scriptAsTyped?.steps.isEmpty == false
             || comparisonFacts.predecessor != nil
     }
 

@@ -7,7 +7,7 @@ import Text
 ///     [version=0.9.0] [engine=4] [endless] [origin=n0] COMMAND@TIME … [end@TIME]
 struct SessionLine {
     /// The word that lifts the time limit of a preset.
-    static let endless = "endless"
+    static let endlessKeyword = "endless"
     static let versionPrefix = "version="
     static let enginePrefix = "engine="
     static let originPrefix = "origin="
@@ -18,8 +18,8 @@ struct SessionLine {
     private(set) var engine: EngineVersion?
     private(set) var isEndless = false
     /// The word that names the node of the first broadcast; nil for the usual node.
-    private(set) var origin: String?
-    let series: [TimedText]
+    private(set) var originWord: String?
+    let timedCommands: [TimedCommandText]
     /// True if a comma follows a time.
     let hasCommas: Bool
 
@@ -31,16 +31,16 @@ struct SessionLine {
                 release = try Self.release(in: word)
             } else if word.hasPrefix(Self.enginePrefix), engine == nil {
                 engine = try Self.engine(in: word)
-            } else if word.hasPrefix(Self.originPrefix), origin == nil {
-                origin = word
-            } else if word == Self.endless, !isEndless {
+            } else if word.hasPrefix(Self.originPrefix), originWord == nil {
+                originWord = word
+            } else if word == Self.endlessKeyword, !isEndless {
                 isEndless = true
             } else {
                 break
             }
             words.removeFirst()
         }
-        series = try TimedText.series(words.text)
+        timedCommands = try TimedCommandText.parseSeries(words.text)
         hasCommas = text.contains(/@[\d.]+\s*,/)
     }
 
@@ -68,16 +68,18 @@ struct SessionLine {
     {
         let today = try session(in: scenario, with: [])
         let named = release ?? engine.flatMap(ReleaseNumber.init(having:))
-        let printed = PrintedLine(line: self, given: given, session: today)
-        guard let release = named ?? (mayBePrinted ? printed.release : nil) else { return today }
+        let printed = LegacyLineDetector(line: self, given: given, session: today)
+        guard let release = named ?? (mayBePrinted ? printed.printingRelease : nil) else {
+            return today
+        }
 
-        let models = LegacyModel.ofLines(by: release, in: today.planned)
+        let models = LegacyModel.modelsForLine(from: release, in: today.plannedRun)
             .filter { !$0.isOverruled(by: given) }
         var session = models.isEmpty ? today : try session(in: scenario, with: models)
         if named == nil {
-            session.assumedModel = models.first
+            session.assumedLegacyModel = models.first
         } else {
-            session.protocolRemark = release.correction(of: today.planned)
+            session.protocolWarning = release.correctionNotice(for: today.plannedRun)
         }
         return session
     }
@@ -98,15 +100,15 @@ struct SessionLine {
         var writer = begin(scenario)
         var end: WatchedRun.Moment?
         var last = Instant.zero
-        for timed in series {
+        for timed in timedCommands {
             let line = timed.command
-            let instant = try Self.instant(of: timed, in: writer.current)
+            let instant = try Self.instant(of: timed, in: writer.currentScenario)
             guard end == nil else {
                 throw ValidationError("'\(line)' comes after the end: nothing can follow that")
             }
             guard instant >= last else {
                 throw ValidationError(
-                    "'\(line)' is at \(instant.inSeconds) s, after a later time: write commands in the order "
+                    "'\(line)' is at \(instant.secondsText) s, after a later time: write commands in the order "
                         + "of their times")
             }
             last = instant
@@ -119,25 +121,27 @@ struct SessionLine {
         }
 
         var session = Session(
-            scenario: writer.start, entries: writer.entries, end: end, engine: engine ?? .current)
-        session.typed = writer.script(endingAt: end?.instant)
+            scenario: writer.initialScenario, entries: writer.entries, end: end,
+            engine: engine ?? .current)
+        session.scriptAsTyped = writer.script(endingAt: end?.instant)
         return session
     }
 
     /// Returns the node that `origin` names; nil if there is no such word.
     private func originNode(in scenario: Scenario) throws -> NodeID? {
-        guard let origin else { return nil }
+        guard let originWord else { return nil }
         guard scenario.firstBroadcast != nil else {
             throw ValidationError(
-                "'\(origin)' needs a run that begins with a value: write 'broadcast n0@0' instead")
+                "'\(originWord)' needs a run that begins with a value: write 'broadcast n0@0' instead"
+            )
         }
 
-        let name = origin.dropFirst(Self.originPrefix.count)
+        let name = originWord.dropFirst(Self.originPrefix.count)
         guard name.first == "n", let index = Int(digits: name.dropFirst()),
             index < scenario.nodeCount
         else {
             throw ValidationError(
-                "'\(origin)' must name a node from n0 to n\(scenario.nodeCount - 1), such as origin=n0"
+                "'\(originWord)' must name a node from n0 to n\(scenario.nodeCount - 1), such as origin=n0"
             )
         }
         return NodeID(index)
@@ -148,27 +152,31 @@ struct SessionLine {
     /// Only `--fault` takes a duration. Here, `for` would have to become a later `heal` or
     /// `restart`. That would change its meaning, because these commands also end other faults on
     /// the same links or nodes.
-    private static func instant(of timed: TimedText, in scenario: Scenario) throws -> Instant {
+    private static func instant(of timed: TimedCommandText, in scenario: Scenario) throws -> Instant
+    {
         let line = timed.command
         if let word = line.split(separator: " ").first, word.hasPrefix(versionPrefix) {
             throw ValidationError("'\(word)' must stand once, before the first command")
         }
         // No release has printed a time with its unit, so this advice never leads to an old model.
         guard let time = timed.time else {
-            let isWhole = (try? CommandEffect(of: line, in: scenario)) != nil || line == "end"
+            let isWhole = (try? CommandEffect(line: line, in: scenario)) != nil || line == "end"
             let advice =
                 isWhole ? "add one, as in '\(line)@3.2s'" : "end each command with '@' and a time"
             throw ValidationError("'\(line)' has no time: \(advice)")
         }
         guard let end = time.end else { return .zero + time.start }
-        var advice = "write '\(line)@\((Instant.zero + time.start).inSeconds)s'"
+        var advice = "write '\(line)@\((Instant.zero + time.start).secondsText)s'"
         if case .fault(let command) = try Command(line),
-            case .begin(let fault) = try command.change(NodeResolver(scenario))
+            case .begin(let fault) = try command.resolvedChange(NodeResolver(scenario))
         {
             var undo = FaultEnd(of: fault)
             // Nodes that were chosen at random cannot be named.
-            if (try? FaultChange.end(undo).command(share: nil)) == nil { undo = undo.everywhere }
-            advice += " and '\(scenario.unambiguous("\(undo)"))@\((Instant.zero + end).inSeconds)s'"
+            if (try? FaultChange.end(undo).scriptCommand(share: nil)) == nil {
+                undo = undo.withoutTarget
+            }
+            advice +=
+                " and '\(scenario.disambiguatingNodeNames("\(undo)"))@\((Instant.zero + end).secondsText)s'"
         }
         throw ValidationError("only '--fault' takes 'for' and 'until': \(advice)")
     }
@@ -182,24 +190,24 @@ extension ScriptWriter {
     fileprivate mutating func add(
         _ line: String, at instant: Instant, with models: [LegacyModel]
     ) throws -> Scenario? {
-        if let command = try ScriptCommand(varying: line, in: current) {
+        if let command = try ScriptCommand(runDependentLine: line, in: currentScenario) {
             add(command, at: instant)
             return nil
         }
 
-        let effect = try CommandEffect(of: line, in: current)
-        let isUntouched = entries.dropFirst(start.firstBroadcast == nil ? 0 : 1)
+        let effect = try CommandEffect(line: line, in: currentScenario)
+        let isUntouched = entries.dropFirst(initialScenario.firstBroadcast == nil ? 0 : 1)
             .allSatisfy(\.liveCommand.changesTopology)
         if instant == .zero, isUntouched, case .edit(let resized) = effect,
-            resized.nodeCount != current.nodeCount
+            resized.nodeCount != currentScenario.nodeCount
         {
             return resized
         }
 
-        for command in try LiveCommand.commands(with: effect, of: line, over: current) {
+        for command in try LiveCommand.commands(with: effect, of: line, over: currentScenario) {
             add(
-                .fixed(models.meaning(of: command, in: current)), at: instant,
-                typedSettings: models.settings(typedAs: effect.namedSettings.map(\.name)))
+                .fixed(models.reinterpreting(command: command, in: currentScenario)), at: instant,
+                typedSettings: models.settingNames(typedAs: effect.namedSettings.map(\.name)))
         }
         return nil
     }
@@ -213,7 +221,7 @@ extension LiveCommand {
 
 extension Instant {
     /// The seconds since the start, as a line has them: `8.2`.
-    var inSeconds: String {
+    var secondsText: String {
         let (seconds, rest) = microseconds.quotientAndRemainder(dividingBy: 1_000_000)
         var digits = "\(1_000_000 + rest)".dropFirst()
         while digits.last == "0" { digits.removeLast() }

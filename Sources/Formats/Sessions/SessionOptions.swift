@@ -7,7 +7,7 @@ package struct SessionOptions: ParsableArguments {
     @Argument(
         help: ArgumentHelp(
             "A topology, a protocol, a preset or a file, such as heap, plumtree or mine.py.",
-            valueName: "name"), completion: .list(BareWord.names))
+            valueName: "name"), completion: .list(BareWord.allNames))
     package var words: [String] = []
 
     @Option(
@@ -40,14 +40,14 @@ package struct SessionOptions: ParsableArguments {
 
     /// Removes the bare words, and returns `options` with those for which they stand. Throws a
     /// `ValidationError`.
-    package mutating func movingWords(to options: ScenarioOptions) throws -> ScenarioOptions {
+    package mutating func moveBareWords(to options: ScenarioOptions) throws -> ScenarioOptions {
         var options = options
         for word in words {
             switch try BareWord.requireOption(for: word) {
             case "--scenario" where scenario != nil:
                 throw ValidationError("a run has one scenario: leave '\(word)' out.")
             case "--scenario": scenario = word
-            case let option: try options.add(option, word)
+            case let option: try options.addBareWord(option, word)
             }
         }
         words = []
@@ -58,16 +58,19 @@ package struct SessionOptions: ParsableArguments {
     /// effect.
     package func warnings(about options: ScenarioOptions, in scenario: Scenario) -> [String] {
         areGiven
-            ? options.given.ambiguities(in: [scenario]) : options.given.warnings(in: [scenario])
+            ? options.given.ambiguityWarnings(in: [scenario])
+            : options.given.warnings(in: [scenario])
     }
 
     /// Returns the session to run instead if the repeated run does not end with the digest of
     /// `session`; nil if it does. Throws a `ValidationError` unless the version may be the cause.
-    package func substitute(for session: Session, endingWith digest: UInt64?) throws -> Session? {
+    package func fallbackSession(for session: Session, replayDigest digest: UInt64?) throws
+        -> Session?
+    {
         guard session.digest ?? digest != digest, session.engine.hasSameDigests(as: .current) else {
             return nil
         }
-        if let approximated = session.approximated { return approximated }
+        if let approximated = session.approximateReplay { return approximated }
         let python =
             session.scenario.protocolFile == nil
             ? "" : ", or made with another version of Python or another math library"
@@ -96,7 +99,8 @@ package struct SessionOptions: ParsableArguments {
         }
         guard !commands.isEmpty else { return nil }
         return try options.given.session(
-            doing: commands.joined(separator: " "), in: options.scenario(base: .opening),
+            commandText: commands.joined(separator: " "),
+            in: options.scenario(base: .dashboardBase),
             mayBePrinted: !options.hasBareWords, checksMessages: checksMessages)
     }
 }
@@ -107,7 +111,7 @@ extension GivenSettings {
     ///
     /// Throws a `ValidationError`.
     func session(
-        doing commands: String, in scenario: Scenario, mayBePrinted: Bool = false,
+        commandText commands: String, in scenario: Scenario, mayBePrinted: Bool = false,
         checksMessages: Bool = true
     ) throws -> Session {
         do {

@@ -5,15 +5,15 @@ import JSON
 
 /// The words that name a scenario without an option, such as `heap`, in any of the programs.
 package enum BareWord {
-    static let gossipNames = ["push", "pull", "push-pull"]
+    static let textbookGossipNames = ["push", "pull", "push-pull"]
 
     /// The names of the built-in protocols that forward values.
     package static let protocolNames = DisseminationRule.all.filter { !$0.sendsNothing }.map(\.name)
 
     /// The names of all topologies, presets, kinds of gossip and protocols.
-    package static var names: [String] {
+    package static var allNames: [String] {
         Overlay.choices + NamedScenario.all.map(\.name)
-            + gossipNames + protocolNames
+            + textbookGossipNames + protocolNames
     }
 
     /// Returns the option for which a bare `word` stands; nil if it names nothing.
@@ -22,7 +22,7 @@ package enum BareWord {
     package static func option(for word: String) -> String? {
         if NamedScenario.named(word) != nil { return "--preset" }
         if isProtocolFile(word) { return "--protocol" }
-        if Overlay.isName(word) { return "--topology" }
+        if Overlay.isFilelessTopology(word) { return "--topology" }
         if Setting.isBuiltInProtocol(word) { return "--protocol" }
         guard word == "-" || LineFile.exists(at: word) || describesGraph(word),
             !Folder.exists(word), !word.hasSuffix(".md")
@@ -40,19 +40,19 @@ package enum BareWord {
 
     private static func alternatives(to word: String) -> String {
         if word.hasSuffix(".md") {
-            return ". For a lesson, try: gossip-tui lesson \(word.shellWord)"
+            return ". For a lesson, try: gossip-tui lesson \(word.shellQuoted)"
         }
         if Folder.exists(word) {
-            return ". For the folder of a test, try: gossip-tui --replay \(word.shellWord)"
+            return ". For the folder of a test, try: gossip-tui --replay \(word.shellQuoted)"
         }
-        return word.suggestion(
-            among: names,
+        return word.didYouMeanSuffix(
+            among: allNames,
             or: ".\n" + BuiltInNames.scenarioLists + "\nAny other protocol can be a Python file.")
     }
 
     /// Returns `arguments` with its option before each bare word that names a topology, a protocol
     /// or a preset. Throws a `ValidationError` if two words choose the same.
-    package static func spellingOut(_ arguments: [String]) throws -> [String] {
+    package static func insertingOptions(_ arguments: [String]) throws -> [String] {
         var chosen: [String: String] = [:]
         var isValue = false
         return try arguments.flatMap { word -> [String] in
@@ -77,12 +77,13 @@ package enum BareWord {
         if Setting.challenge.choices.contains(word) {
             return "; did you mean '--challenge \(word)'?"
         }
-        if BuiltInNames.courses.contains(word) {
+        if BuiltInNames.courseNames.contains(word) {
             // The course 'epidemics' differs from a preset by one letter.
-            let other = word.nearest(among: names).map { "\n  Or did you mean '\($0)'?" } ?? ""
+            let other =
+                word.closestMatch(among: allNames).map { "\n  Or did you mean '\($0)'?" } ?? ""
             return ". It is a course. Try: gossip-tui lesson \(word)\(other)"
         }
-        guard MemberlistNames.isProgram(word) else { return nil }
+        guard MemberlistNames.isMemberlistProgram(word) else { return nil }
         return ". It is built on memberlist: simulate that with the preset 'memberlist-lan', or "
             + "find its settings with 'gossip-lab advise'."
     }
@@ -101,7 +102,7 @@ package enum BareWord {
     /// nothing else spreads values. A round has room for a request and its reply at the default
     /// latency.
     package static func gossipOptions(called word: String) -> [String]? {
-        guard gossipNames.contains(word) else { return nil }
+        guard textbookGossipNames.contains(word) else { return nil }
         return [
             "--dissemination", "none", "--gossip-mode", word, "--gossip-fanout", "1",
             "--gossip-clock", "synchronous", "--gossip-interval", "250ms", "--strict-rounds",
@@ -118,7 +119,7 @@ package enum BareWord {
     /// Returns true if `word` looks like a generator with arguments or a file with a graph, so that
     /// the errors of `--topology` apply to it.
     package static func describesGraph(_ word: String) -> Bool {
-        Overlay.isName(word)
+        Overlay.isFilelessTopology(word)
             || [".dot", ".gv", ".gml", ".graphml", ".csv", ".tsv", ".txt", ".edges", ".adjlist"]
                 .contains(where: word.hasSuffix)
     }

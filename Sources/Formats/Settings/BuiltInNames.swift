@@ -21,9 +21,9 @@ package enum BuiltInNames {
         var names: [String] {
             switch self {
             case .topologies: Overlay.choices
-            case .protocols: Setting.protocols.map(\.name)
+            case .protocols: Setting.builtInProtocols.map(\.name)
             case .presets: NamedScenario.all.map(\.name)
-            case .courses: BuiltInNames.courses
+            case .courses: BuiltInNames.courseNames
             }
         }
 
@@ -36,13 +36,13 @@ package enum BuiltInNames {
         }
     }
 
-    package static let courses = (0..<course_count()).map {
+    package static let courseNames = (0..<course_count()).map {
         unsafe String(cString: course_name($0))
     }
 
     /// Returns the sentence below the title of a course; nil if there is no course called `name`.
-    static func subject(ofCourse name: String) -> String? {
-        guard let index = courses.firstIndex(of: name) else { return nil }
+    static func summary(ofCourse name: String) -> String? {
+        guard let index = courseNames.firstIndex(of: name) else { return nil }
         let text = unsafe String(cString: course_text(Int32(index)))
 
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
@@ -51,7 +51,7 @@ package enum BuiltInNames {
     }
 
     /// The names of all kinds.
-    static var all: [String] { Kind.allCases.flatMap(\.names) }
+    static var allNames: [String] { Kind.allCases.flatMap(\.names) }
 
     /// The lists of all kinds.
     static var allLists: String { Kind.allCases.map(\.list).joined(separator: "\n") }

@@ -19,10 +19,10 @@ extension GivenSettings {
     /// Returns the faults, with the names of nodes and groups resolved. Throws a `ValidationError`
     /// that lists the names if a fault has an unknown one.
     private func statements(in scenario: Scenario) throws -> [FaultStatement] {
-        guard !faults.isEmpty else { return [] }
+        guard !faultTexts.isEmpty else { return [] }
         let nodes = NodeResolver(scenario)
         let hasNames = scenario.network.latencyMap != nil || !nodes.nodeNames.list.isEmpty
-        return try faults.map { text in
+        return try faultTexts.map { text in
             do {
                 return try FaultStatement(text, nodes: nodes)
             } catch {
@@ -63,7 +63,7 @@ extension GivenSettings {
             }
             let bounds = FaultBounds(
                 nodeCount: scenario.nodeCount, timeLimit: scenario.workload.timeLimit,
-                names: scenario.overlay.nodeNames)
+                nodeNames: scenario.overlay.nodeNames)
             let statements = faults.isEmpty ? scenario.faults.map(FaultStatement.init) : faults
             for statement in statements { try bounds.check(statement) }
         }
@@ -71,7 +71,7 @@ extension GivenSettings {
         do {
             scenario.faults = try FaultSchedule(faults).faults
         } catch {
-            throw ValidationError(scenario.network.naming("\(error)"))
+            throw ValidationError(scenario.network.substitutingGroupNames("\(error)"))
         }
     }
 }
@@ -90,15 +90,15 @@ extension Scenario {
     /// Returns the text of a fault with the names of groups, unless a name has another meaning in
     /// faults, such as `one`.
     func text(of fault: ScheduledFault) -> String {
-        let text = network.naming("\(fault)")
+        let text = network.substitutingGroupNames("\(fault)")
         var nodes = NodeResolver(nodeCount: nodeCount, groups: network.latencyMap?.namedGroups)
         nodes.seed = seed
         let statement = try? FaultStatement(text, nodes: nodes)
-        return unambiguous(statement?.meaning == .fault(fault) ? text : "\(fault)")
+        return disambiguatingNodeNames(statement?.meaning == .fault(fault) ? text : "\(fault)")
     }
 
     /// Returns a fault or command with the nodes' names if `n0`, `n1` … would be misunderstood.
-    package func unambiguous(_ line: String) -> String {
+    package func disambiguatingNodeNames(_ line: String) -> String {
         NodeResolver(self).unambiguous(line)
     }
 }

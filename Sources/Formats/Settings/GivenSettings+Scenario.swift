@@ -15,7 +15,7 @@ extension GivenSettings {
     package func scenario(
         base: Scenario = Scenario(), knowsNodeCount: Bool = true, skipsInactive: Bool = false
     ) throws -> Scenario {
-        if let fanout = values[Setting.fanout.name] {
+        if let fanout = settingsByName[Setting.fanout.name] {
             return try spellingOut(fanout, skipsInactive: skipsInactive) {
                 try $0.scenario(
                     base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
@@ -62,16 +62,16 @@ extension GivenSettings {
     private func readingFiles(
         over base: Scenario, isForNode: Bool, skipsInactive: Bool
     ) throws -> [String: GivenSetting] {
-        var settings = values
+        var settings = settingsByName
 
         // A format without a topology applies to the topology of the base.
-        let format = values[Setting.topologyFormat.name]
-        let topology = values["topology"] ?? format.map { _ in GivenSetting(base.overlay) }
+        let format = settingsByName[Setting.topologyFormat.name]
+        let topology = settingsByName["topology"] ?? format.map { _ in GivenSetting(base.overlay) }
         settings["topology"] = try topology?.topology(in: format)
 
         let file = try protocolFile(
-            values[Setting.protocolFile.name], assignments: assignments,
-            over: loadingBase(base, isForNode: isForNode), skipsInactive: skipsInactive)
+            settingsByName[Setting.protocolFile.name], assignments: assignments,
+            over: baseForLoadingProtocol(base, isForNode: isForNode), skipsInactive: skipsInactive)
         settings[Setting.protocolFile.name] = file.map(GivenSetting.init)
         return settings
     }
@@ -93,7 +93,7 @@ extension GivenSettings {
 
         for setting in Setting.all {
             guard let value = settings[setting.name] else { continue }
-            if let advice = setting.refusal(of: value, in: scenario) {
+            if let advice = setting.refusalAdvice(of: value, in: scenario) {
                 if skipsInactive { continue }
                 let remedy = scenario.protocolFile?.advice(insteadOf: value) ?? advice
                 throw ValidationError("'\(value.option)' \(remedy)")
@@ -138,7 +138,7 @@ extension GivenSettings {
         if let problem = rule.traits.wording.contradiction?(rule) { throw ValidationError(problem) }
         try checkWarmUp(of: scenario)
         try checkLatencyMap(of: scenario)
-        try scenario.checkLinkLatencies(given: values[Setting.linkLatency.name])
+        try scenario.checkLinkLatencies(given: settingsByName[Setting.linkLatency.name])
         try checkVectors(of: scenario, skipsInactive: skipsInactive)
     }
 
@@ -146,7 +146,7 @@ extension GivenSettings {
     private func checkNodeCount(of scenario: Scenario, skipsInactive: Bool) throws {
         guard let fixed = scenario.overlay.requiredNodeCount else { return }
         var wanted = scenario
-        if !skipsInactive { values["node-count"]?.apply(&wanted) }
+        if !skipsInactive { settingsByName["node-count"]?.apply(&wanted) }
         guard wanted.nodeCount != fixed else { return }
         throw ValidationError(
             "'--topology \(scenario.overlay.name)' has \(fixed) nodes, not \(wanted.nodeCount): "
@@ -160,7 +160,7 @@ extension GivenSettings {
         }
         throw ValidationError(
             "'--warm-up \(warmUp)' leaves no time for requests: it must be shorter than "
-                + "'--time-limit \(limit.inSeconds.plain)'.")
+                + "'--time-limit \(limit.inSeconds.compactText)'.")
     }
 
     private func checkLatencyMap(of scenario: Scenario) throws {
@@ -188,12 +188,12 @@ extension GivenSettings {
             guard case .integer(let fanout) = setting.value(scenario), fanout > highest else {
                 continue
             }
-            if let given = values[setting.name] {
+            if let given = settingsByName[setting.name] {
                 throw ValidationError(
                     "'\(given.option) \(fanout)' is more than there are other nodes: "
                         + "with '--node-count \(scenario.nodeCount)' it is at most \(highest).")
             }
-            try setting.read("\(highest)").apply(&scenario)
+            try setting.parse("\(highest)").apply(&scenario)
         }
     }
 

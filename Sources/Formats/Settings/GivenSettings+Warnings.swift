@@ -7,14 +7,14 @@ extension GivenSettings {
 
     /// Returns all warnings about these settings, which the `scenarios` have.
     package func warnings(in scenarios: [Scenario]) -> [String] {
-        ineffectiveOptions(in: scenarios) + ambiguities(in: scenarios)
+        ineffectiveOptionWarnings(in: scenarios) + ambiguityWarnings(in: scenarios)
     }
 
     /// Returns the warnings about options that lack their effect in all of the `scenarios`.
-    package func ineffectiveOptions(in scenarios: [Scenario]) -> [String] {
+    package func ineffectiveOptionWarnings(in scenarios: [Scenario]) -> [String] {
         guard let first = scenarios.first else { return [] }
         return Setting.all.compactMap { setting in
-            guard let given = values[setting.name],
+            guard let given = settingsByName[setting.name],
                 let text = warning(about: given, of: setting, in: first),
                 scenarios.allSatisfy({ warning(about: given, of: setting, in: $0) != nil })
             else { return nil }
@@ -25,15 +25,15 @@ extension GivenSettings {
     /// Returns the settings that are refused because they have no use in `scenario`.
     package func refusedSettings(in scenario: Scenario) -> [GivenSetting] {
         var refused = Setting.all.compactMap { setting -> GivenSetting? in
-            guard let given = values[setting.name] else { return nil }
-            return setting.refusal(of: given, in: scenario) == nil ? nil : given
+            guard let given = settingsByName[setting.name] else { return nil }
+            return setting.refusalAdvice(of: given, in: scenario) == nil ? nil : given
         }
-        if let fanout = values[Setting.fanout.name],
+        if let fanout = settingsByName[Setting.fanout.name],
             (try? scenario.fanoutSetting(fanout.text)) == nil
         {
             refused.append(fanout)
         }
-        if let mode = values["gossip-mode"], scenario.lacksOriginsForVectors {
+        if let mode = settingsByName["gossip-mode"], scenario.lacksOriginsForVectors {
             refused.append(mode)
         }
         return refused
@@ -57,14 +57,14 @@ extension GivenSettings {
     }
 
     /// Returns the warnings about values that can be read in two ways.
-    package func ambiguities(in scenarios: [Scenario]) -> [String] {
+    package func ambiguityWarnings(in scenarios: [Scenario]) -> [String] {
         var warnings = Setting.all.compactMap { setting -> String? in
-            guard let given = values[setting.name], Double(given.text) != nil,
+            guard let given = settingsByName[setting.name], Double(given.text) != nil,
                 let scenario = scenarios.first(where: { setting.inactivity($0) == nil })
             else { return nil }
             return unitWarning(about: given, of: setting, in: scenario)
         }
-        if let word = values["topology"]?.text, challenge == nil,
+        if let word = settingsByName["topology"]?.text, challenge == nil,
             Setting.challenge.choices.contains(word), let overlay = Overlay.named(word)
         {
             warnings.append(
@@ -102,14 +102,14 @@ extension GivenSettings {
             standard = standard.adoptingProtocol(called: scenario.protocolName)
         }
         if case .duration(let span) = setting.value(standard), span > .zero { return span }
-        return OptionText.span(setting.example.prefix { $0 != "," })
+        return OptionText.timeSpan(setting.example.prefix { $0 != "," })
     }
 }
 
 extension [GivenSettings] {
     /// Returns the ambiguities of the first value in a list that has any.
-    package func firstAmbiguities(in scenarios: [Scenario]) -> [String] {
-        lazy.map { $0.ambiguities(in: scenarios) }.first { !$0.isEmpty } ?? []
+    package func firstAmbiguityWarnings(in scenarios: [Scenario]) -> [String] {
+        lazy.map { $0.ambiguityWarnings(in: scenarios) }.first { !$0.isEmpty } ?? []
     }
 }
 

@@ -4,9 +4,9 @@ import Text
 /// The settings given on a command line or in a file.
 package struct GivenSettings: Sendable {
     /// The settings by their names, except for those that may be repeated.
-    private(set) var values: [String: GivenSetting] = [:]
+    private(set) var settingsByName: [String: GivenSetting] = [:]
     /// The texts of the faults, which may name groups of the latency map.
-    private(set) var faults: [String] = []
+    private(set) var faultTexts: [String] = []
     /// The values of `--set`.
     private(set) var assignments: [String] = []
 
@@ -15,54 +15,56 @@ package struct GivenSettings: Sendable {
     package init(_ settings: [GivenSetting] = []) {
         for setting in settings {
             if setting.name == Setting.fault.name {
-                faults.append(setting.text)
+                faultTexts.append(setting.text)
             } else if setting.name == Setting.assignments.name {
                 assignments.append(setting.text)
             } else {
-                values[setting.name] = setting
+                settingsByName[setting.name] = setting
             }
         }
     }
 
     /// True if nothing was given.
-    package var isEmpty: Bool { faults.isEmpty && values.isEmpty && assignments.isEmpty }
+    package var isEmpty: Bool {
+        faultTexts.isEmpty && settingsByName.isEmpty && assignments.isEmpty
+    }
 
     /// Returns the settings as typed by the user or, if `isTyped` is false, as read from a file.
     /// Only typed settings may start a protocol file.
     package func markedAsTyped(_ isTyped: Bool) -> GivenSettings {
         var settings = self
-        settings.values[Setting.protocolFile.name]?.isTyped = isTyped
+        settings.settingsByName[Setting.protocolFile.name]?.isTypedByUser = isTyped
         return settings
     }
 
     /// The protocol file alone, without any other setting.
     package var protocolOnly: GivenSettings {
-        GivenSettings([values[Setting.protocolFile.name]].compactMap(\.self))
+        GivenSettings([settingsByName[Setting.protocolFile.name]].compactMap(\.self))
     }
 
     /// Returns true if the setting called `name` was given.
     /// A challenge implies a preset, because it replaces the program's own defaults.
     package func contains(_ name: String) -> Bool {
-        values[name] != nil || name == "preset" && challenge != nil
+        settingsByName[name] != nil || name == "preset" && challenge != nil
     }
 
     /// The challenge that was given; nil if there is none.
     package var challenge: BroadcastChallenge? {
-        values[Setting.challenge.name].flatMap { BroadcastChallenge.named($0.text) }
+        settingsByName[Setting.challenge.name].flatMap { BroadcastChallenge.named($0.text) }
     }
 
     /// Returns the value of the setting called `name`, as it was typed; nil if it was not given.
-    package func text(of name: String) -> String? { values[name]?.text }
+    package func text(of name: String) -> String? { settingsByName[name]?.text }
 
     /// The name of the preset that was given; nil if there is none.
-    package var presetName: String? { values["preset"]?.text }
+    package var presetName: String? { settingsByName["preset"]?.text }
 
     /// Returns these settings together with `others`, which override them. The faults of both are
     /// kept.
     package func adding(_ others: GivenSettings) -> GivenSettings {
         var sum = self
-        sum.values.merge(others.values) { $1 }
-        sum.faults += others.faults
+        sum.settingsByName.merge(others.settingsByName) { $1 }
+        sum.faultTexts += others.faultTexts
         sum.assignments += others.assignments
         return sum
     }
@@ -70,7 +72,7 @@ package struct GivenSettings: Sendable {
     /// Returns these settings without those called `names`.
     package func removing(_ names: [String]) -> GivenSettings {
         var rest = self
-        for name in names { rest.values[name] = nil }
+        for name in names { rest.settingsByName[name] = nil }
         return rest
     }
 }
@@ -80,12 +82,12 @@ package struct GivenSettings: Sendable {
 extension Scenario {
     /// All settings except the preset, with their names and values. Together they describe the
     /// scenario, except for the contents of a latency map.
-    package var options: [(name: String, value: SettingValue)] {
+    package var settingValues: [(name: String, value: SettingValue)] {
         Setting.all.dropFirst().map { ($0.name, $0.value(self)) }
     }
 
     /// Returns the value of the setting called `name`, which must be in the table, as text.
-    package func text(of name: String) -> String { Setting.declared(name).value(self).text }
+    package func text(of name: String) -> String { Setting.requireNamed(name).value(self).text }
 
     /// The command-line arguments for all settings that differ from the defaults, and for the seed.
     package var arguments: [String] { arguments(in: nil) }
@@ -103,14 +105,16 @@ extension Scenario {
             standard.hasLegacyCopying = false
         }
         for setting in Setting.all {
-            guard let leader = setting.leader, text(of: leader) != standard.text(of: leader) else {
+            guard let leader = setting.leadingSettingName,
+                text(of: leader) != standard.text(of: leader)
+            else {
                 continue
             }
             stated.insert(setting.name)
         }
         let start = challenge.map { ["--challenge", $0.name] } ?? []
         return start
-            + zip(options, standard.options).flatMap { option, standard -> [String] in
+            + zip(settingValues, standard.settingValues).flatMap { option, standard -> [String] in
                 guard option.value != standard.value || stated.contains(option.name) else {
                     return []
                 }
@@ -129,12 +133,12 @@ extension Scenario {
             network.linkLatencies.map {
                 let isInFile =
                     $0.file == overlay.givenGraph?.name && overlay.argument == overlay.name
-                return isInFile ? $0.name : InlineFile(name: $0.name, contents: $0.text).word
+                return isInFile ? $0.name : InlineFile(name: $0.name, contents: $0.text).argument
             }
         case Setting.latencyMap.name:
             network.latencyMap.map {
                 InlineFile.isNeeded(for: $0.name)
-                    ? InlineFile(name: $0.name, contents: "\($0)").word : $0.name
+                    ? InlineFile(name: $0.name, contents: "\($0)").argument : $0.name
             }
         default: nil
         }

@@ -21,26 +21,26 @@ package enum MemberlistNames {
 
     /// Returns our name for a memberlist option such as `--gossip-nodes`; nil unless it affects
     /// dissemination.
-    package static func setting(of option: some StringProtocol) -> String? {
+    package static func settingName(of option: some StringProtocol) -> String? {
         settings[letters(of: option)]
     }
 
     /// Returns our name for a memberlist probe option; nil for any other option.
-    package static func probeSetting(of option: some StringProtocol) -> String? {
+    package static func probeSettingName(of option: some StringProtocol) -> String? {
         probes[letters(of: option)]
     }
 
     /// Returns true if `option` gives another setting of memberlist, or of a program built on it.
-    package static func isOther(_ option: some StringProtocol) -> Bool {
+    package static func isOtherMemberlistOption(_ option: some StringProtocol) -> Bool {
         let word = option.drop { $0 == "-" }
-        let isKnown = probeSetting(of: option) != nil || others.contains(letters(of: option))
+        let isKnown = probeSettingName(of: option) != nil || others.contains(letters(of: option))
         return isKnown
-            || setting(of: option) == nil
+            || settingName(of: option) == nil
                 && ["memberlist.", "cluster."].contains(where: word.hasPrefix)
     }
 
     /// Returns true if `word` names a well-known program that is built on memberlist.
-    package static func isProgram(_ word: String) -> Bool {
+    package static func isMemberlistProgram(_ word: String) -> Bool {
         ["consul", "nomad", "serf", "mimir", "loki", "alertmanager"].contains(word.lowercased())
     }
 

@@ -39,7 +39,7 @@ extension Overlay {
 
     /// Returns true if `word` names a topology without a file, although its parameters or edits may
     /// be wrong.
-    package static func isName(_ word: String) -> Bool {
+    package static func isFilelessTopology(_ word: String) -> Bool {
         let stem = word.prefix { !":=+~".contains($0) }
         return word.hasPrefix(InlineGraph.prefix) || named(stem) != nil
     }
@@ -54,7 +54,7 @@ extension Overlay {
             if text == "-" || FileScope.current.contains(text) { return try file(text, format) }
             let stem = String(text.prefix { $0 != "+" && $0 != "~" })
             let isShadowed = named(stem)?.isCustomTree == true && FileScope.current.contains(stem)
-            if !isName(text) || isShadowed { return try editedFile(text, format) }
+            if !isFilelessTopology(text) || isShadowed { return try editedFile(text, format) }
         }
         return try parse(text)
     }
@@ -64,7 +64,7 @@ extension Overlay {
 
     /// Returns the topology that `text` describes without a file.
     static func parse(_ text: String) throws -> Overlay {
-        guard isName(text) else { throw unknown(text) }
+        guard isFilelessTopology(text) else { throw unknown(text) }
         let isInline = text.hasPrefix(InlineGraph.prefix)
         let stem = text.prefix { $0 != "+" && $0 != "~" && (isInline || $0 != "=") }
         let base: Overlay
@@ -107,7 +107,7 @@ extension Overlay {
         let names = builtInNames + generatorNames
         return ValidationError(
             "it must be one of \(names.joined(separator: ", ")), or a file with a graph"
-                + String(text.prefix { !":=+~".contains($0) }).suggestion(among: names))
+                + String(text.prefix { !":=+~".contains($0) }).didYouMeanSuffix(among: names))
     }
 
     // MARK: Edits
@@ -118,7 +118,7 @@ extension Overlay {
         let edits = try text[size.endIndex...].matches(of: #/[+~][^+~]*/#).map {
             try TopologyEdit(word: $0.output)
         }
-        let largest = min(nodeCounts.upperBound, NodeRangeText.highestNode + 1)
+        let largest = min(nodeCounts.upperBound, NodeRangeText.maxNodeIndex + 1)
         let hasSize = requiredNodeCount == nil && edits.contains(where: \.changesNodes)
         guard hasSize != size.isEmpty else {
             throw ValidationError(
@@ -138,9 +138,9 @@ extension Overlay {
             if edit == .addNode { count += 1 }
             if case .removeNode(let node) = edit { removed.insert(node) }
         }
-        guard (1...NodeRangeText.highestNode + 1).contains(count - removed.count) else {
+        guard (1...NodeRangeText.maxNodeIndex + 1).contains(count - removed.count) else {
             throw ValidationError(
-                "the edits must leave 1 to \(NodeRangeText.highestNode + 1) nodes")
+                "the edits must leave 1 to \(NodeRangeText.maxNodeIndex + 1) nodes")
         }
         return edits.isEmpty ? self : appending(edits, nodeCount: baseCount)
     }

@@ -14,17 +14,17 @@ package struct PlannedRun {
     }
 
     /// The scenario without its script.
-    package var start: Scenario {
+    package var scenarioWithoutScript: Scenario {
         var start = scenario
         start.script = nil
         return start
     }
 
     /// The run with only the commands of the session.
-    var withoutScript: PlannedRun { PlannedRun(start, commands: commands) }
+    var withoutScript: PlannedRun { PlannedRun(scenarioWithoutScript, commands: commands) }
 
     /// The scenario with each of the protocols that nodes run at some time.
-    var stages: [Scenario] {
+    var scenariosPerProtocol: [Scenario] {
         var stages = [scenario]
         for case .change(.broadcastProtocol(let next)) in allCommands {
             var stage = scenario
@@ -35,7 +35,7 @@ package struct PlannedRun {
     }
 
     /// The scenario at the start, and after each command that changes settings.
-    package var scenarios: [Scenario] {
+    package var successiveScenarios: [Scenario] {
         var current = scenario
         var all = [current]
         for case .change(let change) in allCommands {
@@ -46,7 +46,7 @@ package struct PlannedRun {
     }
 
     /// True if memberlist probes are on at any time.
-    var hasProbes: Bool { stages.contains(where: \.detectsFailures) }
+    var hasProbes: Bool { scenariosPerProtocol.contains(where: \.detectsFailures) }
 
     /// True if the scenario has faults, or a command brings them about.
     var hasFaults: Bool { scenario.hasFaults || allCommands.contains(where: Self.causesFaults) }
@@ -71,7 +71,7 @@ package struct PlannedRun {
 
     /// True if nodes may crash, and only their protocol's announcement tells of their restart.
     var announcesRestarts: Bool {
-        let announcing = stages.map(\.broadcastProtocol).filter(\.announcesRestarts)
+        let announcing = scenariosPerProtocol.map(\.broadcastProtocol).filter(\.announcesRestarts)
         guard announcing.contains(where: { $0.antiEntropy == nil }) else { return false }
 
         let scheduled: [LiveCommand] = scenario.faults.map { .strike($0.fault) }

@@ -12,15 +12,16 @@ extension Scenario {
     /// otherwise nil.
     package var textbookGossipName: String? {
         guard broadcastProtocol.antiEntropy?.hasStrictRounds == true,
-            let name = BareWord.gossipOnlyModeName(of: self), BareWord.gossipNames.contains(name)
+            let name = BareWord.gossipOnlyModeName(of: self),
+            BareWord.textbookGossipNames.contains(name)
         else { return nil }
         return name
     }
 
     /// The names of the settings for which `textbookGossipName` stands; empty if it is nil.
-    package var textbookGossipSettings: [String] {
+    package var textbookGossipSettingNames: [String] {
         let options = textbookGossipName.flatMap(BareWord.gossipOptions)
-        return options.flatMap(GivenSetting.all(in:))?.map(\.name) ?? []
+        return options.flatMap(GivenSetting.parseAll(in:))?.map(\.name) ?? []
     }
 
     /// Returns the scenario with the built-in protocol called `name`; unchanged if there is none.
@@ -32,7 +33,7 @@ extension Scenario {
 
     /// Returns this scenario's `arguments` with the name of its gossip in place of the options
     /// that the name implies.
-    func namingGossip(in arguments: [String]) -> [String] {
+    func abbreviatingTextbookGossip(in arguments: [String]) -> [String] {
         guard let name = textbookGossipName,
             let place = arguments.firstRange(of: ["--dissemination", "none"])
         else { return arguments }
@@ -42,7 +43,7 @@ extension Scenario {
         var rest = Array(arguments[place.upperBound...])
         // Relaying is on, unless a preset has switched it off.
         if !arguments.contains("--preset") { rest.removeAll { $0 == "--gossip-relay" } }
-        for setting in textbookGossipSettings.map(Setting.declared) {
+        for setting in textbookGossipSettingNames.map(Setting.requireNamed) {
             let value = setting.value(self)
             if let range = rest.firstRange(of: value.arguments(of: setting.name)) {
                 rest.removeSubrange(range)

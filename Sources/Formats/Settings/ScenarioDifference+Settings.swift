@@ -3,7 +3,7 @@ package import Engine
 /// A difference between two scenarios in the terms of the table of settings.
 extension ScenarioDifference {
     /// All settings in which the two sides differ, in the order of the table.
-    package var settings: [Setting] {
+    package var differingSettings: [Setting] {
         let scenarios = scenarios
         return Setting.all.filter { setting in
             switch setting.name {
@@ -33,7 +33,7 @@ extension Scenario {
         if let name = textbookGossipName { implied = implied.adoptingProtocol(called: name) }
 
         var settings: [Setting] = []
-        for setting in Setting.all.dropFirst() where setting.isOfProtocol {
+        for setting in Setting.all.dropFirst() where setting.dependsOnProtocol {
             let value = setting.value(self)
             var usual = setting.value(implied)
             if setting.isFanout, case .integer(let fanout) = usual {
@@ -43,7 +43,7 @@ extension Scenario {
             if value == usual {
                 settings.append(setting)
             } else {
-                setting.given(value)?.apply(&implied)
+                setting.givenSetting(value)?.apply(&implied)
             }
         }
         return settings
@@ -55,5 +55,5 @@ extension Scenario {
 
 extension Setting {
     /// True if the protocol decides whether the setting has an effect, and what its default is.
-    package var isOfProtocol: Bool { [.spreading, .repair, .run].contains(group) }
+    package var dependsOnProtocol: Bool { [.spreading, .repair, .run].contains(group) }
 }

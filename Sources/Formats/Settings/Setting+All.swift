@@ -4,7 +4,8 @@ import Engine
 extension Setting {
     package static let all: [Setting] = [
         [preset], cluster, clients, [untilConverged], network, [roundTrip], bandwidth, faults,
-        spreading, rounds, repair, peers, run, [tcp], membership, [legacyConvergence], schedule,
+        disseminationSettings, rounds, antiEntropySettings, gossipPeerSettings, run, [tcp],
+        membership, [legacyConvergence], valueScheduleSettings,
         gossipSub, [retryInterval, batchClock, legacyRestarts, legacyCopying],
     ].flatMap { (settings: [Setting]) in settings }
 
@@ -67,7 +68,7 @@ extension Setting {
             set: { $0.workload.valueSize = $1 }),
     ]
 
-    static let schedule = [
+    static let valueScheduleSettings = [
         Setting(
             "value-interval", .clients, isLive: false,
             """
@@ -92,7 +93,7 @@ extension Setting {
             "The kinds of faults to inject at random during the workload, such as partition,kill. (default: none)",
             discussion: "none, or any of " + families.joined(separator: ","),
             SettingFormat<[Nemesis.Family]>(
-                read: OptionText.families,
+                parse: OptionText.families,
                 value: {
                     .text($0.isEmpty ? "none" : $0.map(\.rawValue).joined(separator: ","))
                 }, choices: ["none"] + families),
@@ -116,16 +117,16 @@ extension Setting {
 
     // MARK: Protocol
 
-    static let spreading = [
+    static let disseminationSettings = [
         Setting(
             "dissemination", .spreading,
             "A built-in protocol, as for --protocol.",
             SettingFormat<DisseminationRule>(
-                read: { try OptionText.choice($0, among: rules.map { ($0.name, $0) }) },
+                parse: { try OptionText.choice($0, among: rules.map { ($0.name, $0) }) },
                 value: { .text($0.name) }, choices: rules.map(\.name)),
             get: { $0.protocolFile == nil ? $0.broadcastProtocol.rule : nil },
             set: { $0.broadcastProtocol.switchRule($1) }
-        ).reading(builtInProtocol),
+        ).parsingFirst(builtInProtocol),
         protocolFile, assignments,
         Setting(
             "dissemination-fanout", .spreading,
@@ -269,7 +270,7 @@ extension Setting {
         )
     }
 
-    static let repair = [
+    static let antiEntropySettings = [
         Setting(
             "gossip-mode", .repair,
             "The anti-entropy mode: periodic exchanges with random peers, which repair losses.",
@@ -358,7 +359,7 @@ extension Setting {
             get: { $0.recovery }, set: { $0.recovery = $1 }),
         Setting(
             "seed", .run, isLive: false, "The seed of all random numbers. (default: 42)",
-            SettingFormat<UInt64>(read: OptionText.seed, value: { .integer($0) }),
+            SettingFormat<UInt64>(parse: OptionText.seed, value: { .integer($0) }),
             placeholder: "number", example: "42",
             get: { $0.seed }, set: { $0.seed = $1 }),
     ]

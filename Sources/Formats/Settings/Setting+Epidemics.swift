@@ -5,7 +5,7 @@ import Text
 extension Setting {
     /// The settings that every protocol has, but that logs and traces name only if they are on, so
     /// that the other runs read as in earlier versions.
-    static let quietDefaults: [String: SettingValue] = [
+    static let defaultsOmittedFromLogs: [String: SettingValue] = [
         "gossip-peers": .text("all"), "strict-rounds": .flag(false),
         "batch-clock": .text("periodic"),
     ]
@@ -38,7 +38,7 @@ extension Setting {
                 reason: "not rumor", advice: "needs a rumour: choose '--protocol rumor'.")),
     ]
 
-    static let peers = [
+    static let gossipPeerSettings = [
         Setting(
             "gossip-peers", .repair,
             """
@@ -46,7 +46,7 @@ extension Setting {
             (default: all)
             """,
             SettingFormat<Bool>(
-                read: { text in
+                parse: { text in
                     try text == "neighbours"
                         || OptionText.choice(text, among: [("all", false), ("neighbors", true)])
                 }, value: { .text($0 ? "neighbors" : "all") }, choices: ["all", "neighbors"]),
@@ -94,11 +94,11 @@ extension Setting {
     ///
     /// The `gossip` of course assignments is a rumour that a node gives up after ten tries.
     static func rule(called text: String) -> DisseminationRule? {
-        switch text.nameKey {
+        switch text.normalizedName {
         case "swim": rule(called: "memberlist")
         case "gossip": .rumor(counter: 10)
         case "rumour", "rumormongering", "rumourmongering": .rumor()
-        case let key: DisseminationRule.all.first { $0.name.nameKey == key }
+        case let key: DisseminationRule.all.first { $0.name.normalizedName == key }
         }
     }
 

@@ -17,7 +17,7 @@ extension Setting {
             --fault 'kill one at 5s' --fault 'restart at 8s'
             """,
         SettingFormat<[String]>(
-            read: { text in
+            parse: { text in
                 // The nodes are looked up later, when the topology is known.
                 _ = try FaultStatement.parse(text)
                 return [text]
@@ -26,7 +26,7 @@ extension Setting {
         placeholder: "text", example: "cut n3|* at 2s", hasCommas: true,
         // Faults take effect only together and after all other settings, in `GivenSettings`,
         // because a `heal` ends earlier faults.
-        get: { scenario in scenario.faults.map { scenario.unambiguous("\($0)") } },
+        get: { scenario in scenario.faults.map { scenario.disambiguatingNodeNames("\($0)") } },
         set: { _, _ in })
 
     private static let faultForms = CommandSyntax.all.compactMap { verb in

@@ -12,13 +12,13 @@ extension Setting {
     package static let protocolFile = Setting(
         "protocol", .spreading, isLive: false,
         "The protocol: flood, acked-flood, plumtree, gossipsub, push-pull and more, or a Python file. (default: flood)",
-        discussion: protocols.map { "\($0.name): \($0.summary)" }.joined(separator: "\n"),
-        SettingFormat<String>(read: { $0 }, value: { .text($0) }), placeholder: "name|file",
+        discussion: builtInProtocols.map { "\($0.name): \($0.summary)" }.joined(separator: "\n"),
+        SettingFormat<String>(parse: { $0 }, value: { .text($0) }), placeholder: "name|file",
         example: "plumtree, push-pull, or a file such as mine.py", get: { $0.protocolFile?.path },
         set: { _, _ in }
-    ).reading { text in
+    ).parsingFirst { text in
         guard var builtIn = builtInProtocol(text) else { return nil }
-        builtIn.spelling = "protocol"
+        builtIn.typedOptionName = "protocol"
         // A protocol file may have the name of a built-in protocol.
         let code = TextFile.mayBlock(path: text) ? nil : try? TextFile(path: text).text
         return code?.contains("gossip_lab") == true ? nil : builtIn
@@ -28,7 +28,7 @@ extension Setting {
         "set", .spreading, isLive: false,
         "Change a setting of the protocol file: an attribute of its class. May be repeated.",
         SettingFormat<[String]>(
-            read: { text in
+            parse: { text in
                 guard text.dropFirst().contains("=") else {
                     throw ValidationError("it must be a name and a value, such as fanout=4")
                 }
@@ -64,14 +64,14 @@ extension Scenario {
 extension GivenSetting {
     /// Creates the setting `--protocol` with a file that is already known.
     init(_ file: ProtocolFile) {
-        self.init(name: Setting.protocolFile.name, text: file.path, file: file) {
+        self.init(name: Setting.protocolFile.name, text: file.path, loadedProtocolFile: file) {
             $0.broadcastProtocol.switchRule(DisseminationRule(file))
         }
     }
 }
 
 extension GivenSettings {
-    static let twoProtocols = ValidationError(
+    static let twoProtocolsError = ValidationError(
         "two options choose the protocol: leave one out, or compare both with 'race'.")
 
     /// Returns the protocol file that `given` names, or else that of `base`, with `assignments`;
@@ -91,12 +91,12 @@ extension GivenSettings {
                 "'--set' changes a setting of a protocol file: add '--protocol FILE'.")
         }
         guard !contains("dissemination") else {
-            throw Self.twoProtocols
+            throw Self.twoProtocolsError
         }
         let previous = base.protocolFile
         var file: ProtocolFile
-        if let known = given.file
-            ?? (given.isTyped || previous?.path != given.text ? nil : previous)
+        if let known = given.loadedProtocolFile
+            ?? (given.isTypedByUser || previous?.path != given.text ? nil : previous)
         {
             file = known
         } else {
@@ -111,22 +111,22 @@ extension GivenSettings {
 
     /// Returns `base` with the seed for which a protocol file is loaded. All nodes under Maelstrom
     /// use the seed 0.
-    func loadingBase(_ base: Scenario, isForNode: Bool) -> Scenario {
+    func baseForLoadingProtocol(_ base: Scenario, isForNode: Bool) -> Scenario {
         guard contains(Setting.protocolFile.name) else { return base }
-        let seed = values["seed"].flatMap { UInt64($0.text) } ?? base.seed
+        let seed = settingsByName["seed"].flatMap { UInt64($0.text) } ?? base.seed
         return base.seeded(isForNode ? 0 : seed)
     }
 
     private static func load(_ given: GivenSetting, seed: UInt64) throws -> ProtocolFile {
-        guard given.isTyped else {
+        guard given.isTypedByUser else {
             throw ValidationError(
                 "'--protocol' starts code, so it cannot stand here: give it on the command line of "
                     + "a simulation, or type ':protocol FILE' in the dashboard.")
         }
         guard LineFile.exists(at: given.text) || given.text.contains(where: "./".contains) else {
-            let names = Setting.protocols.map(\.name)
+            let names = Setting.builtInProtocols.map(\.name)
             let advice =
-                given.text.suggestion(
+                given.text.didYouMeanSuffix(
                     among: names,
                     or: ": give a Python file, or one of \(names.joined(separator: ", ")).")
             throw ValidationError("there is no protocol '\(given.text)'\(advice)")
@@ -196,7 +196,7 @@ extension ProtocolFile {
         let advice =
             names.isEmpty
             ? ": a setting is a number, flag or text in its class, such as '\(name) = 3'."
-            : name.suggestion(among: names, or: ": it has \(names.joined(separator: ", ")).")
+            : name.didYouMeanSuffix(among: names, or: ": it has \(names.joined(separator: ", ")).")
         return ValidationError("\(path) has no setting '\(name)'\(advice)")
     }
 }
@@ -215,13 +215,13 @@ extension ProtocolFile.Setting {
             return Self(name, list[0], kind)
         case .number:
             if let integer = Int(word) { return Self(name, "\(integer)", kind) }
-            guard let number = Double(word) ?? OptionText.span(word[...])?.inSeconds,
+            guard let number = Double(word) ?? OptionText.timeSpan(word[...])?.inSeconds,
                 number.isFinite
             else {
                 throw ValidationError(
                     "'--set \(name)' must be a number such as \(value), not '\(text)'.")
             }
-            return Self(name, number.plain, kind)
+            return Self(name, number.compactText, kind)
         }
     }
 }

@@ -17,12 +17,12 @@ extension Setting {
         count(
             GossipSubKeys.dLow, "With fewer peers in its mesh, a node grafts up to D. (default: 5)"
         )
-        .following("d"),
+        .withLeadingSetting("d"),
         count(
             GossipSubKeys.dHigh,
             "With this many peers in its mesh, a node prunes to D. (default: 12)"
         )
-        .following("d"),
+        .withLeadingSetting("d"),
         count(
             GossipSubKeys.dOut,
             "The mesh peers that a node has dialled itself: at most D/2, and below --d-low. "

@@ -42,11 +42,11 @@ extension Setting {
                 probe tells a suspect that it is suspected, so it can refute
                 """,
             SettingFormat<[LifeguardPart]>(
-                read: { text in
+                parse: { text in
                     if text == "none" { return [] }
                     if text == "all" { return LifeguardPart.allCases }
                     let part = SettingFormat<LifeguardPart>.choice
-                    return try text.split(separator: ",").map { try part.read(String($0)) }
+                    return try text.split(separator: ",").map { try part.parse(String($0)) }
                 },
                 value: { parts in
                     let names = parts.map(\.rawValue).joined(separator: ",")
@@ -79,8 +79,8 @@ extension Setting {
             Consul and Alertmanager. (default: 0s, never)
             """,
             SettingFormat<TimeSpan>(
-                read: { text in
-                    if OptionText.span(text[...], in: .seconds) == .zero { return .zero }
+                parse: { text in
+                    if OptionText.timeSpan(text[...], in: .seconds) == .zero { return .zero }
                     return try OptionText.duration(text, in: .seconds, from: .milliseconds(1))
                 }, value: { .duration($0) }, placeholder: "duration"),
             example: "30s, 0s for never", neutral: .zero,

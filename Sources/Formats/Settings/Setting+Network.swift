@@ -49,7 +49,7 @@ extension Setting {
             pair. Without lines for nodes, the groups share them evenly.
             """,
         SettingFormat<LatencyMap>(
-            read: LatencyMapParser.map(inFileAt:), value: { .text($0.name) }),
+            parse: LatencyMapParser.readMap(fromFileAt:), value: { .text($0.name) }),
         placeholder: "file", example: "the name of a file with groups and latencies",
         hasCommas: true,
         get: { $0.network.latencyMap }, set: { use($1, in: &$0) })
@@ -80,7 +80,7 @@ extension Setting {
     ///
     /// Throws a `ValidationError` if `text` is not a latency map.
     static func latencyMap(_ text: String, called name: String) throws -> GivenSetting {
-        let map = try LatencyMapParser.map(in: text, file: name)
+        let map = try LatencyMapParser.parseMap(from: text, fileName: name)
         return GivenSetting(name: "latency-map", text: name, apply: { use(map, in: &$0) })
     }
 
@@ -119,7 +119,7 @@ extension Setting {
         Setting(
             name, .network,
             "The outgoing bandwidth per \(scope). (default: none, no limit)",
-            SettingFormat(read: BandwidthText.parse, value: { .text(BandwidthText.text(of: $0)) }),
+            SettingFormat(parse: BandwidthText.parse, value: { .text(BandwidthText.text(of: $0)) }),
             placeholder: "bits", example: "10Mbit, or none for no limit",
             steps: ["100kbit", "1Mbit", "10Mbit", "100Mbit", "1Gbit", "none"],
             get: { get($0).map { .some($0) } }, set: set)

@@ -10,8 +10,8 @@ extension Setting {
     ]
 
     /// All options that describe a scenario.
-    static let options =
-        all + [challenge, fanout, declared("node-count").alias("nodes", "")] + memberlistAliases
+    static let allOptions =
+        all + [challenge, fanout, requireNamed("node-count").alias("nodes", "")] + memberlistAliases
 
     /// `GivenSettings` passes its value to the setting of the protocol in use.
     package static let fanout = Setting(
@@ -39,18 +39,21 @@ extension Setting {
             "push-pull-interval",
             "The time between full exchanges of state. The time between packets of gossip is --batch-interval."
         ),
-    ].map { name, help in declared(MemberlistNames.setting(of: name) ?? name).alias(name, help) }
+    ].map { name, help in
+        requireNamed(MemberlistNames.settingName(of: name) ?? name).alias(name, help)
+    }
 
     /// Returns the name under which the help and the reports show the setting called `name`.
     package static func usualName(of name: String) -> String { usualNames[name] ?? name }
 
     /// The settings for which `--fanout` can stand, in the order in which they are tried.
-    fileprivate static let fanouts = ["dissemination-fanout", "d", "gossip-fanout"].map(declared)
+    fileprivate static let fanouts = ["dissemination-fanout", "d", "gossip-fanout"].map(
+        requireNamed)
 
     /// Returns the names in the table for which `word` can stand, whichever spelling it is; empty
     /// if there are none. `protocol` means a built-in protocol. Given a `scenario` that has a
     /// fan-out, `fanout` means only that.
-    package static func names(for word: String, in scenario: Scenario? = nil) -> [String] {
+    package static func canonicalNames(for word: String, in scenario: Scenario? = nil) -> [String] {
         guard let name = Setting(word: word)?.name else { return [] }
         if name == fanout.name {
             let active = scenario.flatMap { scenario in
@@ -59,16 +62,18 @@ extension Setting {
             return active.map { [$0.name] } ?? fanouts.map(\.name)
         }
         if name == protocolFile.name { return ["dissemination"] }
-        let spellings = [name, usualName(of: name), MemberlistNames.setting(of: name) ?? name]
+        let spellings = [name, usualName(of: name), MemberlistNames.settingName(of: name) ?? name]
         return Array(spellings.filter { named($0) != nil }.prefix(1))
     }
 
     // MARK: Protocols
 
     /// The names of all built-in protocols, each with its description.
-    static let protocols: [(name: String, summary: String)] =
+    static let builtInProtocols: [(name: String, summary: String)] =
         DisseminationRule.all.map { ($0.name, summary(of: $0)) }
-        + BareWord.gossipNames.map { ($0, "only \($0) gossip, with one random peer per round") }
+        + BareWord.textbookGossipNames.map {
+            ($0, "only \($0) gossip, with one random peer per round")
+        }
         + [("swim", "another name for memberlist")]
 
     private static func summary(of rule: DisseminationRule) -> String {
@@ -83,8 +88,11 @@ extension Setting {
                 $0.broadcastProtocol.switchRule(rule)
             }
         }
-        guard let word = BareWord.gossipNames.first(where: { $0.nameKey == name.nameKey }),
-            let settings = BareWord.gossipOptions(called: word).flatMap(GivenSetting.all(in:))
+        guard
+            let word = BareWord.textbookGossipNames.first(where: {
+                $0.normalizedName == name.normalizedName
+            }),
+            let settings = BareWord.gossipOptions(called: word).flatMap(GivenSetting.parseAll(in:))
         else { return nil }
         return GivenSetting(name: "dissemination", text: name) { scenario in
             for setting in settings { setting.apply(&scenario) }
@@ -93,14 +101,14 @@ extension Setting {
 
     /// True if `--protocol` takes `text` as the name of a built-in protocol.
     package static func isBuiltInProtocol(_ text: String) -> Bool {
-        (try? protocolFile.read(text))?.name == "dissemination"
+        (try? protocolFile.parse(text))?.name == "dissemination"
     }
 }
 
 extension Scenario {
     /// Returns the options of this scenario under their usual names.
     package func usualSpelling(of arguments: [String]) -> [String] {
-        namingGossip(in: arguments).map { word in
+        abbreviatingTextbookGossip(in: arguments).map { word in
             if word == "--gossip-interval", broadcastProtocol.rule.runsFailureDetector != nil {
                 return "--push-pull-interval"
             }
@@ -112,7 +120,7 @@ extension Scenario {
     /// Returns the advice for `--fanout` with this `text`, if the protocol has no fan-out.
     func adviceInPlaceOfFanout(_ text: String) -> String {
         guard protocolFile == nil else { return "add 'fanout = 3' to its class" }
-        if Setting.declared("rumor-counter").inactivity(self) == nil {
+        if Setting.requireNamed("rumor-counter").inactivity(self) == nil {
             return "to spread a rumor further, raise '--rumor-counter'"
         }
         if overlay.name.hasPrefix("tree") {
@@ -126,12 +134,12 @@ extension Scenario {
     /// Returns the setting that `--fanout` with this `text` stands for; nil if there is none.
     func fanoutSetting(_ text: String) throws -> GivenSetting? {
         if let own = protocolFile?.declarations?.settings.first(where: {
-            $0.name.nameKey == "fanout"
+            $0.name.normalizedName == "fanout"
         }) {
-            return try Setting.assignments.read("\(own.name)=\(text)")
+            return try Setting.assignments.parse("\(own.name)=\(text)")
         }
-        var given = try Setting.fanouts.first { $0.inactivity(self) == nil }?.read(text)
-        given?.spelling = Setting.fanout.name
+        var given = try Setting.fanouts.first { $0.inactivity(self) == nil }?.parse(text)
+        given?.typedOptionName = Setting.fanout.name
         return given
     }
 }

@@ -4,7 +4,7 @@ extension Setting {
     static let bySubject: [(title: String, settings: [Setting])] = {
         let names = { (settings: [Setting]) in settings.map(\.name) }
         let special: [(title: String, names: [String])] = [
-            ("Gossip in rounds", names([untilConverged] + rounds + peers)),
+            ("Gossip in rounds", names([untilConverged] + rounds + gossipPeerSettings)),
             ("GossipSub", names(gossipSub)),
             (
                 "memberlist",
@@ -22,10 +22,10 @@ extension Setting {
             ("Clients", .clients), ("Network", .network), ("Faults", .faults),
         ]
         let taken = special.flatMap(\.names)
-        let rest = options.filter { !taken.contains($0.name) }
+        let rest = allOptions.filter { !taken.contains($0.name) }
         return general.map { title, group in (title, rest.filter { $0.group == group }) }
             + special.map { title, names in
-                (title, names.flatMap { name in options.filter { $0.name == name } })
+                (title, names.flatMap { name in allOptions.filter { $0.name == name } })
             }
     }()
 }

@@ -13,10 +13,11 @@ extension Setting {
             "The topology: grid, heap, tree4, line, star, a file with a graph, and more. (default: grid)",
             discussion: Overlay.help,
             SettingFormat<Overlay>(
-                read: { try Overlay.read($0) }, value: { .text($0.name) }, choices: Overlay.choices,
+                parse: { try Overlay.read($0) }, value: { .text($0.name) },
+                choices: Overlay.choices,
                 placeholder: "name|file"),
             get: { $0.overlay }, set: { $0.use($1) })
-        setting.read = { [read = setting.read] text in
+        setting.parse = { [read = setting.parse] text in
             do {
                 return try read(text)
             } catch let error as GraphFileError {
@@ -37,7 +38,7 @@ extension Setting {
         (default: by its content)
         """,
         SettingFormat<GraphFormat>(
-            read: GraphFormat.init(text:), value: { .text($0.rawValue) },
+            parse: GraphFormat.init(text:), value: { .text($0.rawValue) },
             choices: GraphFormat.allCases.map(\.rawValue), placeholder: "format"), steps: [],
         get: { scenario in
             let metadata = scenario.overlay.metadata
@@ -58,7 +59,7 @@ extension Setting {
             a heading goes by its number, such as 3. distance uses the nodes' longitudes and \
             latitudes, and the speed of light in fibre, 200 km per ms.
             """,
-        SettingFormat<String>(read: { $0 }, value: { .text($0) }), placeholder: "column",
+        SettingFormat<String>(parse: { $0 }, value: { .text($0) }), placeholder: "column",
         example: "latency_ms, a column of the topology's file, or distance", neutral: "none",
         get: { $0.network.linkLatencies?.name },
         set: { scenario, name in
@@ -69,7 +70,7 @@ extension Setting {
         inactivity: {
             $0.overlay.givenGraph == nil && $0.network.linkLatencies == nil ? noGraphFile : nil
         }
-    ).reading { text in
+    ).parsingFirst { text in
         try InlineFile(word: text).map {
             GivenSetting(try LinkLatencies($0.contents, called: $0.name))
         }

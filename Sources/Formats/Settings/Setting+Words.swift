@@ -4,7 +4,7 @@ extension Setting {
     private static let synonyms = ["nodes": "node-count", "requests": "rate"]
 
     private static let byOption = Dictionary(
-        uniqueKeysWithValues: zip(options.map(\.name), options))
+        uniqueKeysWithValues: zip(allOptions.map(\.name), allOptions))
 
     /// Creates the setting of an option such as `--no-gossip-relay`; nil if there is none.
     package init?(option: String) {

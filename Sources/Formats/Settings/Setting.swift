@@ -42,7 +42,7 @@ package struct Setting: Sendable {
     /// An example of a value, for settings without choices.
     package let example: String
     /// The values that the menu steps through, ascending.
-    package let steps: [String]
+    package let menuSteps: [String]
     /// True if the setting is either on or off, and its option takes no value.
     package let isFlag: Bool
     /// True if values often contain commas, so that lists of values need another separator.
@@ -52,7 +52,7 @@ package struct Setting: Sendable {
     /// The unit of the value in conditions; nil unless it is a number.
     let unit: MetricUnit?
     /// The name of an earlier setting whose change also sets this one; nil if there is none.
-    package private(set) var leader: String?
+    package private(set) var leadingSettingName: String?
 
     /// True if the setting may be given several times: a fault, or a setting of a protocol file.
     package var isRepeatable: Bool { name == "fault" || name == "set" }
@@ -60,7 +60,7 @@ package struct Setting: Sendable {
     /// Returns the value in `scenario`.
     package let value: @Sendable (Scenario) -> SettingValue
     /// Parses a value, and returns the setting with it.
-    var read: @Sendable (String) throws -> GivenSetting
+    var parse: @Sendable (String) throws -> GivenSetting
     /// Returns the reason why the setting is inactive in a scenario; nil if it is active.
     let inactivity: @Sendable (Scenario) -> Inactivity?
 
@@ -92,14 +92,14 @@ package struct Setting: Sendable {
         self.placeholder = placeholder ?? format.placeholder
         self.example = example
         choices = format.choices
-        self.steps = steps ?? format.choices
+        self.menuSteps = steps ?? format.choices
         isFlag = format.isFlag
         self.hasCommas = hasCommas
         self.isFanout = isFanout
         unit = format.unit
         value = { get($0).map(format.value) ?? .absent }
-        read = { text in
-            let value = try format.read(text)
+        parse = { text in
+            let value = try format.parse(text)
             return GivenSetting(
                 name: name, text: text, isNeutral: value == neutral, apply: { set(&$0, value) })
         }
@@ -107,17 +107,17 @@ package struct Setting: Sendable {
     }
 
     /// Returns the same setting with a `leader`.
-    func following(_ leader: String) -> Setting {
+    func withLeadingSetting(_ leader: String) -> Setting {
         var setting = self
-        setting.leader = leader
+        setting.leadingSettingName = leader
         return setting
     }
 
     /// Returns the same setting under another name.
     func alias(_ name: String, _ help: String) -> Setting {
-        var setting = reading { [read] text in
-            var given = try read(text)
-            given.spelling = name
+        var setting = parsingFirst { [parse] text in
+            var given = try parse(text)
+            given.typedOptionName = name
             return given
         }
         (setting.name, setting.help) = (name, help)
@@ -125,16 +125,16 @@ package struct Setting: Sendable {
     }
 
     /// Returns the same setting, which first tries `special` on each value.
-    func reading(_ special: @escaping @Sendable (String) throws -> GivenSetting?) -> Setting {
+    func parsingFirst(_ special: @escaping @Sendable (String) throws -> GivenSetting?) -> Setting {
         var setting = self
-        setting.read = { [read] in try special($0) ?? read($0) }
+        setting.parse = { [parse] in try special($0) ?? parse($0) }
         return setting
     }
 
     /// Returns the setting with `value`; nil for an absent one.
-    func given(_ value: SettingValue) -> GivenSetting? {
-        if case .flag(let isSet) = value { return try? read(isSet ? "on" : "off") }
-        return value == .absent ? nil : try? read(value.text)
+    func givenSetting(_ value: SettingValue) -> GivenSetting? {
+        if case .flag(let isSet) = value { return try? parse(isSet ? "on" : "off") }
+        return value == .absent ? nil : try? parse(value.text)
     }
 
     /// Returns the reason why the setting is inactive in `scenario`, in a few words; nil if it
@@ -142,17 +142,17 @@ package struct Setting: Sendable {
     package func inactiveReason(in scenario: Scenario) -> String? { inactivity(scenario)?.reason }
 
     /// Returns the advice with which `given` is refused in `scenario`; nil if it is accepted.
-    func refusal(of given: GivenSetting, in scenario: Scenario) -> String? {
+    func refusalAdvice(of given: GivenSetting, in scenario: Scenario) -> String? {
         given.isNeutral || given.isStored ? nil : inactivity(scenario)?.advice
     }
 
     /// Returns the function that parses a value of the setting called `name`.
-    package static func reader(of name: String) -> @Sendable (String) throws -> GivenSetting {
-        declared(name).read
+    package static func parser(of name: String) -> @Sendable (String) throws -> GivenSetting {
+        requireNamed(name).parse
     }
 
     /// Returns the setting called `name`, which must be in the table.
-    static func declared(_ name: String) -> Setting {
+    static func requireNamed(_ name: String) -> Setting {
         guard let setting = named(name) else {
             preconditionFailure("the table has no setting called \(name)")
         }
@@ -211,8 +211,8 @@ extension LiveChange {
     }
 
     /// The settings that logs and traces name.
-    var statedSettings: [(setting: Setting, value: SettingValue)] {
-        settings.filter { Setting.quietDefaults[$0.setting.name] != $0.value }
+    var loggedSettings: [(setting: Setting, value: SettingValue)] {
+        settings.filter { Setting.defaultsOmittedFromLogs[$0.setting.name] != $0.value }
     }
 }
 
@@ -229,11 +229,11 @@ package struct GivenSetting: Sendable {
     var fileError: GraphFileError?
     /// True if the user has typed the value, on the command line or in the dashboard. Only then
     /// may it start code.
-    var isTyped = false
+    var isTypedByUser = false
     /// The protocol file that the value names, if it needs no loading.
-    var file: ProtocolFile?
+    var loadedProtocolFile: ProtocolFile?
     /// The name of the option that the user gave, if that is not `name`.
-    var spelling: String?
+    var typedOptionName: String?
     /// The files that the value may name.
     let scope = FileScope.current
     let apply: @Sendable (inout Scenario) -> Void
@@ -241,7 +241,7 @@ package struct GivenSetting: Sendable {
     /// The option on a command line without its value, such as `--no-gossip-relay`.
     var option: String {
         Setting.named(name)?.isFlag == true && text == "off"
-            ? "--no-\(name)" : "--\(spelling ?? name)"
+            ? "--no-\(name)" : "--\(typedOptionName ?? name)"
     }
 
     /// The option on a command line, with its value if it takes one.
@@ -261,9 +261,10 @@ extension LiveChange {
             let value = setting.value(changed)
             // For example, a mean latency must not replace a latency map.
             let isReplaced = setting.inactivity(other).map { $0.advice == nil } ?? false
-            let isLed = setting.leader.map { changed.text(of: $0) != own.text(of: $0) } ?? false
+            let isLed =
+                setting.leadingSettingName.map { changed.text(of: $0) != own.text(of: $0) } ?? false
             if (value != setting.value(own) || isLed) && !isReplaced {
-                setting.given(value)?.apply(&result)
+                setting.givenSetting(value)?.apply(&result)
             }
         }
         let group = Setting.all.first { $0.isLive && $0.group.change(to: changed) == self }?.group

@@ -21,7 +21,7 @@ package enum SettingValue: Hashable, Sendable {
         case .text(let text): text
         case .duration(let duration): Self.text(of: duration)
         case .integer(let integer): "\(integer)"
-        case .number(let number): number.plain
+        case .number(let number): number.compactText
         case .flag(let isSet): "\(isSet)"
         case .texts(let texts): texts.joined(separator: "; ")
         case .absent: ""
@@ -37,7 +37,7 @@ package enum SettingValue: Hashable, Sendable {
 /// The conversion between the text and the value of a setting.
 struct SettingFormat<Value: Sendable>: Sendable {
     /// Parses a value. Throws a `ValidationError` that says what is expected.
-    let read: @Sendable (String) throws -> Value
+    let parse: @Sendable (String) throws -> Value
     let value: @Sendable (Value) -> SettingValue
     /// The names of all values; empty for numbers.
     var choices: [String] = []
@@ -52,7 +52,7 @@ struct SettingFormat<Value: Sendable>: Sendable {
         -> SettingFormat
     {
         SettingFormat(
-            read: { try OptionText.choice($0, among: values.map { (name($0), $0) }) },
+            parse: { try OptionText.choice($0, among: values.map { (name($0), $0) }) },
             value: { .text(name($0)) }, choices: values.map(name))
     }
 }
@@ -66,14 +66,14 @@ extension SettingFormat where Value == Int {
     /// Returns the format of whole numbers within `range`.
     static func wholeNumber(_ range: ClosedRange<Int>) -> SettingFormat {
         SettingFormat(
-            read: { try OptionText.wholeNumber($0, in: range) }, value: { .integer(UInt64($0)) },
+            parse: { try OptionText.wholeNumber($0, in: range) }, value: { .integer(UInt64($0)) },
             placeholder: "n", unit: .count)
     }
 
     /// Returns the format of a number of bytes, up to `most`.
     static func bytes(upTo most: Int) -> SettingFormat {
         SettingFormat(
-            read: { text in
+            parse: { text in
                 if let bytes = Int(text) ?? OptionText.bytes(text[...]).map(Int.init),
                     (0...most).contains(bytes)
                 {
@@ -88,7 +88,7 @@ extension SettingFormat where Value == Int {
     /// A latency that is written as a number of milliseconds.
     static var milliseconds: SettingFormat {
         SettingFormat(
-            read: { try OptionText.milliseconds($0[...]) }, value: { .integer(UInt64($0)) },
+            parse: { try OptionText.milliseconds($0[...]) }, value: { .integer(UInt64($0)) },
             unit: .milliseconds)
     }
 }
@@ -102,7 +102,7 @@ extension SettingFormat where Value == Double {
         -> SettingFormat
     {
         SettingFormat(
-            read: { text in
+            parse: { text in
                 if let number = parse(text[...]) { return number }
                 throw ValidationError("it must be \(expectation)")
             }, value: { .number($0) }, placeholder: "number", unit: unit)
@@ -117,7 +117,7 @@ extension SettingFormat where Value == TimeSpan {
     /// A time that is written as a number of seconds.
     static var seconds: SettingFormat {
         SettingFormat(
-            read: { try OptionText.duration($0, in: .seconds, from: .milliseconds(1)) },
+            parse: { try OptionText.duration($0, in: .seconds, from: .milliseconds(1)) },
             value: { .number($0.inSeconds) }, placeholder: "seconds", unit: .milliseconds)
     }
 
@@ -127,7 +127,7 @@ extension SettingFormat where Value == TimeSpan {
         in unit: OptionText.Unit, from shortest: TimeSpan = .zero
     ) -> SettingFormat {
         SettingFormat(
-            read: { try OptionText.duration($0, in: unit, from: shortest) },
+            parse: { try OptionText.duration($0, in: unit, from: shortest) },
             value: { .duration($0) }, placeholder: "duration", unit: .milliseconds)
     }
 
@@ -138,6 +138,6 @@ extension SettingFormat where Value == TimeSpan {
 extension SettingFormat where Value == Bool {
     static var flag: SettingFormat {
         SettingFormat(
-            read: { $0 == "on" }, value: { .flag($0) }, choices: ["off", "on"], isFlag: true)
+            parse: { $0 == "on" }, value: { .flag($0) }, choices: ["off", "on"], isFlag: true)
     }
 }

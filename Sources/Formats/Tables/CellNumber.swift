@@ -2,11 +2,11 @@
 /// `1,160.5`.
 struct CellNumber {
     /// The cell with a decimal point and no separators. An ambiguous mark is a decimal mark here.
-    let plain: String
+    let normalizedText: String
     /// The cell if its mark separates thousands, as in `1,160` or `1.160`; nil if it cannot.
-    private(set) var ifThousands: String?
+    private(set) var textIfMarkIsThousands: String?
     /// The decimal mark, a point or a comma; nil for a whole number.
-    private(set) var mark: Character?
+    private(set) var decimalMark: Character?
     /// The text after the digits, such as a unit or an exponent.
     let suffix: Substring
 
@@ -25,13 +25,13 @@ struct CellNumber {
         {
             // With an exponent, there are no thousands.
             if Self.areThousands(groups, separators), suffix.allSatisfy(\.isLetter) {
-                ifThousands = "\(sign)\(groups.joined() as String)\(suffix)"
+                textIfMarkIsThousands = "\(sign)\(groups.joined() as String)\(suffix)"
             }
-            mark = separators.removeLast()
+            decimalMark = separators.removeLast()
             fraction = "." + groups.removeLast()
         }
         guard separators.isEmpty || Self.areThousands(groups, separators) else { return nil }
-        plain = "\(sign)\(groups.joined() as String)\(fraction)\(suffix)"
+        normalizedText = "\(sign)\(groups.joined() as String)\(fraction)\(suffix)"
     }
 
     /// Returns a finite number without a unit. An ambiguous mark is a decimal mark.
@@ -39,7 +39,7 @@ struct CellNumber {
         guard text.utf8.count < 100 else { return nil }
         let number =
             Double(text)
-            ?? CellNumber(text.drop(while: \.isWhitespace)).flatMap { Double($0.plain) }
+            ?? CellNumber(text.drop(while: \.isWhitespace)).flatMap { Double($0.normalizedText) }
         return number?.isFinite == true ? number : nil
     }
 

@@ -22,5 +22,5 @@ struct TableDialect: Sendable {
     var hasPythonLiterals = false
     /// If set, quotes may begin anywhere in a field, and their text is replaced by this function's
     /// result. Otherwise, they only count at the start of a field.
-    var inlineQuotes: (@Sendable (String) -> String)?
+    var inlineQuoteTransform: (@Sendable (String) -> String)?
 }

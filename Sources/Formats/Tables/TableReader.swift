@@ -86,7 +86,7 @@ struct TableReader {
                 && separator == nil
             let start = min(position, bytes.count)
             if isDictionary || isAtComment(afterBlank: wasBlank) { skipLine() }
-            if isDictionary { row.dictionary = Self.trimmed(bytes[start..<position]) }
+            if isDictionary { row.pythonDictionary = Self.trimmed(bytes[start..<position]) }
             if hasSeparator && peek() == "\n" { row.fields.append("") }
         }
         skipLineBreak()
@@ -154,7 +154,7 @@ struct TableReader {
         while case let next = peek(), next != "\n", next != separator,
             separator != nil || next > " ", next != "#" || !isAtCommentInField
         {
-            if next == "\"" && dialect.inlineQuotes != nil {
+            if next == "\"" && dialect.inlineQuoteTransform != nil {
                 field += bytes[start..<position]
                 field += readQuoted()
                 start = position
@@ -192,7 +192,7 @@ struct TableReader {
             (text, isClosed) = readQuoted(acrossLines: false)
         }
         if !isClosed { lineOfOpenQuote = lineOfOpenQuote ?? firstLine }
-        guard let replace = dialect.inlineQuotes else { return text }
+        guard let replace = dialect.inlineQuoteTransform else { return text }
         return Array(replace(String(decoding: text, as: UTF8.self)).utf8)
     }
 

@@ -10,7 +10,7 @@ package struct TableRow: Hashable, Sendable {
     /// Such a quote ends with its line.
     var lineOfOpenQuote: Int?
     /// The Python dictionary after the fields; empty if there is none.
-    var dictionary = ""
+    var pythonDictionary = ""
 
     /// The errors that spreadsheets write into cells. They look like comments, but are fields.
     static let spreadsheetErrors = [
@@ -21,10 +21,10 @@ package struct TableRow: Hashable, Sendable {
     subscript(index: Int) -> String { index < fields.count ? fields[index] : "" }
 
     /// The indices of the fields that are not empty.
-    var filled: [Int] { fields.indices.filter { !fields[$0].isEmpty } }
+    var nonEmptyIndices: [Int] { fields.indices.filter { !fields[$0].isEmpty } }
 
     /// Removes the empty fields at the end.
-    mutating func removePadding() {
+    mutating func removeTrailingEmptyFields() {
         while fields.last?.isEmpty == true { fields.removeLast() }
     }
 }

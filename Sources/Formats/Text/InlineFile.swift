@@ -8,7 +8,7 @@ struct InlineFile {
     let name: String
     let contents: String
 
-    var word: String {
+    var argument: String {
         "\(Self.prefix)\(name.percentEncoded(keeping: "-/")):"
             + contents.percentEncoded(keeping: "-/:=,")
     }

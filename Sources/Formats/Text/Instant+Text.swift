@@ -7,7 +7,7 @@ extension Instant {
     ///
     /// Throws a `ValidationError` that says what is expected.
     package init(text: String) throws {
-        guard let span = TimeSpan(typed: text[...]) ?? Self.span(onClock: text) else {
+        guard let span = TimeSpan(parsing: text[...]) ?? Self.span(onClock: text) else {
             throw ValidationError(
                 "'\(text)' is not a moment: write seconds, such as 8.2, or a time such as 1:08.20")
         }
@@ -18,7 +18,7 @@ extension Instant {
     private static func span(onClock text: String) -> TimeSpan? {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
         guard parts.count == 2, let minutes = Int(digits: parts[0]), minutes <= 16_666,
-            !parts[1].contains(where: \.isLetter), let seconds = TimeSpan(typed: parts[1]),
+            !parts[1].contains(where: \.isLetter), let seconds = TimeSpan(parsing: parts[1]),
             seconds < .seconds(60)
         else { return nil }
         return .seconds(60 * Int64(minutes)) + seconds
@@ -29,8 +29,8 @@ extension TimeSpan {
     /// Creates the duration from text such as `50ms`; a number without a unit is in seconds.
     ///
     /// Returns nil for any other text, and above 1,000,000 s.
-    package init?(typed text: Substring) {
-        guard let span = OptionText.span(text, in: .seconds) else { return nil }
+    package init?(parsing text: Substring) {
+        guard let span = OptionText.timeSpan(text, in: .seconds) else { return nil }
         self = span
     }
 }

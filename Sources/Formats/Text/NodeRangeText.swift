@@ -4,10 +4,10 @@ import Engine
 /// A node or a range of nodes as users write them: `n3` or `n0-n8`.
 struct NodeRangeText {
     /// The number of the last node in a cluster of the maximum size.
-    static let highestNode = 999_999
+    static let maxNodeIndex = 999_999
 
     /// The numbers of the nodes, counted from 0.
-    let nodes: ClosedRange<Int>
+    let nodeIndices: ClosedRange<Int>
 
     /// Creates a range from a word such as `n3` or `n0-n8`. Throws a `ValidationError`.
     init(_ word: Substring) throws {
@@ -16,12 +16,12 @@ struct NodeRangeText {
         guard ends.count <= 2, let first = ends.first ?? nil, let last = ends.last ?? nil else {
             throw ValidationError(
                 "'\(word)' must be a node or a range of them, such as n3 or n0-n8, "
-                    + "up to n\(Self.highestNode)")
+                    + "up to n\(Self.maxNodeIndex)")
         }
         guard first <= last else {
             throw ValidationError("'\(word)' is backwards: write '\(last)-\(first)'")
         }
-        nodes = first.index...last.index
+        nodeIndices = first.index...last.index
     }
 
     /// Returns true if `word` begins with `n` and a digit.
@@ -34,7 +34,7 @@ extension NodeID {
     /// Creates the node called `name`, such as `n3`; nil if that is not the name of a node.
     fileprivate init?(name: Substring) {
         guard name.first == "n", let number = Int(digits: name.dropFirst()),
-            number <= NodeRangeText.highestNode, name == "n\(number)"
+            number <= NodeRangeText.maxNodeIndex, name == "n\(number)"
         else { return nil }
         self.init(number)
     }

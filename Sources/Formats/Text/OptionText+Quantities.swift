@@ -35,7 +35,7 @@ extension OptionText {
         }()
 
         /// The length in nanoseconds.
-        var length: Int64 {
+        var nanosecondCount: Int64 {
             switch self {
             case .nanoseconds: 1
             case .microseconds: 1_000
@@ -53,7 +53,7 @@ extension OptionText {
     /// refused if that is nil.
     ///
     /// The duration must be whole microseconds, from `shortest` to 1,000,000 s.
-    package static func span(
+    package static func timeSpan(
         _ text: Substring, in unit: Unit? = nil, from shortest: TimeSpan = .zero
     ) -> TimeSpan? {
         let longest = longestSpan.microseconds * 1_000
@@ -64,14 +64,16 @@ extension OptionText {
         repeat {
             let (number, tail) = splitNumber(rest)
             let name = tail.prefix(while: \.isLetter)
-            guard let unit = tail.isEmpty ? bareUnit : Unit(name: name), unit.length <= largestUnit,
-                let length = scaled(number, by: unit.length), length <= longest - total
+            guard let unit = tail.isEmpty ? bareUnit : Unit(name: name),
+                unit.nanosecondCount <= largestUnit,
+                let length = scaledDecimal(number, by: unit.nanosecondCount),
+                length <= longest - total
             else { return nil }
             total += length
             rest = tail[name.endIndex...].drop(while: \.isWhitespace)
             bareUnit = nil
             // '1m 30s' is one duration, but '2s 4s' are two.
-            largestUnit = rest.startIndex == name.endIndex ? .max : unit.length - 1
+            largestUnit = rest.startIndex == name.endIndex ? .max : unit.nanosecondCount - 1
         } while !rest.isEmpty
         guard total.isMultiple(of: 1_000), total / 1_000 >= shortest.microseconds else {
             return nil
@@ -103,15 +105,15 @@ extension OptionText {
 
     /// Returns a number such as `0.25`, `1_000`, `10k` or `1M`, times `scale`; nil unless the
     /// product is whole.
-    package static func count(_ text: Substring, by scale: Int64 = 1) -> Int64? {
+    package static func count(_ text: Substring, scaledBy scale: Int64 = 1) -> Int64? {
         let (number, prefix) = splitNumber(text)
         let factors: [Substring: Int64] = ["": 1, "k": 1_000, "K": 1_000, "M": 1_000_000]
-        return factors[prefix].flatMap { scaled(number, by: $0 * scale) }
+        return factors[prefix].flatMap { scaledDecimal(number, by: $0 * scale) }
     }
 
     /// Parses a number that need not be whole: `2.5`, `1e3`, `10k`.
     static func number(_ text: Substring) -> Double? {
-        Double(text) ?? count(text, by: 1_000_000).map { Double($0) / 1e6 }
+        Double(text) ?? count(text, scaledBy: 1_000_000).map { Double($0) / 1e6 }
     }
 
     /// Parses operations per second: `100`, `100/s`, `10k ops/s`, `30/min`.
@@ -122,7 +124,9 @@ extension OptionText {
         while amount.last == " " { amount.removeLast() }
         guard parts.count == 2 else { return number(amount) }
         guard let unit = Unit(name: parts[1]) else { return nil }
-        return number(amount).map { unit == .seconds ? $0 : $0 * 1e9 / Double(unit.length) }
+        return number(amount).map {
+            unit == .seconds ? $0 : $0 * 1e9 / Double(unit.nanosecondCount)
+        }
     }
 
     // MARK: Data
@@ -133,9 +137,9 @@ extension OptionText {
         let (number, unit) = splitNumber(text)
         let (factor, name) = splitPrefix(unit)
         switch name.lowercased() {
-        case "", "b", "byte", "bytes": return scaled(number, by: factor)
+        case "", "b", "byte", "bytes": return scaledDecimal(number, by: factor)
         case "bit", "bits":
-            return scaled(number, by: factor).flatMap { $0.isMultiple(of: 8) ? $0 / 8 : nil }
+            return scaledDecimal(number, by: factor).flatMap { $0.isMultiple(of: 8) ? $0 / 8 : nil }
         default: return nil
         }
     }
@@ -148,10 +152,10 @@ extension OptionText {
         let suffix = ["/s", "/sec", "ps"].first(where: name.lowercased().hasSuffix)
         let noun = name.dropLast(suffix?.count ?? 0)
         if noun == "b" || ["bit", "bits"].contains(noun.lowercased()) {
-            return scaled(number, by: factor)
+            return scaledDecimal(number, by: factor)
         }
         let isBytes = noun == "B" && name != "BPS" || ["byte", "bytes"].contains(noun.lowercased())
-        return isBytes && suffix != nil ? scaled(number, by: 8 * factor) : nil
+        return isBytes && suffix != nil ? scaledDecimal(number, by: 8 * factor) : nil
     }
 
     /// Splits `unit` into the factor of its decimal or binary prefix, and the rest.
@@ -178,7 +182,7 @@ extension OptionText {
     ///
     /// Returns nil if `text` is not a number in digits without a sign, such as `2`, `.5` or
     /// `1_000`, or if the product is not whole or overflows.
-    package static func scaled(_ text: Substring, by scale: Int64) -> Int64? {
+    package static func scaledDecimal(_ text: Substring, by scale: Int64) -> Int64? {
         let (zero, point) = (UInt8(ascii: "0"), UInt8(ascii: "."))
         var digits = text.utf8.filter { $0 != UInt8(ascii: "_") }
         guard digits.contains(where: { $0 != point }) else { return nil }

@@ -46,7 +46,7 @@ package enum OptionText {
     package static func duration(
         _ text: String, in unit: Unit, from shortest: TimeSpan = .zero
     ) throws -> TimeSpan {
-        guard let duration = span(text[...], in: unit, from: shortest) else {
+        guard let duration = timeSpan(text[...], in: unit, from: shortest) else {
             throw ValidationError(
                 "it must be a number of \(unit), or have a unit, such as 50ms or 5s, "
                     + "from \(shortest) to \(longestSpan)")
@@ -59,7 +59,7 @@ package enum OptionText {
         let longest = 1_000_000
         // Most latencies are whole numbers, and a map may have a million of them.
         if let whole = Int(digits: text), whole <= longest { return whole }
-        guard let latency = computedSpan(text) ?? span(text, in: .milliseconds),
+        guard let latency = computedSpan(text) ?? timeSpan(text, in: .milliseconds),
             latency <= .milliseconds(Int64(longest))
         else {
             throw ValidationError(
@@ -76,7 +76,7 @@ package enum OptionText {
         let name = text[number.endIndex...]
         guard let unit = name.isEmpty ? .milliseconds : Unit(name: name),
             let value = Double(number),
-            case let microseconds = value * Double(unit.length) / 1_000,
+            case let microseconds = value * Double(unit.nanosecondCount) / 1_000,
             (0...Double(longestSpan.microseconds)).contains(microseconds)
         else { return nil }
         return .microseconds(Int64(microseconds.rounded()))
@@ -88,7 +88,7 @@ package enum OptionText {
             let names = choices.map(\.0)
             throw ValidationError(
                 "it must be \(choices.count == 1 ? "" : "one of ")"
-                    + names.joined(separator: ", ") + text.suggestion(among: names))
+                    + names.joined(separator: ", ") + text.didYouMeanSuffix(among: names))
         }
         return choice
     }
@@ -104,7 +104,8 @@ package enum OptionText {
                 let names = Nemesis.Family.allCases.map(\.rawValue)
                 throw ValidationError(
                     "'\(word)' is not a kind of fault: it must be none alone, or any of "
-                        + names.joined(separator: ",") + String(word).suggestion(among: names))
+                        + names.joined(separator: ",") + String(word).didYouMeanSuffix(among: names)
+                )
             }
             guard !families.contains(family) else {
                 throw ValidationError("'\(word)' is there twice: leave one out")

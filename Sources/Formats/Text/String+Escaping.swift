@@ -15,7 +15,7 @@ extension String {
     }
 
     /// The percent-encoded text with its first character encoded too, so that it is no keyword.
-    var asLiteralWord: String {
+    var percentEncodedAsLiteral: String {
         guard let first = unicodeScalars.first else { return self }
         return Self.encoding(of: first) + String(unicodeScalars.dropFirst()).percentEncoded()
     }
@@ -27,7 +27,9 @@ extension String {
     }
 
     /// The text with each quotation, such as `"New York"`, replaced by one literal word.
-    var withQuotationsAsWords: String { replacingQuotations(with: \.asLiteralWord) }
+    var withQuotationsPercentEncoded: String {
+        replacingQuotations(with: \.percentEncodedAsLiteral)
+    }
 
     /// The text without the quotes around its quotations.
     package var unquoted: String { replacingQuotations { $0 } }

@@ -1,13 +1,13 @@
 extension String {
     /// Returns a "did you mean" suffix with the most similar of `words`, or `ending` if none is
     /// similar.
-    package func suggestion(among words: [String], or ending: String = "") -> String {
-        nearest(among: words).map { "; did you mean '\($0)'?" } ?? ending
+    package func didYouMeanSuffix(among words: [String], or ending: String = "") -> String {
+        closestMatch(among: words).map { "; did you mean '\($0)'?" } ?? ending
     }
 
     /// Returns the most similar of `words`, for a suggestion after a typing error; nil if more than
     /// a third of its letters are wrong.
-    package func nearest(among words: [String]) -> String? {
+    package func closestMatch(among words: [String]) -> String? {
         let near = words.compactMap { word -> (word: String, distance: Int)? in
             let distance = word.lowercased() == lowercased() ? 1 : editDistance(to: word)
             let most: Int = max(1, word.count / 3)

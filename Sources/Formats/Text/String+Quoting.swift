@@ -39,7 +39,7 @@ extension String {
 
     /// The text as one word for a POSIX shell: in quotes if it needs them, as some faults and file
     /// names do. The word is on one line, and has nothing that a terminal would interpret.
-    package var shellWord: String {
+    package var shellQuoted: String {
         // zsh expands a word that begins with an equals sign.
         if !isEmpty && utf8.first?.ascii != "=" && utf8.allSatisfy(\.isPlainForShell) {
             return self
@@ -66,7 +66,7 @@ extension String {
     /// in spite of the quotes. Numbers are unchanged.
     package var csvCell: String {
         let line = split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-            .joined(separator: "; ").visible
+            .joined(separator: "; ").terminalEscaped
         let cell = line.unicodeScalars.split(separator: ";", omittingEmptySubsequences: false)
             .map { piece in
                 piece.split(separator: "\t", omittingEmptySubsequences: false)
@@ -90,7 +90,7 @@ extension String {
 
 extension [String] {
     /// The words as a command line for a shell.
-    package var shellCommand: String { map(\.shellWord).joined(separator: " ") }
+    package var shellCommand: String { map(\.shellQuoted).joined(separator: " ") }
 
     /// The cells as a row of a CSV file, without a line break.
     package var csvRow: String { map(\.csvCell).joined(separator: ",") }

@@ -16,7 +16,7 @@ package struct ReadDeltaCodec: Sendable {
     package init() {}
 
     /// Returns the reply of `node` as it is written to the log.
-    package mutating func shorten(_ reply: JSONObject, of node: NodeID) -> JSONObject {
+    package mutating func encode(_ reply: JSONObject, of node: NodeID) -> JSONObject {
         guard let (key, elements) = Self.list(in: reply), let values = Self.values(of: elements)
         else { return reply }
         var short = reply
@@ -25,7 +25,7 @@ package struct ReadDeltaCodec: Sendable {
     }
 
     /// Returns the encoded form of a reply whose list is given separately, as `values` and `key`.
-    package mutating func shorten(
+    package mutating func encode(
         _ reply: JSONObject, listing values: ValueSet, as key: String, of node: NodeID
     ) -> JSONObject {
         var short = reply
@@ -46,7 +46,7 @@ package struct ReadDeltaCodec: Sendable {
     ///
     /// The values are a set, because building the list would take time proportional to the run's
     /// length for each read.
-    package mutating func restore(
+    package mutating func decode(
         _ reply: JSONObject, of node: NodeID
     ) -> (key: String, values: ValueSet)? {
         if let (_, elements) = Self.list(in: reply) {

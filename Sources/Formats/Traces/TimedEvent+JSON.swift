@@ -8,7 +8,8 @@ extension TimedEvent {
     /// client that begins an operation, and `body` JSON text that belongs to the event. Does not
     /// create a `JSONValue`, which would take three times as long.
     package func writeJSON(
-        into bytes: inout [UInt8], names: [String] = [], client: Int? = nil, body: [UInt8]? = nil
+        into bytes: inout [UInt8], nodeNames names: [String] = [], client: Int? = nil,
+        body: [UInt8]? = nil
     ) {
         var line = MemberWriter(names: names)
         swap(&line.bytes, &bytes)

@@ -13,7 +13,7 @@ package struct TraceReader {
     private var messages: [Int: (message: Message, copyCount: Int)] = [:]
 
     /// Creates a reader for a run of `scenario`. `names` are those of all nodes and services.
-    package init(names: [String], scenario: Scenario) {
+    package init(nodeNames names: [String], scenario: Scenario) {
         self.scenario = scenario
         numbers = Dictionary(
             zip(names, names.indices.map(NodeID.init)), uniquingKeysWith: { first, _ in first })
@@ -22,7 +22,7 @@ package struct TraceReader {
     /// Returns the event that `line` describes; nil if it is of a kind that is not known here.
     ///
     /// Throws a `ValidationError` if a member is missing or wrong.
-    package mutating func entry(_ line: JSONValue) throws -> TimedEvent? {
+    package mutating func readEvent(_ line: JSONValue) throws -> TimedEvent? {
         let members = Members(line: line, numbers: numbers, valueCount: valueCount)
         guard case .string(let name) = line.value(at: "event") else {
             throw ValidationError("'event' is missing")
@@ -203,7 +203,7 @@ private struct Members {
             guard case .fault(let command) = try Command(text) else {
                 throw ValidationError("'\(text)' is not a fault, such as 'loss 0.3 n0>n1'")
             }
-            let change = try command.change(NodeResolver(nodeCount: nodeCount))
+            let change = try command.resolvedChange(NodeResolver(nodeCount: nodeCount))
             return if case .begin(let fault) = change { fault } else { nil }
         }
     }

@@ -91,7 +91,7 @@ struct AdviseCommand: ParsableCommand {
     var arguments: [String] = []
 
     /// The question; nil before validation. It is kept because a pipe can be read only once.
-    private var question: Question?
+    private var question: AdviceQuestion?
     private var warnings: [String] = []
 
     private enum CodingKeys: String, CodingKey {
@@ -99,36 +99,36 @@ struct AdviseCommand: ParsableCommand {
     }
 
     mutating func validate() throws {
-        let named = try NamedArguments(
+        let named = try TranslatedArguments(
             arguments,
             isAboutFailureDetection: goals.contains(where: \.isAboutFailureDetection))
         guard !goals.isEmpty else {
             throw ValidationError("say what to achieve: add a goal, such as --goal 'p99 <= 1s'.")
         }
         do {
-            question = try Question(
+            question = try AdviceQuestion(
                 arguments: named.arguments, under: under, goals: goals,
                 cost: Quantity(cost == .messages ? .messagesPerOperation : .bytesPerOperation),
                 seedCount: seeds)
         } catch let error as ValidationError {
-            throw named.naming(error)
+            throw named.restoringUserSpelling(error)
         }
-        warnings = question?.warnings.map(named.naming) ?? []
+        warnings = question?.warnings.map(named.restoringUserSpelling) ?? []
     }
 
     func run() throws {
         guard let question else { throw ExitCode.internalError }
-        Scenario.announce(warnings)
+        Scenario.printWarnings(warnings)
         let line = ProgressLine()
         let runs = RunCache { count in line.update { "searching: \(count) runs" } }
         // The search throws only when it is cancelled.
-        let answer = try? AdviceText(to: question, with: runs)
+        let answer = try? AdviceReport(answering: question, with: runs)
         line.clear()
         guard let answer else {
             StandardError.writeLine("gossip-lab: ended before there was an answer")
             throw ExitCode.interrupted
         }
         try format.write(answer.text(), answer.json)
-        if answer.advice.best == nil { throw ExitCode.invalidRun }
+        if answer.advice.bestIndex == nil { throw ExitCode.invalidRun }
     }
 }

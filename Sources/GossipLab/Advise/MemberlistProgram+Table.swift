@@ -9,12 +9,12 @@ extension MemberlistProgram {
         // Only these open a connection for each packet.
         if scenarios.contains(where: \.network.opensConnections) { return [grafana] }
         // Within a single Consul data centre, a round trip takes 50 ms at most.
-        let isWide = scenarios.contains { $0.longestLatency > 25 }
+        let isWide = scenarios.contains { $0.maxLatencyMilliseconds > 25 }
         return [isWide ? consulWAN : consul, grafana, alertmanager(isAboutFailureDetection), nomad]
     }
 
     /// The library's `DefaultLANConfig`.
-    static let lan: Values = [
+    static let lanDefaults: SettingValues = [
         "batch-interval": "200ms", "dissemination-fanout": "3", "retransmit-mult": "4",
         "gossip-interval": "30s", "dead-gossip-time": "30s", "rejoin-interval": "0s",
         "probe-interval": "1s", "probe-timeout": "500ms", "suspicion-mult": "4",
@@ -26,22 +26,22 @@ extension MemberlistProgram {
     ]
 
     /// The differences of `DefaultWANConfig`.
-    private static let wan: Values = [
+    private static let wan: SettingValues = [
         "batch-interval": "500ms", "dissemination-fanout": "4", "gossip-interval": "60s",
         "dead-gossip-time": "60s", "probe-interval": "5s", "probe-timeout": "3s",
         "suspicion-mult": "6",
     ]
 
     /// Serf, on which Consul and Nomad are built, reconnects to failed members.
-    private static let serf: Values = ["rejoin-interval": "30s"]
+    private static let serf: SettingValues = ["rejoin-interval": "30s"]
 
-    private static func lan(with changes: Values...) -> Values {
-        changes.reduce(lan) { $0.merging($1) { $1 } }
+    private static func lan(with changes: SettingValues...) -> SettingValues {
+        changes.reduce(lanDefaults) { $0.merging($1) { $1 } }
     }
 
     private static let consul = MemberlistProgram(
         name: "Consul", defaults: lan(with: serf),
-        settings: [
+        exposedSettings: [
             ("batch-interval", "gossip_interval"), ("dissemination-fanout", "gossip_nodes"),
             ("retransmit-mult", "retransmit_mult"), ("probe-interval", "probe_interval"),
             ("probe-timeout", "probe_timeout"), ("suspicion-mult", "suspicion_mult"),
@@ -50,13 +50,13 @@ extension MemberlistProgram {
     /// Consul takes `gossip_nodes` of its WAN pool from the defaults for a LAN.
     private static let consulWAN = MemberlistProgram(
         name: "Consul WAN", defaults: lan(with: wan, serf, ["dissemination-fanout": "3"]),
-        settings: consul.settings, syntax: .block("gossip_wan"))
+        exposedSettings: consul.exposedSettings, syntax: .block("gossip_wan"))
 
     /// Mimir and Loki share the dskit library and its flags.
     private static let grafana = MemberlistProgram(
         name: "Mimir, Loki",
         defaults: lan(with: ["probe-interval": "5s", "probe-timeout": "2s", "tcp": "on"]),
-        settings: [
+        exposedSettings: [
             ("batch-interval", "gossip-interval"), ("dissemination-fanout", "gossip-nodes"),
             ("retransmit-mult", "retransmit-factor"), ("gossip-interval", "pullpush-interval"),
             ("dead-gossip-time", "gossip-to-dead-nodes-time"),
@@ -72,12 +72,12 @@ extension MemberlistProgram {
                 "retransmit-mult": isAboutFailureDetection ? "4" : "3", "gossip-interval": "60s",
                 "rejoin-interval": "10s",
             ]),
-            settings: [
+            exposedSettings: [
                 ("batch-interval", "gossip-interval"), ("gossip-interval", "pushpull-interval"),
                 ("probe-interval", "probe-interval"), ("probe-timeout", "probe-timeout"),
                 ("rejoin-interval", "reconnect-interval"),
-            ], syntax: .flags("--cluster."), largestValue: 700,
-            condition: (8, "with up to 7 --cluster.peer options, such as one DNS name"))
+            ], syntax: .flags("--cluster."), maxGossipValueBytes: 700,
+            defaultsCaveat: (8, "with up to 7 --cluster.peer options, such as one DNS name"))
     }
 
     private static let nomad = MemberlistProgram(name: "Nomad", defaults: lan(with: wan, serf))

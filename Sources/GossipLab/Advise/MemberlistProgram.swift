@@ -6,7 +6,7 @@ import Search
 /// to write them.
 struct MemberlistProgram: Sendable {
     /// Values of settings in command-line syntax, keyed by our names.
-    typealias Values = [String: String]
+    typealias SettingValues = [String: String]
 
     /// The form of a program's configuration.
     enum Syntax: Sendable {
@@ -18,24 +18,24 @@ struct MemberlistProgram: Sendable {
 
     let name: String
     /// A value for every setting of the protocol, so that none comes from the question.
-    let defaults: Values
+    let defaults: SettingValues
     /// Our name and the program's name for each setting that it exposes, in output order.
-    var settings: [(name: String, own: String)] = []
+    var exposedSettings: [(name: String, own: String)] = []
     var syntax = Syntax.flags("")
     /// The size in bytes of the largest update that the program spreads by gossip.
-    var largestValue = Int.max
+    var maxGossipValueBytes = Int.max
     /// A condition under which the defaults hold in a cluster of this size or more.
-    var condition: (nodeCount: Int, words: String)?
+    var defaultsCaveat: (nodeCount: Int, words: String)?
 
     /// True if users can change the setting that we call `name`.
-    func has(_ name: String) -> Bool { settings.contains { $0.name == name } }
+    func exposes(_ name: String) -> Bool { exposedSettings.contains { $0.name == name } }
 
     /// Returns the defaults, changed by the `given` values that the program can have, and then by
     /// the `chosen` ones. Unless it is given, the time-out of a probe follows a chosen interval.
-    func values(given: Values, chosen: [SearchSpace.Value]) -> Values {
-        let start = defaults.merging(given.filter { has($0.key) }) { $1 }
+    func values(given: SettingValues, chosen: [SearchSpace.SettingChoice]) -> SettingValues {
+        let start = defaults.merging(given.filter { exposes($0.key) }) { $1 }
         var values = start.merging(chosen.map { ($0.name, $0.text) }) { $1 }
-        let span = { (text: String?) in OptionText.span((text ?? "")[...]) }
+        let span = { (text: String?) in OptionText.timeSpan((text ?? "")[...]) }
         if given["probe-timeout"] == nil, let timeout = span(start["probe-timeout"]),
             let old = span(start["probe-interval"]), let new = span(values["probe-interval"])
         {
@@ -47,7 +47,7 @@ struct MemberlistProgram: Sendable {
     }
 
     /// Returns `values` with the fan-out clamped to the number of other nodes.
-    static func fitting(_ values: Values, nodeCount: Int) -> Values {
+    static func clampingFanout(_ values: SettingValues, nodeCount: Int) -> SettingValues {
         var values = values
         if let fanout = values["dissemination-fanout"].flatMap(Int.init) {
             values["dissemination-fanout"] = "\(max(1, min(fanout, nodeCount - 1)))"
@@ -57,13 +57,15 @@ struct MemberlistProgram: Sendable {
 
     /// Returns the text that changes the defaults to `values`, with which the program runs in
     /// `scenarios`; empty if nothing changes.
-    func line(for values: Values, in scenarios: [Scenario]) -> String {
+    func configurationLine(for values: SettingValues, in scenarios: [Scenario]) -> String {
         let nodeCount = scenarios.map(\.nodeCount).max() ?? 1
-        let old = Self.fitting(defaults, nodeCount: nodeCount)
-        let new = Self.fitting(values, nodeCount: nodeCount)
+        let old = Self.clampingFanout(defaults, nodeCount: nodeCount)
+        let new = Self.clampingFanout(values, nodeCount: nodeCount)
         let changed =
-            settings.filter { old[$0.name] != new[$0.name] }.map { ($0.own, values[$0.name] ?? "") }
-            + Self.transport(for: scenarios)
+            exposedSettings.filter { old[$0.name] != new[$0.name] }.map {
+                ($0.own, values[$0.name] ?? "")
+            }
+            + Self.transportFlags(for: scenarios)
         if changed.isEmpty { return "" }
         switch syntax {
         case .flags(let prefix):
@@ -79,16 +81,17 @@ struct MemberlistProgram: Sendable {
     /// Returns the flags without which dskit would drop packets that the simulation delivers. The
     /// values include a margin of 50 %. A flag is needed if the lower of Mimir's and Loki's
     /// defaults is too low, and its value is never below the higher default.
-    static func transport(for scenarios: [Scenario]) -> [(String, String)] {
+    static func transportFlags(for scenarios: [Scenario]) -> [(String, String)] {
         let streamed = scenarios.filter(\.network.opensConnections)
         // A writer is busy for a round trip with each packet.
         let writerCounts = streamed.map { scenario -> Int in
             let spreading = scenario.broadcastProtocol
-            let busyTime = Double(3 * (spreading.rule.fanout ?? 0) * scenario.longestLatency)
+            let busyTime = Double(
+                3 * (spreading.rule.fanout ?? 0) * scenario.maxLatencyMilliseconds)
             return Int((busyTime / (spreading.batching.interval?.inMilliseconds ?? 1)).rounded(.up))
         }
         let writerCount = writerCounts.max() ?? 0
-        let dialTime = 3 * (streamed.map(\.longestLatency).max() ?? 0)
+        let dialTime = 3 * (streamed.map(\.maxLatencyMilliseconds).max() ?? 0)
         let seconds = { (milliseconds: Int) in "\(max(2, (milliseconds + 999) / 1_000))s" }
         var flags: [(String, String)] = []
         if writerCount > 3 { flags.append(("max-concurrent-writes", "\(max(5, writerCount))")) }
@@ -100,7 +103,7 @@ struct MemberlistProgram: Sendable {
 
 extension Scenario {
     /// The mean latency of the slowest links, in milliseconds.
-    var longestLatency: Int {
+    var maxLatencyMilliseconds: Int {
         Int(network.meanLatencies.upperBound.inMilliseconds.rounded(.up))
     }
 }

@@ -13,13 +13,13 @@ struct ProgramAdvice {
     /// True if the program has a setting that the search may change.
     let isTunable: Bool
     /// The trial with the program's defaults, overridden by the user's settings.
-    private(set) var usual: Trial?
+    private(set) var baselineTrial: Trial?
     /// The settings that meet the goals; nil if none do.
-    private(set) var answer: Trial?
+    private(set) var recommendedTrial: Trial?
     /// True if the program misses the goals with the user's settings, but meets them with its
     /// defaults.
     private(set) var defaultsSuffice = false
-    private let given: MemberlistProgram.Values
+    private let given: MemberlistProgram.SettingValues
 
     /// The highest cost, relative to the program's defaults, at which the answer for memberlist
     /// itself is reused. Above it, a program with larger packets may have cheaper settings.
@@ -28,35 +28,40 @@ struct ProgramAdvice {
     /// Finds the settings with which `program` meets the goals of `question`. `best` holds the best
     /// settings for memberlist itself; empty if there are none.
     init(
-        _ program: MemberlistProgram, in question: Question, best: [SearchSpace.Value],
+        _ program: MemberlistProgram, in question: AdviceQuestion,
+        best: [SearchSpace.SettingChoice],
         with runs: RunCache
     ) throws {
         let search = question.search(for: program, near: best, given: question.givenValues)
         let axes = search.space.axes
         (self.program, given) = (program, question.givenValues)
-        isTunable = axes.contains { program.has($0.name) }
+        isTunable = axes.contains { program.exposes($0.name) }
         isSimulated =
             question.isAboutFailureDetection
-            || question.scenarios.allSatisfy { $0.workload.valueSize <= program.largestValue }
+            || question.scenarios.allSatisfy {
+                $0.workload.valueSize <= program.maxGossipValueBytes
+            }
         guard isSimulated else { return }
-        usual = try search.trial(of: search.current, with: runs)
+        baselineTrial = try search.trial(of: search.current, with: runs)
         // Saving a few packets is not worth a custom configuration.
-        if usual?.meetsGoals == true { answer = usual }
-        guard answer == nil else { return }
+        if baselineTrial?.meetsGoals == true { recommendedTrial = baselineTrial }
+        guard recommendedTrial == nil else { return }
         let like = axes.compactMap { axis in
             best.first { $0.name == axis.name && axis.values.contains($0.text) }
         }
         if like.count == axes.count, let trial = try search.trial(of: like, with: runs),
-            trial.meetsGoals, trial.cost <= Self.highestCost * (usual?.cost ?? 0)
+            trial.meetsGoals, trial.cost <= Self.highestCost * (baselineTrial?.cost ?? 0)
         {
-            answer = trial
+            recommendedTrial = trial
             return
         }
-        if !program.has("retransmit-mult") {
-            answer = try Self.tuningPushPull(in: search, with: runs)
+        if !program.exposes("retransmit-mult") {
+            recommendedTrial = try Self.tuningPushPull(in: search, with: runs)
         }
-        if answer == nil && isTunable { answer = try search.advice(with: runs).answer }
-        guard answer == nil,
+        if recommendedTrial == nil && isTunable {
+            recommendedTrial = try search.advice(with: runs).bestTrial
+        }
+        guard recommendedTrial == nil,
             program.values(given: given, chosen: search.current) != program.defaults
         else { return }
         let free = question.search(for: program, near: [], given: [:])
@@ -83,23 +88,27 @@ struct ProgramAdvice {
 
     /// The text that makes the program meet the goals; empty if its defaults do, and nil if nothing
     /// does.
-    var line: String? {
-        answer.map {
-            program.line(for: program.values(given: given, chosen: $0.settings), in: $0.scenarios)
+    var configurationLine: String? {
+        recommendedTrial.map {
+            program.configurationLine(
+                for: program.values(given: given, chosen: $0.settings), in: $0.scenarios)
         }
     }
 
     /// True if the program meets the goals with the user's settings on top of its defaults.
-    var keepsGiven: Bool {
-        guard let answer, MemberlistProgram.transport(for: answer.scenarios).isEmpty else {
+    var givenSettingsSuffice: Bool {
+        guard let recommendedTrial,
+            MemberlistProgram.transportFlags(for: recommendedTrial.scenarios).isEmpty
+        else {
             return false
         }
-        return program.values(given: given, chosen: answer.settings)
+        return program.values(given: given, chosen: recommendedTrial.settings)
             == program.defaults.merging(given) { $1 }
     }
 
     /// Returns the settings in `answer` that the program needs but does not expose.
-    func missing(from answer: [SearchSpace.Value]) -> [SearchSpace.Value] {
-        answer.filter { !program.has($0.name) && $0.text != program.defaults[$0.name] }
+    func unexposedSettings(from answer: [SearchSpace.SettingChoice]) -> [SearchSpace.SettingChoice]
+    {
+        answer.filter { !program.exposes($0.name) && $0.text != program.defaults[$0.name] }
     }
 }

@@ -91,7 +91,7 @@ struct BenchCommand: ParsableCommand {
 
     private func measured() -> Report {
         if let nodeCount {
-            let flood = Flood(
+            let flood = FloodMeasurement(
                 nodeCount: nodeCount, valueCount: valueCount ?? 1, graph: topology ?? .grid)
             return Report(floods: [flood], preset: nil)
         }
@@ -100,7 +100,7 @@ struct BenchCommand: ParsableCommand {
             floods: (topology.map { [$0] } ?? Graph.allCases).flatMap { graph in
                 floods.map { nodeCount, valueCount in
                     Self.median(by: \.seconds) {
-                        Flood(nodeCount: nodeCount, valueCount: valueCount, graph: graph)
+                        FloodMeasurement(nodeCount: nodeCount, valueCount: valueCount, graph: graph)
                     }
                 }
             },
@@ -121,7 +121,7 @@ struct BenchCommand: ParsableCommand {
 
 extension BenchCommand {
     /// A flood of a graph, timed from the first broadcast to the last delivery.
-    struct Flood {
+    struct FloodMeasurement {
         let graph: Graph
         let linkChecksum: Int
         let nodeCount: Int
@@ -204,7 +204,7 @@ extension BenchCommand {
 
     /// All measurements.
     struct Report {
-        let floods: [Flood]
+        let floods: [FloodMeasurement]
         /// Nil if only a single flood was requested.
         let preset: PresetRun?
         var ethereum: [EthereumRun] = []
@@ -231,7 +231,7 @@ extension BenchCommand {
             if let preset {
                 lines.append("\(preset.name)   \((1_000 * preset.seconds).fixed(1)) ms")
             }
-            lines += ethereum.map { $0.text(beside: preset) }
+            lines += ethereum.map { $0.text(relativeTo: preset) }
             lines += floods.filter { !$0.isExact }.map { flood in
                 "\(flood.nodeCount) nodes: \(flood.deliveryCount) deliveries instead of "
                     + "\(flood.expectedDeliveryCount), \(flood.completeCount) of "
@@ -252,7 +252,7 @@ extension BenchCommand {
                 "version": .string(Release.version),
                 "floods": .array(floods.map(\.json)),
                 "preset": preset?.json ?? .null,
-                "ethereum": .array(ethereum.map { $0.json(beside: preset) }),
+                "ethereum": .array(ethereum.map { $0.json(relativeTo: preset) }),
                 "valid?": .bool(isExact),
             ]
         }

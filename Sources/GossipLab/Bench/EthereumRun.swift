@@ -23,12 +23,12 @@ struct EthereumRun {
     var name: String { "\(NamedScenario.ethereum.name), \(nodeCount) nodes" }
 
     /// Returns the line of a report, with the time as a multiple of that of `unit`.
-    func text(beside unit: BenchCommand.PresetRun?) -> String {
+    func text(relativeTo unit: BenchCommand.PresetRun?) -> String {
         let ratio = unit.map { "   \((seconds / $0.seconds).fixed(1)) times \($0.name)" }
         return "\(name)   \((1_000 * seconds).fixed(1)) ms\(ratio ?? "")"
     }
 
-    func json(beside unit: BenchCommand.PresetRun?) -> JSONValue {
+    func json(relativeTo unit: BenchCommand.PresetRun?) -> JSONValue {
         [
             "node-count": JSONValue(nodeCount), "seconds": JSONValue(seconds),
             "ratio-to-preset": JSONValue(unit.map { seconds / $0.seconds }),

@@ -50,7 +50,7 @@ struct ProtocolBenchmark {
         parts.map { part in
             part.name.padded(to: 28) + part.eventCount.grouped.rightAligned(to: 10) + " events"
                 + part.seconds.fixed(2).rightAligned(to: 8) + " s"
-                + part.rate.whole.rightAligned(to: 10) + " per second"
+                + part.rate.withNoDecimals.rightAligned(to: 10) + " per second"
         }.joined(separator: "\n")
     }
 

@@ -93,7 +93,7 @@ struct ExplainCommand: ParsableCommand {
         if let index = words.firstIndex(where: isValue) { try choose(words.remove(at: index)) }
         repetition.words = words
         request = try RunRequest(repetition, options)
-        if let trace, request.isGiven {
+        if let trace, request.differsFromDefault {
             throw ValidationError(
                 "'--trace \(trace)' has a scenario of its own: leave its options out.")
         }
@@ -101,8 +101,8 @@ struct ExplainCommand: ParsableCommand {
     }
 
     private static func isTest(_ word: String) -> Bool {
-        guard Int(word) == nil, !BareWord.names.contains(word) else { return false }
-        return word.hasSuffix("/log.ndjson") || RunStore.log(in: word) != word
+        guard Int(word) == nil, !BareWord.allNames.contains(word) else { return false }
+        return word.hasSuffix("/log.ndjson") || RunStore.logPath(in: word) != word
     }
 
     private static func isMeantAsName(_ word: String) -> Bool {
@@ -138,14 +138,14 @@ struct ExplainCommand: ParsableCommand {
         defer { line.clear() }
         guard let trace else { return try simulatedAnswer(showing: line) }
         guard let notable else { return try answer(on: number ?? ValueID(0), in: trace, line) }
-        let value = try notable.value(inFileAt: trace, showing: line)
+        let value = try notable.findValue(inFileAt: trace, showing: line)
         try Self.checkSearch()
         return try value.map { try answer(on: $0, in: trace, line) }
-            ?? answer(noting: notable.absence.line)
+            ?? answer(noting: notable.notFoundFact.line)
     }
 
     private func simulatedAnswer(showing line: ProgressLine) throws -> Answer {
-        request.announce()
+        request.printWarnings()
         let scenario = request.scenario
         let experiment = Experiment(scenario)
         let isWanted = { (progress: RunProgress) in line.update { progress.text } }
@@ -156,8 +156,8 @@ struct ExplainCommand: ParsableCommand {
             try Self.checkSearch()
             guard let found = notable.value(in: report) else {
                 line.clear()
-                request.announceResult(report.scriptResult, digest: report.digest)
-                return answer(noting: notable.absenceText(in: report))
+                request.printResultWarnings(report.scriptResult, digest: report.digest)
+                return answer(noting: notable.notFoundText(in: report))
             }
             value = found
         }
@@ -167,7 +167,7 @@ struct ExplainCommand: ParsableCommand {
 
         let journey = explanation.journey
         line.clear()
-        request.announceResult(journey.scriptResult, digest: journey.digest)
+        request.printResultWarnings(journey.scriptResult, digest: journey.digest)
         if isValueAssumed, journey.state == .complete, journey.valueCount > 1 {
             explanation.remarks = Self.remarks(onOthersIn: experiment.run(while: isWanted))
         }
@@ -178,7 +178,7 @@ struct ExplainCommand: ParsableCommand {
     private static func remarks(onOthersIn report: RunReport) -> [Fact] {
         let count = report.missingValues.reduce(0) { $0 + $1.count }
         guard count > 0, !ProgressLine.isInterrupted else { return [] }
-        let values = count.grouped("other value is", plural: "other values are")
+        let values = count.groupedWithNoun("other value is", plural: "other values are")
         return [
             Fact(
                 "caution",
@@ -204,11 +204,11 @@ struct ExplainCommand: ParsableCommand {
 
     private func answer(on value: ValueID, in trace: String, _ line: ProgressLine) throws -> Answer
     {
-        var lines = try NumberedLines(path: RunStore.log(in: trace))
-        let first = try lines.first()
+        var lines = try NumberedLines(path: RunStore.logPath(in: trace))
+        let first = try lines.readFirstEntry()
         if let json = try? JSONValue(parsing: first.bytes[...]), TestRecord.Reader.canRead(json) {
             let log = try TestLog(json, followedBy: lines)
-            line.endsProgramOnInterrupt()
+            line.stopCatchingInterrupts()
             return log.record.plan.workload.hasKeys
                 ? (try life(ofKey: value, in: log, showing: line), false)
                 : try answer(explanation(of: value, in: log, showing: line))
@@ -277,8 +277,8 @@ struct ExplainCommand: ParsableCommand {
         of value: ValueID, in log: consuming TestLog, showing line: ProgressLine
     ) throws -> Explanation {
         let plan = log.record.plan
-        var journey = ValueJourney(of: value, nodeCount: plan.names.count)
-        var reads = LastReads(of: value, nodeCount: plan.names.count)
+        var journey = ValueJourney(of: value, nodeCount: plan.nodeNames.count)
+        var reads = LastReads(of: value, nodeCount: plan.nodeNames.count)
         var controlCount = 0
         let messages = try log.readValues(showing: line) { entry, message, outcome in
             if case .delivered(let carrier) = entry.event, outcome == .control,
@@ -294,11 +294,12 @@ struct ExplainCommand: ParsableCommand {
         scenario.broadcastProtocol.rule = .antiEntropyOnly
         scenario.broadcastProtocol.antiEntropy = AntiEntropy(.push, every: .seconds(5), fanout: 1)
         var explanation = Explanation(
-            scenario: scenario, journey: journey, title: plan.summary,
-            names: plan.names == plan.names.indices.map { "n\($0)" } ? [] : plan.names,
+            scenario: scenario, journey: journey, realRunSummary: plan.summary,
+            realNodeNames: plan.nodeNames == plan.nodeNames.indices.map { "n\($0)" }
+                ? [] : plan.nodeNames,
             lastReads: reads)
-        explanation.isValueHidden = messages.hides(value)
-        explanation.controlCount = controlCount
+        explanation.isValueHidden = messages.mayHideValue(value)
+        explanation.controlMessageCount = controlCount
         explanation.remarks = reads.findings(of: log.record)
         explanation.remarks += remarks(onMissing: log.record.firstMissingValue)
         return explanation

@@ -7,7 +7,7 @@ extension Explanation {
     var answerFacts: [Fact] {
         let excused = excusedNodes
         let absences = journey.absences.filter { !excused.contains($0.node) }
-        let failures = lastReads?.failures(beside: journey) ?? []
+        let failures = lastReads?.failureFacts(in: journey) ?? []
         guard absences.isEmpty else {
             let answer = [missingFact(for: absences)] + adviceFacts
             let reasons: [Fact] = isValueHidden ? [] : reasonFacts(for: absences)
@@ -27,8 +27,8 @@ extension Explanation {
         var text = "value \(journey.value) reached \(nodes)"
         guard !isValueHidden else { return [Fact("arrived", text)] }
 
-        text += " in \(propagation.brief)"
-        if !hops.isEmpty { text += " and \(hops.count.of("hop"))" }
+        text += " in \(propagation.adaptiveUnitText)"
+        if !hops.isEmpty { text += " and \(hops.count.withNoun("hop"))" }
         if let delay = mainDelay(among: hops, of: propagation) { text += ". \(delay)" }
         return [Fact("arrived", text)]
     }
@@ -36,13 +36,13 @@ extension Explanation {
     /// Returns a sentence about the hop that took most of the `total` time; nil if there is none,
     /// or if no cause is known.
     private func mainDelay(among hops: [Hop], of total: TimeSpan) -> String? {
-        guard let hop = hops.first(where: { $0.span * 2 > total }) else { return nil }
-        var causes = notes(on: hop)
-        if hop.wait > hop.journey, let exchange = exchangeName(of: hop.carrier) {
+        guard let hop = hops.first(where: { $0.totalTime * 2 > total }) else { return nil }
+        var causes = delayNotes(on: hop)
+        if hop.waitAtSender > hop.transitTime, let exchange = exchangeName(of: hop.carrier) {
             causes.append("the value waited for \(exchange)")
         }
         guard !causes.isEmpty else { return nil }
-        return "The hop \(hop.carrier.link) took \(hop.span.brief): "
+        return "The hop \(hop.carrier.linkText) took \(hop.totalTime.adaptiveUnitText): "
             + "\(causes.joined(separator: "; "))."
     }
 
@@ -72,7 +72,7 @@ extension Explanation {
     /// Returns the causes as sentences without a full stop.
     private func causes(of absences: [ValueJourney.Absence]) -> [String] {
         let setting = journey.scenarioAtBroadcast ?? scenario
-        guard journey.state.hasStopped, let disconnection = setting.disconnection,
+        guard journey.state.hasStopped, let disconnection = setting.unreachableNodesWarning,
             let origin = journey.learnings.first?.node
         else { return causesInState(of: absences) }
 
@@ -124,12 +124,13 @@ extension Explanation {
                 from: drop.carrier.source, to: drop.carrier.destination, isolation: .fromAll
             ).last(where: { $0.period.start <= drop.at })
         else { return "" }
-        return " (\(cut.period.clause(about: cut.node, or: drop.carrier.link)))"
+        return " (\(cut.period.clause(about: cut.node, or: drop.carrier.linkText)))"
     }
 
     /// The end of a sentence about a value that has stopped spreading.
     private var lackOfRepair: String {
-        let spreading = (PlannedRun(scenario).scenarios.last ?? scenario).broadcastProtocol
+        let spreading = (PlannedRun(scenario).successiveScenarios.last ?? scenario)
+            .broadcastProtocol
         return ", and \(spreading.repairLimit ?? "no node sends the value again")"
     }
 }

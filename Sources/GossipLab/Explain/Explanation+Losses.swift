@@ -25,8 +25,9 @@ extension Explanation {
                 count == counts.sentCount ? ", all by \(name)" : ", \(count) of them by \(name)"
             }.joined()
         let fates = [
-            (counts.usefulCount, "useful"), (counts.redundantCount - controlCount, "redundant"),
-            (controlCount, "control"),
+            (counts.usefulCount, "useful"),
+            (counts.redundantCount - controlMessageCount, "redundant"),
+            (controlMessageCount, "control"),
             (counts.cutCount, "cut"), (counts.lostCount, "lost"),
             (counts.downCount, "at nodes that were down"),
             (counts.underWayCount, "still in flight"),
@@ -51,11 +52,12 @@ extension Explanation {
             let mishaps = delaying.filter { $0.reason == reason }
             guard !mishaps.isEmpty else { return nil }
             let texts = mishaps.lazy.map {
-                "\($0.carrier.link) at \($0.at.text)".unbroken
+                "\($0.carrier.linkText) at \($0.at.text)".nonBreaking
             }
             let list = texts.listed(atMost: Self.maxDrops, separator: ", ")
             return Fact(
-                name, "\(mishaps.count.of("message")) to nodes that \(verb) it later: \(list)")
+                name, "\(mishaps.count.withNoun("message")) to nodes that \(verb) it later: \(list)"
+            )
         }
     }
 
@@ -121,7 +123,7 @@ extension Explanation {
     var downFacts: [Fact] {
         let nodes = Array(excusedNodes)
         guard !nodes.isEmpty else { return [] }
-        let count = nodes.count.grouped("node does", plural: "nodes do")
+        let count = nodes.count.groupedWithNoun("node does", plural: "nodes do")
         return [Fact("down", "\(count) not count: \(nodes.names())")]
     }
 
@@ -151,10 +153,10 @@ extension Explanation {
     private func reason(for absence: ValueJourney.Absence, _ causes: AbsenceCauses) -> String {
         let brief = briefReason(for: absence)
         if absence.underWayCount > 0 { return brief }
-        if absence.mishaps.isEmpty { return Self.list(brief, causes.cause(of: absence)) }
+        if absence.mishaps.isEmpty { return Self.joinedClauses(brief, causes.cause(of: absence)) }
         let shown = absence.mishaps.prefix(3).map { mishap in
             let fate = mishap.reason == .down ? "came while it was down" : mishap.reason.rawValue
-            return "\(mishap.carrier.link) \(fate) at \(mishap.at.text)"
+            return "\(mishap.carrier.linkText) \(fate) at \(mishap.at.text)"
         }
         let more = absence.mishaps.count - shown.count
         return "\(brief): \(shown.joined(separator: ", "))" + (more > 0 ? " and \(more) more" : "")

@@ -14,15 +14,15 @@ extension Explanation {
         /// The link's mean latency if the message arrived when its receiver resumed; else nil.
         var latencyBeforePause: TimeSpan?
 
-        var knownAt: Instant { start.at }
-        var wait: TimeSpan { carrier.sentAt - knownAt }
-        var journey: TimeSpan { end.at - carrier.sentAt }
-        var span: TimeSpan { end.at - knownAt }
+        var senderLearnedAt: Instant { start.at }
+        var waitAtSender: TimeSpan { carrier.sentAt - senderLearnedAt }
+        var transitTime: TimeSpan { end.at - carrier.sentAt }
+        var totalTime: TimeSpan { end.at - senderLearnedAt }
         var isRepair: Bool { carrier.isRepair }
 
         var times: HopTimes {
             var times = HopTimes(
-                knownAt: knownAt, sentAt: carrier.sentAt, arrivedAt: end.at,
+                knownAt: senderLearnedAt, sentAt: carrier.sentAt, arrivedAt: end.at,
                 transmission: carrier.departure.transmission,
                 validationTime: start.carrier == nil ? .zero : carrier.departure.validationTime)
             if let latencyBeforePause { times.countPause(beyond: latencyBeforePause) }
@@ -46,27 +46,29 @@ extension Explanation {
         let detour = detourText(from: path[0].node, to: last.node, by: hops)
         let shown = Self.slowest(of: hops)
         let lead = shown.count < hops.count ? ". The \(shown.count) that took longest:" : ":"
-        if hops.contains(where: \.carrier.hasParts) {
+        if hops.contains(where: \.carrier.hasTimeBreakdown) {
             let sum = HopTimes(sumOf: hops.map(\.times))
-            let text = "\(node), in \(hops.count.of("hop"))\(detour): \(Self.summary(of: sum))"
+            let text =
+                "\(node), in \(hops.count.withNoun("hop"))\(detour): \(Self.summary(of: sum))"
             return [Fact(name, text + (shown.count < hops.count ? lead : ""))]
-                + table(of: shown.map { hops[$0] }, sum: sum)
+                + hopTableFacts(of: shown.map { hops[$0] }, sum: sum)
         }
-        let remarks = hops.map { notes(on: $0) }
-        let spans = hops.map(\.span)
-        let (shortest, longest) = (spans.min() ?? first.span, spans.max() ?? first.span)
+        let remarks = hops.map { delayNotes(on: $0) }
+        let spans = hops.map(\.totalTime)
+        let (shortest, longest) = (spans.min() ?? first.totalTime, spans.max() ?? first.totalTime)
         let isEven =
             longest - shortest <= scenario.network.delivery.longestUsualDelay
-            && hops.allSatisfy { $0.wait == .zero && !$0.isRepair }
+            && hops.allSatisfy { $0.waitAtSender == .zero && !$0.isRepair }
         if isEven && remarks.allSatisfy(\.isEmpty) {
             let between = path.dropFirst().dropLast().map(\.node)
             let route = between.isEmpty ? "from \(path[0].node)" : "via \(between.names())"
-            let hopsText = "\(hops.count.of("hop")) of \(shortest.brief(to: longest))"
+            let hopsText = "\(hops.count.withNoun("hop")) of \(shortest.rangeText(to: longest))"
             return [Fact(name, "\(node), \(route): \(hopsText)\(detour)")]
         }
         let rows = shown.map {
             Fact(
-                hops[$0].carrier.link, ([text(of: hops[$0])] + remarks[$0]).joined(separator: "; "))
+                hops[$0].carrier.linkText,
+                ([text(of: hops[$0])] + remarks[$0]).joined(separator: "; "))
         }
         return [Fact(name, "\(node), in \(Self.summary(of: hops))\(detour)\(lead)")] + rows
     }
@@ -75,7 +77,8 @@ extension Explanation {
     /// first arrival takes its place if its hop has parts.
     private var lastLearning: Int? {
         let completing = journey.completion?.learning
-        guard let last = firstArrivals.last, journey.learnings[last].carrier?.hasParts == true
+        guard let last = firstArrivalIndices.last,
+            journey.learnings[last].carrier?.hasTimeBreakdown == true
         else { return completing }
         return max(last, completing ?? last)
     }
@@ -90,7 +93,7 @@ extension Explanation {
         by carrier: Carrier, from start: ValueJourney.Learning, to end: ValueJourney.Learning
     ) -> Hop {
         var hop = Hop(carrier: carrier, start: start, end: end)
-        if endOfPause(of: end.node, at: end.at) != nil {
+        if endOfPauseText(of: end.node, at: end.at) != nil {
             hop.latencyBeforePause = scenario.network.latency(from: start.node, to: end.node).mean
         }
         return hop
@@ -100,17 +103,17 @@ extension Explanation {
     /// many.
     private static func slowest(of hops: [Hop]) -> [Int] {
         if hops.count <= maxPathLines { return Array(hops.indices) }
-        return hops.indices.sorted { (hops[$1].span, $0) < (hops[$0].span, $1) }
+        return hops.indices.sorted { (hops[$1].totalTime, $0) < (hops[$0].totalTime, $1) }
             .prefix(maxPathLines / 2).sorted()
     }
 
     private static func summary(of hops: [Hop]) -> String {
-        let underWay = hops.reduce(TimeSpan.zero) { $0 + $1.journey }
-        let waiting = hops.reduce(TimeSpan.zero) { $0 + $1.wait }
-        return hops.count.of("hop")
+        let underWay = hops.reduce(TimeSpan.zero) { $0 + $1.transitTime }
+        let waiting = hops.reduce(TimeSpan.zero) { $0 + $1.waitAtSender }
+        return hops.count.withNoun("hop")
             + (waiting > .zero
-                ? ": \(underWay.brief) in flight, \(waiting.brief) waiting to be sent"
-                : " of \(underWay.brief) in all")
+                ? ": \(underWay.adaptiveUnitText) in flight, \(waiting.adaptiveUnitText) waiting to be sent"
+                : " of \(underWay.adaptiveUnitText) in all")
     }
 
     /// Returns a text with the number of hops that a flood took beyond the shortest path; empty if
@@ -146,30 +149,32 @@ extension Explanation {
     private func text(of hop: Hop) -> String {
         let (source, destination) = (hop.carrier.source, hop.carrier.destination)
         if let exchange = exchangeName(of: hop.carrier) {
-            return "\(exchange) from \(source) to \(destination), \(hop.wait.brief) after "
-                + "\(source) had it, then \(hop.journey.brief)"
+            return
+                "\(exchange) from \(source) to \(destination), \(hop.waitAtSender.adaptiveUnitText) after "
+                + "\(source) had it, then \(hop.transitTime.adaptiveUnitText)"
         }
-        let event = awaited.map { "'s next \($0)" } ?? " sent it"
-        return hop.wait > .zero
-            ? "\(hop.wait.brief) until \(source)\(event), then \(hop.journey.brief)"
-            : hop.journey.brief
+        let event = awaitedEventName.map { "'s next \($0)" } ?? " sent it"
+        return hop.waitAtSender > .zero
+            ? "\(hop.waitAtSender.adaptiveUnitText) until \(source)\(event), then \(hop.transitTime.adaptiveUnitText)"
+            : hop.transitTime.adaptiveUnitText
     }
 
     /// Returns the causes of delays on the hop, and a note if its message was duplicated.
-    func notes(on hop: Hop) -> [String] {
+    func delayNotes(on hop: Hop) -> [String] {
         let (source, destination) = (hop.carrier.source, hop.carrier.destination)
         let outages =
-            hop.wait > .zero
-            ? outagesText(of: source, from: hop.knownAt, to: hop.carrier.sentAt) : nil
+            hop.waitAtSender > .zero
+            ? outagesText(of: source, from: hop.senderLearnedAt, to: hop.carrier.sentAt) : nil
         let delay = journey.delay(of: hop.carrier)
         let fault = journey.faults.blockage(
             from: source, to: destination,
-            during: min(hop.knownAt, hop.carrier.sentAt)...hop.carrier.sentAt, isolation: .fromAll)
+            during: min(hop.senderLearnedAt, hop.carrier.sentAt)...hop.carrier.sentAt,
+            isolation: .fromAll)
         let cut = fault?.period.obstacle == .cut ? fault : nil
         return [
             outages, cut.map { $0.period.clause(about: $0.node, or: "the link") },
-            delay > .zero ? "the link was clogged by \(delay.brief)" : nil,
-            endOfPause(of: destination, at: hop.end.at) ?? queueText(of: hop, delay: delay),
+            delay > .zero ? "the link was clogged by \(delay.adaptiveUnitText)" : nil,
+            endOfPauseText(of: destination, at: hop.end.at) ?? queueText(of: hop, delay: delay),
             journey.duplicates.contains(hop.carrier.number) ? "one of its two copies" : nil,
         ].compactMap { $0 }
     }
@@ -183,9 +188,9 @@ extension Explanation {
         guard scenario.network.delivery == .maelstrom, let longest = latency.longest,
             flight > longest + delay + scenario.network.delivery.longestUsualDelay
         else { return nil }
-        let wait = (flight - longest - delay).brief
+        let wait = (flight - longest - delay).adaptiveUnitText
         return (latency.distribution == .constant ? wait : "at least \(wait)")
-            + " of \(hop.carrier.hasParts ? "the flight" : "it") in \(hop.end.node)'s queue"
+            + " of \(hop.carrier.hasTimeBreakdown ? "the flight" : "it") in \(hop.end.node)'s queue"
             + (hop.end.behind.map { " \(Self.text(of: $0))" } ?? "")
     }
 
@@ -193,19 +198,21 @@ extension Explanation {
     static func text(of forerunner: ValueJourney.Forerunner) -> String {
         let delay = forerunner.delay
         return "behind a message from \(forerunner.source)"
-            + (delay > .zero ? " over a link clogged by \(delay.brief)" : "")
+            + (delay > .zero ? " over a link clogged by \(delay.adaptiveUnitText)" : "")
     }
 }
 
 extension Carrier {
     /// The link of the message, such as `n3>n8`.
-    var link: String { "\(source)>\(destination)" }
+    var linkText: String { "\(source)>\(destination)" }
 
     /// True if the message belongs to anti-entropy, or to another exchange that repairs losses.
     var isRepair: Bool { kind != .dissemination }
 
     /// True if it was sent under a bandwidth limit or with a validation time.
-    var hasParts: Bool { departure.transmission.total > .zero || departure.validationTime > .zero }
+    var hasTimeBreakdown: Bool {
+        departure.transmission.total > .zero || departure.validationTime > .zero
+    }
 }
 
 extension ValueJourney.Learning {

@@ -11,16 +11,16 @@ struct Explanation {
     let scenario: Scenario
     let journey: ValueJourney
     /// The run in one line; nil for a simulated run of `scenario`.
-    var title: String?
+    var realRunSummary: String?
     /// The names of real nodes; empty if they are n0, n1 ….
-    var names: [String] = []
+    var realNodeNames: [String] = []
     /// The last reads of real nodes; nil for a simulated run, in which a node keeps what it gets.
     var lastReads: LastReads?
     /// True if the value was not found in all messages that carried it, so that its times and its
     /// path are unknown.
     var isValueHidden = false
     /// The number of control messages, such as acknowledgements, that listed the value.
-    var controlCount = 0
+    var controlMessageCount = 0
     /// True if Ctrl-C ended the run, possibly before the end of its script.
     var isInterrupted = false
     /// The remarks on other values and on the whole run, which follow the answer.
@@ -46,12 +46,12 @@ struct Explanation {
 
     /// The explanation, 80 columns wide.
     var text: String {
-        let names = title == nil ? scenario.overlay.nodeNames : NodeNames(names)
-        let lines = { (facts: [Fact]) in facts.flatMap { $0.naming(names).lines() } }
+        let names = realRunSummary == nil ? scenario.overlay.nodeNames : NodeNames(realNodeNames)
+        let lines = { (facts: [Fact]) in facts.flatMap { $0.withNodeNames(names).lines() } }
         let parts: [[String]] = [
-            lines(headFacts), title == nil ? LegacyNotice(on: [scenario]).lines() : [],
+            lines(headFacts), realRunSummary == nil ? LegacyNotice(on: [scenario]).lines() : [],
             lines(detailFacts), journey.curve?.lines ?? [],
-            Fact("scenario", title ?? scenario.summary).lines(),
+            Fact("scenario", realRunSummary ?? scenario.summary).lines(),
         ]
         return parts.joined().joined(separator: "\n")
     }
@@ -115,21 +115,22 @@ struct Explanation {
             let outages = outagesText(
                 of: broadcast.node, from: broadcast.invokedAt,
                 to: broadcast.gaveUpAt ?? journey.now)
-            return Self.list("\(asked), but never accepted", outages, gaveUp)
+            return Self.joinedClauses("\(asked), but never accepted", outages, gaveUp)
         }
         let wait = accepted.at - broadcast.invokedAt
         if wait == .zero { return "\(asked) and accepted at once" }
         let reason =
-            endOfPause(of: broadcast.node, at: accepted.at)
+            endOfPauseText(of: broadcast.node, at: accepted.at)
             ?? accepted.behind.map {
                 "the request waited in \(broadcast.node)'s queue \(Self.text(of: $0))"
             }
-        return Self.list(
-            "\(asked), accepted \(wait.brief) later, at \(accepted.at.text)", reason, gaveUp)
+        return Self.joinedClauses(
+            "\(asked), accepted \(wait.adaptiveUnitText) later, at \(accepted.at.text)", reason,
+            gaveUp)
     }
 
     /// Returns the texts that are not nil, with semicolons between them.
-    static func list(_ texts: String?...) -> String {
+    static func joinedClauses(_ texts: String?...) -> String {
         texts.compactMap { $0 }.joined(separator: "; ")
     }
 
@@ -138,7 +139,7 @@ struct Explanation {
     private static let maxHopLines = 8
 
     /// The indices of the events in which nodes learned the value for the first time.
-    var firstArrivals: [Int] {
+    var firstArrivalIndices: [Int] {
         var nodes = NodeSet()
         return journey.learnings.indices.filter { index in
             let node = journey.learnings[index].node
@@ -150,21 +151,22 @@ struct Explanation {
     /// The nodes that first learned the value at each hop, and the time since the value was
     /// accepted. If there are many hops, several share a line.
     private var hopFacts: [Fact] {
-        let firstLearnings = firstArrivals.map { journey.learnings[$0] }.filter { $0.hop > 0 }
+        let firstLearnings = firstArrivalIndices.map { journey.learnings[$0] }.filter { $0.hop > 0 }
         guard let last = firstLearnings.map(\.hop).max() else { return [] }
         // In a large cluster, the table of the path needs the room.
-        let isBrief = journey.nodeCount > 100 && firstLearnings.last?.carrier?.hasParts == true
+        let isBrief =
+            journey.nodeCount > 100 && firstLearnings.last?.carrier?.hasTimeBreakdown == true
         let step = isBrief ? (last + 3) / 4 : last <= Self.maxHopLines ? 1 : (last + 5) / 6
         return stride(from: 1, through: last, by: step).compactMap { hop in
             let end = min(hop + step - 1, last)
             let group = firstLearnings.filter { (hop...end).contains($0.hop) }
             let times = group.map { $0.at - (journey.acceptedAt ?? .zero) }
             guard let fastest = times.min(), let slowest = times.max() else { return nil }
-            let count = group.count.of("node")
+            let count = group.count.withNoun("node")
             let names = group.map(\.node).sorted().names(limit: hop == end && !isBrief ? 8 : 4)
             return Fact(
                 hop == end ? "hop \(hop)" : "hops \(hop)-\(end)",
-                "\(count) after \(fastest.brief(to: slowest)): \(names)")
+                "\(count) after \(fastest.rangeText(to: slowest)): \(names)")
         }
     }
 
@@ -181,7 +183,7 @@ struct Explanation {
     }
 
     /// Returns a text about the pause of `node` that ended at `instant`; nil if there is none.
-    func endOfPause(of node: NodeID, at instant: Instant) -> String? {
+    func endOfPauseText(of node: NodeID, at instant: Instant) -> String? {
         let pause = journey.outages.outages(of: node, from: instant, to: instant)
             .first { $0.state == .paused && $0.end == instant && $0.start < instant }
         return pause.map { "\(node) was paused from \($0.start.text) until then" }
@@ -198,12 +200,12 @@ extension Explanation {
         }
         guard completion.learning != nil else {
             return
-                "\(propagation.brief) until every live node had it: those that lacked it crashed "
+                "\(propagation.adaptiveUnitText) until every live node had it: those that lacked it crashed "
                 + "at \(completion.at.text), with \(Array(completion.crashed).names())"
         }
         let down = Array(completion.downNodes)
         let others = down.isEmpty ? "every node" : "every live node"
-        return "\(propagation.brief) from accepting it until \(others) had it, at "
+        return "\(propagation.adaptiveUnitText) from accepting it until \(others) had it, at "
             + completion.at.text + (down.isEmpty ? "" : "; down then: \(down.names())")
     }
 
@@ -212,11 +214,11 @@ extension Explanation {
         if case .stable = journey.reads.verdict, scenario.workload.valueInterval != nil {
             return []
         }
-        return [readsFact]
+        return [checkerVerdictFact]
     }
 
     /// The verdict of Maelstrom's checker.
-    var readsFact: Fact {
+    var checkerVerdictFact: Fact {
         switch journey.reads.verdict {
         case .stable(let latency): Fact("stable", stableText(latency))
         case .lost: Fact("LOST", lostText)
@@ -253,10 +255,11 @@ extension Explanation {
         else { return "" }
         let unknown = known.at - accepted
         let reasons = [
-            unknown > .zero ? "it was known only \(unknown.brief) after it was accepted" : nil,
+            unknown > .zero
+                ? "it was known only \(unknown.adaptiveUnitText) after it was accepted" : nil,
             end < completion.at ? "no later read was answered by a node without it" : nil,
         ].compactMap { $0 }
-        let less = "That is \((propagation - latency).brief) less than the true latency"
+        let less = "That is \((propagation - latency).adaptiveUnitText) less than the true latency"
         return ". \(less), because \(reasons.joined(separator: ", and "))"
     }
 

@@ -59,7 +59,7 @@ struct LastReads {
 
     /// Returns the facts about nodes that were sent the value, as `journey` records, but did not
     /// show it.
-    func failures(beside journey: ValueJourney) -> [Fact] {
+    func failureFacts(in journey: ValueJourney) -> [Fact] {
         let lacking = nodes(whereShown: false)
         let late = lacking.filter { isLate(at: $0, journey) }
         let forgetful = lacking.filter { journey.isHeld(by: $0) && !late.contains($0) }
@@ -87,9 +87,9 @@ struct LastReads {
 
         var facts: [Fact] = []
         let judgement = record.judgement
-        if let caution = judgement.caution { facts.append(Fact("caution", caution)) }
+        if let caution = judgement.busyMachineWarning { facts.append(Fact("caution", caution)) }
         if let cause = judgement.mistakes.first(where: \.kind.isDecisive) {
-            facts.append(Fact("cause", "\(cause.brief) \(cause.adviceLine)"))
+            facts.append(Fact("cause", "\(cause.sentence) \(cause.adviceLine)"))
         }
         return facts
     }

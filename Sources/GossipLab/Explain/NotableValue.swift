@@ -19,7 +19,7 @@ enum NotableValue: String, EnumerableFlag {
     }
 
     /// The answer if the run has no such value.
-    var absence: Fact {
+    var notFoundFact: Fact {
         switch self {
         case .lost: Fact("none", "no value is lost or missing; '--slowest' explains the slowest")
         case .slowest: Fact("none", "no value reached all nodes; '--lost' explains a missing one")
@@ -27,11 +27,11 @@ enum NotableValue: String, EnumerableFlag {
     }
 
     /// Returns that answer for a simulated run, with the notices that qualify it.
-    func absenceText(in report: RunReport) -> String {
+    func notFoundText(in report: RunReport) -> String {
         let scenario = report.scenario
         let end = Fact("PARTIAL", scenario.earlyEndText(after: report.duration))
         let parts: [[String]] = [
-            [absence.line], report.endsEarly ? end.lines() : [],
+            [notFoundFact.line], report.endsEarly ? end.lines() : [],
             LegacyNotice(on: [scenario]).lines(),
         ]
         return parts.joined().joined(separator: "\n")
@@ -47,8 +47,8 @@ enum NotableValue: String, EnumerableFlag {
     }
 
     /// Reads a trace or the log of a test, and returns the value; nil if the run has none.
-    func value(inFileAt path: String, showing line: ProgressLine) throws -> ValueID? {
-        guard path != "-", !TextFile.mayBlock(path: RunStore.log(in: path)) else {
+    func findValue(inFileAt path: String, showing line: ProgressLine) throws -> ValueID? {
+        guard path != "-", !TextFile.mayBlock(path: RunStore.logPath(in: path)) else {
             throw InputFailure(
                 "'--\(rawValue)' reads the trace twice: give a regular file, or a value's number.")
         }
@@ -59,8 +59,8 @@ enum NotableValue: String, EnumerableFlag {
             return try value(in: &log, showing: line)
         }
 
-        var lines = try NumberedLines(path: RunStore.log(in: path))
-        let first = try lines.first()
+        var lines = try NumberedLines(path: RunStore.logPath(in: path))
+        let first = try lines.readFirstEntry()
         var file = try TraceFile(first, followedBy: lines)
         if file.canBeRepeated {
             return value(
@@ -77,7 +77,7 @@ enum NotableValue: String, EnumerableFlag {
 
     /// Real nodes may hold values that no message shows, so only their reads prove a loss.
     private func value(in log: inout TestLog, showing line: ProgressLine) throws -> ValueID? {
-        var measurements = Measurements(nodeCount: log.record.plan.names.count)
+        var measurements = Measurements(nodeCount: log.record.plan.nodeNames.count)
         _ = try log.readValues(showing: line) { entry, _, _ in
             measurements.fold(entry.event, at: entry.instant)
         }

@@ -13,7 +13,7 @@ extension SpreadCurve {
     var csvRows: [String] {
         points.map { point in
             [
-                point.round.map(String.init) ?? "", point.time.inMilliseconds.plain,
+                point.round.map(String.init) ?? "", point.time.inMilliseconds.compactText,
                 "\(point.informedCount)", "\(point.liveCount)", "\(point.messageCount)",
             ].csvRow
         }

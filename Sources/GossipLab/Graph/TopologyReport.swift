@@ -34,7 +34,7 @@ struct TopologyReport {
         let loops = statistics.selfLoopCount
         let links =
             statistics.linkCount.grouped + (statistics.isDirected ? ", directed" : "")
-            + (loops > 0 ? ", and \(loops.grouped("self-loop"))" : "")
+            + (loops > 0 ? ", and \(loops.groupedWithNoun("self-loop"))" : "")
         let degrees =
             minimumDegree == maximumDegree
             ? "\(minimumDegree.grouped) at every node"
@@ -54,7 +54,7 @@ struct TopologyReport {
     /// The links' own latencies, or the ways to get them; nil if the file has none.
     private var latency: String? {
         guard scenario.network.hasSingleMeanLatency else { return scenario.network.latencyPhrase }
-        let choices = scenario.linkLatencyChoices.map(\.shellWord)
+        let choices = scenario.linkLatencyChoices.map(\.shellQuoted)
         return choices.isEmpty
             ? nil : "'--link-latency' can be \(choices.listed(atMost: 8, separator: ", "))"
     }
@@ -79,8 +79,8 @@ struct TopologyReport {
                 Fact("diameter", "infinite"), Fact("mean hops", "infinite"),
             ]
         }
-        let diameter = hops.diameter.grouped("hop")
-        let radius = "\(hops.radius.grouped("hop")), from \(shown(hops.center))"
+        let diameter = hops.diameter.groupedWithNoun("hop")
+        let radius = "\(hops.radius.groupedWithNoun("hop")), from \(shown(hops.center))"
         guard !hops.isExact else {
             return [
                 Fact("diameter", diameter), Fact("radius", radius),
@@ -113,7 +113,7 @@ struct TopologyReport {
     private var flood: String {
         guard let count = statistics.floodMessageCount else { return "does not reach every node" }
         let origin = statistics.isDirected ? " from \(shown(NodeID(0)))" : ""
-        return "\(count.grouped("message")) per value\(origin), of which "
+        return "\(count.groupedWithNoun("message")) per value\(origin), of which "
             + "\((count - statistics.nodeCount + 1).grouped) redundant"
     }
 

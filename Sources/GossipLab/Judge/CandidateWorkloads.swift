@@ -10,9 +10,9 @@ struct CandidateWorkloads {
 
     mutating func add(_ operation: HistoryOperation) {
         isEmpty = false
-        workloads.removeAll { !$0.contains(operation) }
+        workloads.removeAll { !$0.recognizes(operation) }
         guard workloads.isEmpty, unknownFunction == nil,
-            !Workloads.all.contains(where: { $0.contains(operation) })
+            !Workloads.all.contains(where: { $0.recognizes(operation) })
         else { return }
         unknownFunction = operation.function
     }

@@ -17,7 +17,7 @@ final class HistoryCheck {
     /// True once, respectively, a key has been observed, a read has succeeded, and a final read has
     /// succeeded.
     private var (hasObservedKey, hasRead, hasFinalRead) = (false, false, false)
-    /// The key or value that `keyHistory` describes; nil for none.
+    /// The key or value that `keyHistoryText` describes; nil for none.
     private let explained: String?
     /// The operations that add or return that value, with their invocation indices.
     private var sightings: [(index: Int, evidence: Evidence)] = []
@@ -51,7 +51,7 @@ final class HistoryCheck {
         if let explained, operation.shows(explained) {
             sightings.append((operation.begin.index, operation.evidenceOfValue))
         }
-        if !workload.contains(operation) {
+        if !workload.recognizes(operation) {
             let (count, first) = foreignOperations ?? (0, operation)
             foreignOperations = (
                 count + 1, first.begin.index < operation.begin.index ? first : operation
@@ -106,8 +106,8 @@ final class HistoryCheck {
                 "text": .string(error.text),
             ]
         }
-        var json = JSONObject(verdict.json + [("errors", .array(errors))])
-        if workload.options.contains(.consistencyModels) {
+        var json = JSONObject(verdict.jsonMembers + [("errors", .array(errors))])
+        if workload.supportedOptions.contains(.consistencyModels) {
             json["consistency-models"] = .array(options.consistencyModels.map { .string($0.name) })
         }
         return .object(json)
@@ -115,7 +115,7 @@ final class HistoryCheck {
 
     /// Returns the output line for one of a file's many histories, with a verdict per consistency
     /// model, and the worst of those verdicts.
-    func line(id: JSONValue) -> (json: JSONValue, validity: Validity) {
+    func verdictLine(id: JSONValue) -> (json: JSONValue, validity: Validity) {
         let models = options.consistencyModels
         let each = obstacle == nil ? judge.checker.findings(underEach: models) : nil
         let all = each ?? [judge.verdict(obstacle: obstacle).findings]
@@ -131,14 +131,14 @@ final class HistoryCheck {
 
     /// Returns the verdict, the shortest counterexample and the advice. `source` is the origin of
     /// the consistency models; nil for the command line.
-    func text(source: String?) -> String {
+    func text(modelSource source: String?) -> String {
         let findings = verdict.findings
-        let headline = Fact(verdict.validity.word, verdict.reason)
+        let headline = Fact(verdict.validity.uppercasedName, verdict.reason)
         var lines = headline.lines()
-        if let first = findings.firstAnomaly {
+        if let first = findings.worstForbiddenAnomaly {
             lines = [headline.line] + Evidence.lines(of: first.evidence) + first.advice.wrapped()
         }
-        lines += findings.lines(in: workload, options, source: source)
+        lines += findings.anomalyLines(in: workload, options, modelSource: source)
         if verdict.validity != .valid, let mostCommonError {
             lines += Fact("error", mostCommonError).lines()
         }
@@ -151,14 +151,15 @@ final class HistoryCheck {
     /// If a kind of request never succeeded, the error is about that kind. Otherwise, errors that
     /// correct nodes also return are ignored.
     private var mostCommonError: String? {
-        let failingFunction = verdict.neverSuccessful.first
+        let failingFunction = verdict.typesWithoutSuccess.first
         let error = errors.ranked.first { error in
             failingFunction.map { $0 == error.function }
-                ?? !(error.code.map(workload.expectedErrors.contains) ?? false)
+                ?? !(error.code.map(workload.expectedErrorCodes.contains) ?? false)
         }
         guard let error else { return nil }
         let times = error.count.times
-        if let (request, reply) = error.refusal, workload.replies[request.type] != nil,
+        if let (request, reply) = error.rejectedExchange,
+            workload.replyFieldsByType[request.type] != nil,
             case .malformed(let remark) = workload.check(reply, to: request.type)
         {
             return "\(times), a node \(remark.finding). \(remark.advice)"
@@ -174,7 +175,7 @@ final class HistoryCheck {
 
     /// Everything that happened to the key or value to be explained, as text; nil if no operation
     /// uses it.
-    var keyHistory: String? {
+    var keyHistoryText: String? {
         let keyHistory =
             explained.flatMap { judge.checker.keyHistory(ofKey: $0) }
             ?? sightings.sorted { $0.index < $1.index }.map(\.evidence)
@@ -188,7 +189,9 @@ extension HistoryOperation {
         guard outcome == .ok, function == "txn" else {
             return outcome == .ok && function != "write"
         }
-        return result.list.contains { $0.list.first == "r" || $0.list.first == "read" }
+        return result.arrayOrEmpty.contains {
+            $0.arrayOrEmpty.first == "r" || $0.arrayOrEmpty.first == "read"
+        }
     }
 
     /// True if the operation adds or shows the value with this text.
@@ -225,7 +228,7 @@ extension Findings {
             }
         }
         if let lost = results["lost"], lost != [] { verdict["lost-values"] = lost }
-        if let keys = results["failures"]?.list, !keys.isEmpty {
+        if let keys = results["failures"]?.arrayOrEmpty, !keys.isEmpty {
             verdict["keys"] = JSONValue(members: keys.map { ($0.plainText, JSONValue.bool(false)) })
         }
         return .object(verdict)

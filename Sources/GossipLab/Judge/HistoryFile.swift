@@ -54,7 +54,7 @@ struct HistoryFile: ~Copyable {
 
     /// Returns true if each line has a history of its own. Must be called before the histories are
     /// read.
-    mutating func isList() throws(InputFailure) -> Bool {
+    mutating func detectHistoryPerLine() throws(InputFailure) -> Bool {
         guard var line = try nextLine(longest: Self.chunkSize) else {
             throw InputFailure("'\(path)' is empty: \(Self.advice)")
         }
@@ -81,7 +81,7 @@ struct HistoryFile: ~Copyable {
     private mutating func nextLine(longest: Int) throws(InputFailure) -> LineReader.Line? {
         if let line = first.take() { return line }
         do {
-            return try reader.next(longest: longest)
+            return try reader.next(maxLength: longest)
         } catch {
             throw Self.unreadable(path, error)
         }
@@ -91,7 +91,7 @@ struct HistoryFile: ~Copyable {
     mutating func next() throws(InputFailure) -> RecordedHistory? {
         guard let line = try nextLine(longest: Self.longest) else { return nil }
         do {
-            return try RecordedHistory(json: line.bytes[...], number: reader.number)
+            return try RecordedHistory(json: line.bytes[...], lineNumber: reader.lineNumber)
         } catch {
             throw failure(error)
         }
@@ -100,7 +100,7 @@ struct HistoryFile: ~Copyable {
     /// Reads the whole file as one history, and streams its operations to `take`, with the index
     /// before which all operations have been passed. Returns false if the history is marked as
     /// unfinished.
-    mutating func read(
+    mutating func readOperations(
         _ take: ([HistoryOperation], _ oldestIndex: Int) -> Void
     ) throws(InputFailure) -> Bool {
         var (history, chunk, lineCount) = (HistoryReader(), [UInt8](), 1)
@@ -108,16 +108,16 @@ struct HistoryFile: ~Copyable {
             let line = try nextLine(longest: Self.chunkSize)
             if let line {
                 // The reader skips blank lines, but they count in the line numbers of errors.
-                chunk += repeatElement(UInt8(ascii: "\n"), count: reader.number - lineCount)
-                lineCount = reader.number
+                chunk += repeatElement(UInt8(ascii: "\n"), count: reader.lineNumber - lineCount)
+                lineCount = reader.lineNumber
                 chunk += line.bytes
                 if chunk.count < Self.chunkSize { continue }
             }
             do {
-                take(try history.read(chunk), history.oldestIndex)
+                take(try history.read(chunk), history.oldestOpenIndex)
                 chunk = []
                 guard line == nil else { continue }
-                take(try history.finish(), history.oldestIndex)
+                take(try history.finish(), history.oldestOpenIndex)
                 return !history.isUnfinished
             } catch {
                 throw failure(error)

@@ -78,14 +78,16 @@ struct JudgeCommand: ParsableCommand {
         guard let workload, Workloads.named(workload) == nil else { return }
         throw ValidationError(
             "'-w \(workload)' is not a workload: give \(Workloads.names.joined(separator: ", "))"
-                + workload.suggestion(among: Workloads.names, or: "."))
+                + workload.didYouMeanSuffix(among: Workloads.names, or: "."))
     }
 
     /// Throws if an option about registers does not apply to the workload.
     private func checkOptions(for workload: any MaelstromWorkload) throws {
         /// Returns the workloads that have an option; nil if `workload` has it.
         func others(with option: WorkloadOption) -> String? {
-            let names = Workloads.all.filter { $0.options.contains(option) }.map { $0.name }
+            let names = Workloads.all.filter { $0.supportedOptions.contains(option) }.map {
+                $0.name
+            }
             return names.contains(workload.name) ? nil : names.sorted().joined(separator: " and ")
         }
         if linearizableKeys || sequentialKeys, let others = others(with: .keyOrder) {
@@ -125,16 +127,16 @@ struct JudgeCommand: ParsableCommand {
         if let status = try judgeTest(models) { throw ExitCode(status) }
         var file = try HistoryFile(path: path)
         if explain == nil, file.hasUnfinishedLog { try refuseUnfinished(file.path) }
-        if try file.isList() {
+        if try file.detectHistoryPerLine() {
             while let history = try file.next() {
                 var options = WorkloadOptions()
-                apply(models ?? ConsistencyModel.ladder, to: &options)
+                apply(models ?? ConsistencyModel.commonModels, to: &options)
                 let workload = try workload(named: history.workload, in: file.path) {
                     history.operations.reduce(into: CandidateWorkloads()) { $0.add($1) }
                 }
                 let judged = HistoryCheck(workload: workload, options: options)
                 judged.add(history.operations)
-                let line = judged.line(id: history.id)
+                let line = judged.verdictLine(id: history.id)
                 try StandardOutput.writeJSON(line.json.description)
                 worst = min(worst, line.validity)
             }
@@ -159,7 +161,7 @@ struct JudgeCommand: ParsableCommand {
             return nil
         }
         try checkOptions(for: tested)
-        line.endsProgramOnInterrupt()
+        line.stopCatchingInterrupts()
         try log.read(showing: line)
         line.clear()
         let record = log.record
@@ -168,7 +170,7 @@ struct JudgeCommand: ParsableCommand {
             let lines = Evidence.lines(of: keyHistory, naming: record.plan.name(ofProcess:))
             try StandardOutput.writeLine(lines.joined(separator: "\n"))
         } else {
-            try format.write(record.text(log: path), record.json)
+            try format.write(record.reportText(logPath: path), record.json)
         }
         return record.exitStatus
     }
@@ -195,7 +197,7 @@ struct JudgeCommand: ParsableCommand {
         let path = file.path
         let workload = try workload(named: nil, in: path) {
             var candidates = CandidateWorkloads()
-            let isFinished = try file.read { operations, _ in
+            let isFinished = try file.readOperations { operations, _ in
                 for operation in operations { candidates.add(operation) }
             }
             if !isFinished, explain == nil { try refuseUnfinished(path) }
@@ -206,16 +208,16 @@ struct JudgeCommand: ParsableCommand {
         var options = WorkloadOptions()
         apply(models ?? recorded, to: &options)
         let judged = HistoryCheck(workload: workload, options: options, explaining: explain)
-        let isFinished = try file.read(judged.add) && !file.hasUnfinishedLog
+        let isFinished = try file.readOperations(judged.add) && !file.hasUnfinishedLog
         if let explain {
-            guard let keyHistory = judged.keyHistory else { throw unused(explain) }
+            guard let keyHistory = judged.keyHistoryText else { throw unused(explain) }
             try StandardOutput.writeLine(keyHistory)
             if !isFinished { throw Self.noVerdict }
         } else {
             if !isFinished { try refuseUnfinished(path) }
             let source =
-                models != nil ? nil : recorded == nil ? "the default" : RecordedCommand.file
-            try format.write(judged.text(source: source), judged.json)
+                models != nil ? nil : recorded == nil ? "the default" : RecordedCommand.logFileName
+            try format.write(judged.text(modelSource: source), judged.json)
         }
         return judged.verdict.validity
     }
@@ -226,7 +228,8 @@ struct JudgeCommand: ParsableCommand {
             do {
                 return try ConsistencyModel.models(named: names)
             } catch {
-                throw InputFailure("the \(RecordedCommand.file) beside '\(path)' has \(error)")
+                throw InputFailure(
+                    "the \(RecordedCommand.logFileName) beside '\(path)' has \(error)")
             }
         }
     }
@@ -252,7 +255,7 @@ struct JudgeCommand: ParsableCommand {
         guard let workload = Workloads.named(name) else {
             throw InputFailure(
                 "'\(path)': '\(name)' is not a workload: give '-w' with one of \(names)"
-                    + name.suggestion(among: Workloads.names, or: "."))
+                    + name.didYouMeanSuffix(among: Workloads.names, or: "."))
         }
         return workload
     }

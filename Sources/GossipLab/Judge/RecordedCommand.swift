@@ -5,7 +5,7 @@ import Text
 /// The command line of a Maelstrom run, from the log beside its history.
 struct RecordedCommand {
     /// The name of the log.
-    static let file = "jepsen.log"
+    static let logFileName = "jepsen.log"
 
     /// The name after `-w`; nil if there is none.
     private(set) var workload: String?
@@ -17,16 +17,16 @@ struct RecordedCommand {
     init?(besideHistoryAt path: String) {
         let (folder, name) = path.pathParts
         guard name.hasPrefix("history.") else { return nil }
-        let log = folder + Self.file
+        let log = folder + Self.logFileName
         // An unreadable log is treated as missing.
         guard LineFile.exists(at: log), var lines = try? LineReader(path: log) else { return nil }
         // A line about the version may come first.
         for _ in 0..<5 {
-            guard let line = try? lines.next(longest: 1 << 16) else { return nil }
+            guard let line = try? lines.next(maxLength: 1 << 16) else { return nil }
             let text = line.text
             guard let start = text.firstRange(of: "Command line:")?.upperBound else { continue }
             let rest = text[start...]
-            let next = rest.allSatisfy(\.isWhitespace) ? try? lines.next(longest: 1 << 16) : nil
+            let next = rest.allSatisfy(\.isWhitespace) ? try? lines.next(maxLength: 1 << 16) : nil
             self.init(next?.text ?? String(rest))
             return
         }

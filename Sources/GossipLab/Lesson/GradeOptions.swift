@@ -22,7 +22,7 @@ struct GradeOptions: ParsableArguments {
     var idColumn: String?
 
     /// The first of these options that was given; nil if none was.
-    var firstGiven: String? {
+    var firstGivenOption: String? {
         let options = [
             ("--per-student", perStudent), ("--name-column", !nameColumns.isEmpty),
             ("--id-column", idColumn != nil),
@@ -34,7 +34,7 @@ struct GradeOptions: ParsableArguments {
     ///
     /// Throws an `InputFailure` if the file has none, and a `LessonError` if a sample solution is
     /// wrong.
-    func grade(_ path: String, in lesson: Lesson, isCSV: Bool) throws {
+    func printGrades(_ path: String, in lesson: Lesson, isCSV: Bool) throws {
         guard lesson.chapters.contains(where: { $0.puzzle != nil }) else {
             throw InputFailure("\(lesson.name) has no puzzles: there is nothing to grade")
         }
@@ -47,25 +47,26 @@ struct GradeOptions: ParsableArguments {
             throw InputFailure("\(path): \(error)")
         }
         guard file.submissions.contains(where: { $0.solution != nil }) else {
-            let cause = file.submissions.compactMap(\.failure).first
+            let cause = file.submissions.compactMap(\.readFailure).first
             throw InputFailure(
                 "\(path) has no solutions: " + (cause ?? "a line is like \(GradeTable.example)"))
         }
         let grades = try GradeTable(file.submissions, in: lesson)
         let students = StudentTable(grades, in: lesson)
         // A script that reads the CSV hears only of doubts.
-        let columns = file.columns.map { [$0 + " '--name-column' chooses other names."] } ?? []
+        let columns =
+            file.columnSummary.map { [$0 + " '--name-column' chooses other names."] } ?? []
         let notes =
             (!isCSV || file.isNameGuessed ? columns : []) + file.warnings
             + (!isCSV || perStudent ? students.warnings : [])
         guard !isCSV else {
-            try StandardOutput.writeData(perStudent ? students.csv : grades.csv)
+            try StandardOutput.writeRawLine(perStudent ? students.csv : grades.csv)
             return notes.forEach { StandardError.writeLine("gossip-lab: \($0)") }
         }
         var lines: [String] = perStudent ? students.lines : grades.lines
         lines.append("")
         lines += notes
-        lines += perStudent ? [students.total] : [students.total, grades.total]
+        lines += perStudent ? [students.summaryLine] : [students.summaryLine, grades.summaryLine]
         try StandardOutput.writeLine(lines.joined(separator: "\n"))
     }
 }

@@ -35,7 +35,8 @@ struct GradeTable {
 
         /// The score for people; empty if there is none.
         var scoreText: String {
-            scores.map { $0.own == nil ? "" : $0.metric.text(of: $0.own, beside: $0.best) } ?? ""
+            scores.map { $0.own == nil ? "" : $0.metric.text(of: $0.own, distinctFrom: $0.best) }
+                ?? ""
         }
     }
 
@@ -54,10 +55,11 @@ struct GradeTable {
             var row = Row(submission: submission)
             defer { rows.append(row) }
             guard let solution = submission.solution else {
-                row.verdict = submission.failure == nil ? .absent : .invalid
-                let text = submission.text.onOneLine.visible.shortened(to: 40)
+                row.verdict = submission.readFailure == nil ? .absent : .invalid
+                let text = submission.textInsteadOfSolution.onOneLine.terminalEscaped.shortened(
+                    to: 40)
                 if !text.isEmpty { row.remark = "no moves in '\(text)'" }
-                if let failure = submission.failure { row.remark = failure }
+                if let failure = submission.readFailure { row.remark = failure }
                 continue
             }
             if let same = graded[solution] {
@@ -66,10 +68,12 @@ struct GradeTable {
                 continue
             }
             defer { graded[solution] = row }
-            guard let index = try? lesson.index(of: solution.puzzle),
+            guard let index = try? lesson.index(of: solution.puzzleName),
                 lesson.chapters[index].puzzle != nil
             else {
-                (row.puzzle, row.remark) = (solution.puzzle, Self.absence(of: solution, in: lesson))
+                (row.puzzle, row.remark) = (
+                    solution.puzzleName, Self.absence(of: solution, in: lesson)
+                )
                 continue
             }
             let chapter = lesson.chapters[index]
@@ -80,7 +84,8 @@ struct GradeTable {
             }
             row.puzzle = chapter.name
             do {
-                try Self.grade(solution, at: chapter, beside: results[index]?.sample, into: &row)
+                try Self.grade(
+                    solution, at: chapter, beside: results[index]?.solutionGrade, into: &row)
                 if let rule = lesson.earlierRule(of: chapter) {
                     try Self.addRemark(on: solution, under: rule, to: &row)
                 }
@@ -93,9 +98,10 @@ struct GradeTable {
     private static func absence(of solution: Submission.Solution, in lesson: Lesson) -> String {
         let names = lesson.chapters.filter { $0.puzzle != nil }.map(\.name)
         let advice = ": use \(names.joined(separator: ", "))"
-        return solution.puzzle.isEmpty
+        return solution.puzzleName.isEmpty
             ? "the solution does not name its puzzle" + advice
-            : "there is no such puzzle" + solution.puzzle.suggestion(among: names, or: advice)
+            : "there is no such puzzle"
+                + solution.puzzleName.didYouMeanSuffix(among: names, or: advice)
     }
 
     private static func grade(
@@ -143,13 +149,14 @@ struct GradeTable {
             let (name, id) = (row.submission.student, row.submission.id)
             let isClear = id.isEmpty || !name.isEmpty && namesakes[name.studentKey] == 1
             let best = row.scores.map {
-                $0.best == nil ? "" : $0.metric.text(of: $0.best, beside: $0.own)
+                $0.best == nil ? "" : $0.metric.text(of: $0.best, distinctFrom: $0.own)
             }
             return [
-                row.submission.place.shortened(to: 60),
+                row.submission.sourceLocation.shortened(to: 60),
                 (name.shortened(to: 40) + (isClear ? "" : " (\(id.shortened(to: 40)))")).trimmed,
-                row.puzzle.visible.shortened(to: 24), row.verdict.text, row.scoreText, best ?? "",
-                row.remark.visible,
+                row.puzzle.terminalEscaped.shortened(to: 24), row.verdict.text, row.scoreText,
+                best ?? "",
+                row.remark.terminalEscaped,
             ]
         }
         let header = ["line", "student", "puzzle", "result", "score", "best", "remark"]
@@ -157,11 +164,11 @@ struct GradeTable {
     }
 
     /// The number of solutions that meet their goal.
-    var total: String {
+    var summaryLine: String {
         let absentCount = rows.count { $0.verdict == .absent }
         return "Solutions: \(rows.count { $0.verdict == .solved }) of \(rows.count - absentCount) "
             + "solved"
-            + (absentCount == 0 ? "." : "; \(absentCount.of("line")) without a solution.")
+            + (absentCount == 0 ? "." : "; \(absentCount.withNoun("line")) without a solution.")
     }
 
     /// The table as CSV. Times are in milliseconds, and shares from 0 to 1.
@@ -187,7 +194,9 @@ struct GradeTable {
     /// Returns a line for each row of cells, in columns.
     static func aligned(_ cells: [[String]]) -> [String] {
         // The remark is last, and needs no padding however long another one is.
-        var widths = cells[0].indices.map { column in cells.map { $0[column].columns }.max() ?? 0 }
+        var widths = cells[0].indices.map { column in
+            cells.map { $0[column].displayWidth }.max() ?? 0
+        }
         widths[widths.count - 1] = 0
         return cells.map {
             zip($0, widths).map { $0.padded(to: $1 + 2) }.joined().trimmingTrailingBlanks

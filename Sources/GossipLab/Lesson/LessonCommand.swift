@@ -59,7 +59,7 @@ struct LessonCommand: ParsableCommand {
             throw ValidationError(
                 "'--format csv' is for tables: add '--grade FILE' or '--runs N'.")
         }
-        if grade == nil, let option = grading.firstGiven {
+        if grade == nil, let option = grading.firstGivenOption {
             throw ValidationError("'\(option)' is for grades: add '--grade FILE'.")
         }
         guard grade == nil || seeds == nil else {
@@ -77,11 +77,11 @@ struct LessonCommand: ParsableCommand {
         let lesson: Lesson
         do {
             guard let found = try Lesson.named(self.lesson) else {
-                throw Lesson.absence(of: self.lesson)
+                throw Lesson.notFoundError(for: self.lesson)
             }
             if handout {
                 let copy = try Handout(of: found)
-                try StandardOutput.writeData(copy.text)
+                try StandardOutput.writeRawLine(copy.text)
                 return copy.warnings.forEach { StandardError.writeLine("gossip-lab: \($0)") }
             }
             lesson = found
@@ -89,14 +89,15 @@ struct LessonCommand: ParsableCommand {
             throw failure(invalid.errors)
         }
         if let seeds {
-            let table = SeedTable(lesson: lesson, seedCount: seeds, isCSV: format == .csv)
-            let mistakes = try table.write()
+            let table = SeedSensitivityTable(
+                lesson: lesson, seedCount: seeds, isCSV: format == .csv)
+            let mistakes = try table.runAndPrint()
             guard mistakes.isEmpty else { throw failure(mistakes) }
             return
         }
         guard let grade else { return try check(lesson) }
         do {
-            try grading.grade(grade, in: lesson, isCSV: format == .csv)
+            try grading.printGrades(grade, in: lesson, isCSV: format == .csv)
         } catch let mistake as LessonError {
             throw failure([mistake])
         }
@@ -105,7 +106,7 @@ struct LessonCommand: ParsableCommand {
     /// Prints a line for each chapter, and then the mistakes.
     private func check(_ lesson: Lesson) throws {
         try StandardOutput.writeLine(lesson.title)
-        let width = min(80, lesson.chapters.map(\.name.columns).max() ?? 0)
+        let width = min(80, lesson.chapters.map(\.name.displayWidth).max() ?? 0)
         var mistakes: [LessonError] = []
         for (index, chapter) in lesson.chapters.enumerated() {
             let (own, words) = Self.check(chapter)
@@ -115,13 +116,13 @@ struct LessonCommand: ParsableCommand {
                 (line + (own.isEmpty ? "ok     " : "WRONG  ") + words).trimmingTrailingBlanks)
         }
         for remark in lesson.remarks {
-            try StandardOutput.writeLine(remark.text(asRemarkIn: self.lesson))
+            try StandardOutput.writeLine(remark.diagnostic(asRemarkIn: self.lesson))
         }
         guard mistakes.isEmpty else { throw failure(mistakes) }
         let count = lesson.remarks.count
         try StandardOutput.writeLine(
-            "No mistakes in \(lesson.chapters.count.of("chapter"))"
-                + (count == 0 ? "." : ", but \(count.of("remark")) on the Markdown."))
+            "No mistakes in \(lesson.chapters.count.withNoun("chapter"))"
+                + (count == 0 ? "." : ", but \(count.withNoun("remark")) on the Markdown."))
     }
 
     /// Returns the mistakes of a chapter, and its answer or its best known score.
@@ -131,12 +132,15 @@ struct LessonCommand: ParsableCommand {
         do {
             let result = try ChapterResult(chapter)
             let mistakes = chapter.mistakes(in: result)
-            if let question = chapter.question, let answer = question.answer,
+            if let question = chapter.question, let answer = question.correctChoiceIndex,
                 result.confirms(question)
             {
-                return (mistakes, "answer: \(question.choices[answer].text.text(result.readings))")
+                return (
+                    mistakes,
+                    "answer: \(question.choices[answer].text.singleLineText(result.readings))"
+                )
             }
-            guard let puzzle = chapter.puzzle, let best = result.sample else {
+            guard let puzzle = chapter.puzzle, let best = result.solutionGrade else {
                 return (mistakes, "")
             }
             guard let quantity = puzzle.score?.quantity else { return (mistakes, "puzzle") }
@@ -149,7 +153,7 @@ struct LessonCommand: ParsableCommand {
 
     /// Prints `mistakes`, and returns the exit status for them.
     private func failure(_ mistakes: [LessonError]) -> ExitCode {
-        for mistake in mistakes { StandardError.writeLine(mistake.text(in: lesson)) }
+        for mistake in mistakes { StandardError.writeLine(mistake.diagnostic(in: lesson)) }
         return .invalidRun
     }
 }

@@ -14,7 +14,7 @@ struct StudentTable {
         var isKnown: Bool { !name.isEmpty || !id.isEmpty }
         var lines: [String] {
             var seen: Set<String> = []
-            return rows.map(\.submission.place).filter { seen.insert($0).inserted }
+            return rows.map(\.submission.sourceLocation).filter { seen.insert($0).inserted }
         }
 
         /// The result of a puzzle without a submission.
@@ -41,12 +41,13 @@ struct StudentTable {
     /// Groups the rows by their ID, or else by their name. Rows with neither stay apart.
     init(_ grades: GradeTable, in lesson: Lesson) {
         puzzles = lesson.chapters.filter { $0.puzzle != nil }
-        remarkLines = grades.rows.map(\.submission).filter(\.isRemark).map(\.place)
+        remarkLines = grades.rows.map(\.submission).filter(\.isRemark).map(\.sourceLocation)
         var indices: [String: Int] = [:]
         for row in grades.rows where !row.submission.isRemark {
             let (name, id) = (row.submission.student.studentKey, row.submission.id.studentKey)
             let key =
-                !id.isEmpty ? "id \(id)" : name.isEmpty ? row.submission.place : "name \(name)"
+                !id.isEmpty
+                ? "id \(id)" : name.isEmpty ? row.submission.sourceLocation : "name \(name)"
             let index = indices[key] ?? students.count
             if index == students.count { students.append(Student(rows: [])) }
             indices[key] = index
@@ -73,7 +74,8 @@ struct StudentTable {
         return (puzzles.compactMap(student.best) + unplaced)
             .filter { $0.verdict != .solved && !$0.remark.isEmpty }
             .map {
-                ($0.submission.file.isEmpty ? "line " : "") + "\($0.submission.place): \($0.remark)"
+                ($0.submission.file.isEmpty ? "line " : "")
+                    + "\($0.submission.sourceLocation): \($0.remark)"
             }.joined(separator: "; ")
     }
 
@@ -88,7 +90,10 @@ struct StudentTable {
             }
             let name = student.isKnown ? student.name.shortened(to: 40) : "(no name)"
             return [name] + (hasIDs ? [student.id.shortened(to: 40)] : []) + results
-                + [student.lines.listed(atMost: 6).shortened(to: 60), remark(on: student).visible]
+                + [
+                    student.lines.listed(atMost: 6).shortened(to: 60),
+                    remark(on: student).terminalEscaped,
+                ]
         }
         return GradeTable.aligned([header] + cells)
     }
@@ -110,7 +115,7 @@ struct StudentTable {
     }
 
     /// The number of students who have solved each puzzle.
-    var total: String {
+    var summaryLine: String {
         let known = students.filter(\.isKnown)
         let counts = attempted.map { puzzle in
             "\(known.count { $0.best(at: puzzle)?.verdict == .solved }) of \(known.count) solved "
@@ -118,7 +123,7 @@ struct StudentTable {
         }
         let nameless = students.count - known.count
         return "Students: " + (counts.isEmpty ? "\(known.count)" : counts.joined(separator: ", "))
-            + (nameless == 0 ? "." : "; not counted: \(nameless.of("line")) without a name.")
+            + (nameless == 0 ? "." : "; not counted: \(nameless.withNoun("line")) without a name.")
     }
 
     /// Sentences about lines that count for one student but may be from several, or for none.

@@ -10,27 +10,27 @@ struct InvalidLine: Error, Equatable {
         /// such as `--topology ring`; nil if only the combination is unknown.
         case otherSweep(option: String?)
         /// The same run has a different result elsewhere, such as in `line 7 of a.ndjson`.
-        case conflicting(by: String)
+        case conflictingResult(at: String)
         /// The same run has a different result elsewhere because another engine made it.
-        case changed(since: String)
+        case changedByEngine(since: String)
         /// The same run has a different result elsewhere, and `notice` says what was corrected.
         case corrected(since: String, notice: String)
         /// A sweep would continue the runs of another engine.
-        case otherEngine(Origin)
+        case otherEngine(Provenance)
         /// The file ends within the line.
         case cutOff
         /// The line begins with zero bytes.
-        case zeros
+        case zeroFilled
     }
 
     /// The line's number, counted from 1.
-    let number: Int
+    let lineNumber: Int
     let flaw: Flaw
 
     /// Returns the error about this line of the file at `path`, which follows `option` on the
     /// command line.
     func failure(in path: String, option: String = "") -> InputFailure {
-        InputFailure("'\(option)\(path)', line \(number): \(reason): \(advice(in: path)).")
+        InputFailure("'\(option)\(path)', line \(lineNumber): \(reason): \(advice(in: path)).")
     }
 
     private var reason: String {
@@ -38,8 +38,8 @@ struct InvalidLine: Error, Equatable {
         case .unusable(let failure): "\(failure)"
         case .otherSweep(let option):
             "it is a run of another sweep" + (option.map { ", with \($0)" } ?? "")
-        case .conflicting(let other): "it is the same run as \(other), with another result"
-        case .changed(let other):
+        case .conflictingResult(let other): "it is the same run as \(other), with another result"
+        case .changedByEngine(let other):
             "it is the same run as \(other), with the result of another engine"
         case .corrected(let other, let notice): "it is the same run as \(other), but \(notice)"
         case .otherEngine(let origin):
@@ -47,38 +47,38 @@ struct InvalidLine: Error, Equatable {
                 + "\(EngineVersion.current.number) may "
                 + "give other results, which would be mixed with them"
         case .cutOff: "it is cut off, without a line break at its end"
-        case .zeros: "it is filled with zeros, as after the crash of a machine"
+        case .zeroFilled: "it is filled with zeros, as after the crash of a machine"
         }
     }
 
     private func advice(in path: String) -> String {
         switch flaw {
-        case .unusable(.trace):
+        case .unusable(.traceHeader):
             "give lines of runs, which 'gossip-lab run --format ndjson' and a sweep write"
-        case .unusable(.pretty):
+        case .unusable(.prettyPrinted):
             "write it with '--format ndjson' in place of '--format json'"
         case .corrected:
             "leave out the runs of the earlier version"
         case _ where path == "-":
             "correct what writes the lines"
-        case .conflicting(let other):
-            "one of the two was edited: run it again, and delete line \(number) or \(other)"
-        case .changed:
+        case .conflictingResult(let other):
+            "one of the two was edited: run it again, and delete line \(lineNumber) or \(other)"
+        case .changedByEngine:
             "leave out the runs of one engine"
         case .otherEngine(let origin):
             "name another file, or continue with version \(origin.version); 'gossip-lab report "
-                + "\(path.shellWord)' shows the runs so far"
-        case .otherSweep, .unusable(.scenario):
+                + "\(path.shellQuoted)' shows the runs so far"
+        case .otherSweep, .unusable(.invalidScenario):
             "repeat the command that wrote the file, or name another file"
-        case .unusable(let failure) where number == 1 || failure.isSyntactic:
+        case .unusable(let failure) where lineNumber == 1 || failure.isSyntactic:
             // If no line is a run, or the first is other JSON, the file is of another kind.
             "name a file of lines that a sweep or 'gossip-lab run --format ndjson' wrote"
-        case .zeros:
+        case .zeroFilled:
             "if it belongs to a sweep, delete the file and make its runs again"
         case .cutOff:
             "make the run again"
         case .unusable:
-            "delete line \(number), for instance with sed -i.bak '\(number)d' \(path.shellWord)"
+            "delete line \(lineNumber), for instance with sed -i.bak '\(lineNumber)d' \(path.shellQuoted)"
         }
     }
 }

@@ -8,25 +8,25 @@ import Text
 struct SkippedLines {
     private(set) var count = 0
     /// The error about the first such line; nil if there is none.
-    private(set) var first: InvalidLine?
+    private(set) var firstInvalidLine: InvalidLine?
     /// The last line of the file if it has only the start of a run, or zeros. It is not counted.
-    fileprivate(set) var unfinished: LineReader.Line?
+    fileprivate(set) var unfinishedLastLine: LineReader.Line?
 
     fileprivate mutating func add(_ line: InvalidLine) {
         count += 1
-        first = first ?? line
+        firstInvalidLine = firstInvalidLine ?? line
     }
 
     /// Counts the `unfinished` line, which has this `number`, like any other.
-    mutating func addUnfinished(number: Int) {
-        guard let line = unfinished.take() else { return }
-        add(InvalidLine(number: number, flaw: line.bytes.first == 0 ? .zeros : .cutOff))
+    mutating func countUnfinishedLine(number: Int) {
+        guard let line = unfinishedLastLine.take() else { return }
+        add(InvalidLine(lineNumber: number, flaw: line.bytes.first == 0 ? .zeroFilled : .cutOff))
     }
 
     /// Returns the notice that `count` lines were skipped, the `first` of them in the file at
     /// `path`.
     static func notice(count: Int, first: InvalidLine, in path: String) -> String {
-        let place = "line \(first.number) of \(path)"
+        let place = "line \(first.lineNumber) of \(path)"
         return count == 1
             ? "\(place) is not a whole run, and was skipped"
             : "\(count.grouped) lines are not whole runs, and were skipped; the first is \(place)"
@@ -52,31 +52,32 @@ extension LineFile {
         var hasRuns = false
         while case let lines = try nextLines(), !lines.isEmpty {
             let contents = lines.concurrentMap(chunkSize: 100) { line, _ in
-                RunLine.all(in: line.text, with: scenarios)
+                RunLine.parseAll(in: line.text, with: scenarios)
             }
             for ((line, number), (runs, failure)) in zip(lines, contents) {
                 do throws(InvalidLine.Flaw) {
                     for run in runs { try take(run, number) }
                 } catch {
-                    throw InvalidLine(number: number, flaw: error)
+                    throw InvalidLine(lineNumber: number, flaw: error)
                 }
                 hasRuns = hasRuns || !runs.isEmpty
 
                 guard let failure else { continue }
                 let hasZeros = line.bytes.first == 0 && failure.isSyntactic
                 let invalid = InvalidLine(
-                    number: number, flaw: hasZeros ? .zeros : .unusable(failure))
+                    lineNumber: number, flaw: hasZeros ? .zeroFilled : .unusable(failure))
                 if line.end == .endOfFile, runs.isEmpty, failure.isSyntactic,
-                    RunLine.isStart(line.withoutTrailingZeros)
+                    RunLine.isStartOfRunLine(line.withoutTrailingZeros)
                 {
-                    skipped.unfinished = line
+                    skipped.unfinishedLastLine = line
                 } else if case .notJSON = failure {
                     skipped.add(invalid)
                 } else {
                     throw invalid
                 }
             }
-            if !hasRuns, skipped.count >= Self.maxLeadingLines, let first = skipped.first {
+            if !hasRuns, skipped.count >= Self.maxLeadingLines, let first = skipped.firstInvalidLine
+            {
                 throw first
             }
         }
@@ -88,11 +89,11 @@ extension LineFile {
     private mutating func nextLines() throws -> [(line: LineReader.Line, number: Int)] {
         var lines: [(LineReader.Line, Int)] = []
         var byteCount = 0
-        let maxLines = min(number + 1, 2_000)
+        let maxLines = min(lineNumber + 1, 2_000)
         while lines.count < maxLines, byteCount < 4 << 20, let line = try next() {
             byteCount += line.bytes.count
             // Skip blank lines, which an editor may have added.
-            if !line.text.allSatisfy(\.isWhitespace) { lines.append((line, number)) }
+            if !line.text.allSatisfy(\.isWhitespace) { lines.append((line, lineNumber)) }
         }
         return lines
     }

@@ -15,31 +15,32 @@ struct RunLine {
     enum Failure: Error, Equatable, CustomStringConvertible {
         case notJSON(JSONSyntaxError)
         /// The member at this path is missing or has the wrong type.
-        case missing(String)
+        case missingMember(String)
         /// The run was interrupted.
         case partial
         /// The line is the first of a trace.
-        case trace
+        case traceHeader
         /// The line is the first of a report that is spread over several lines.
-        case pretty
+        case prettyPrinted
         /// The line is the report of `run --runs`, with this number of runs.
         case series(count: Int)
-        case scenario(String)
+        case invalidScenario(String)
 
         /// True if the line by itself is not JSON.
         var isSyntactic: Bool {
-            if case .notJSON = self { true } else { self == .pretty }
+            if case .notJSON = self { true } else { self == .prettyPrinted }
         }
 
         var description: String {
             switch self {
             case .notJSON(let error): "it is not JSON: \(error)"
-            case .missing(let path): "it is not a run of gossip-lab: '\(path)' is missing or wrong"
+            case .missingMember(let path):
+                "it is not a run of gossip-lab: '\(path)' is missing or wrong"
             case .partial: "its run was ended early"
-            case .trace: "it begins a trace, every event of a single run"
-            case .pretty: "it begins a run that is spread over several lines"
-            case .series(let count): "it has only the means of \(count.of("run"))"
-            case .scenario(let reason): reason
+            case .traceHeader: "it begins a trace, every event of a single run"
+            case .prettyPrinted: "it begins a run that is spread over several lines"
+            case .series(let count): "it has only the means of \(count.withNoun("run"))"
+            case .invalidScenario(let reason): reason
             }
         }
     }
@@ -47,7 +48,7 @@ struct RunLine {
     /// The line, without a line break.
     let text: String
     /// The program that made the run.
-    let origin: Origin
+    let origin: Provenance
     let scenario: Scenario
     /// The session in a line of `run --do`; nil for any other line.
     let session: Session?
@@ -64,17 +65,21 @@ struct RunLine {
     private(set) var job: SweepJob?
 
     /// The starts of a stored run with and without an engine, with `%` for each number.
-    static let starts = [#""engine":%,"#, ""].map { #"{"version":"%",\#($0)"scenario":{"# }
+    static let linePrefixPatterns = [#""engine":%,"#, ""].map {
+        #"{"version":"%",\#($0)"scenario":{"#
+    }
 
     /// Returns true if `bytes` are the start of a line of any version. They may end anywhere.
-    static func isStart(_ bytes: [UInt8]) -> Bool {
-        starts.contains { FileKind(start: $0).isStart(bytes, isUnfinished: true) }
+    static func isStartOfRunLine(_ bytes: [UInt8]) -> Bool {
+        linePrefixPatterns.contains {
+            FileKind(prefix: $0).matchesPrefix(bytes, isUnfinished: true)
+        }
     }
 
     /// Returns the runs in a line of a file, and the reason why it has anything else.
     ///
     /// After a torn line, `cat` and `>>` put the next run into the same line.
-    static func all(in text: String, with scenarios: ScenarioReader)
+    static func parseAll(in text: String, with scenarios: ScenarioReader)
         -> (runs: [RunLine], failure: Failure?)
     {
         do {
@@ -99,15 +104,15 @@ struct RunLine {
         do {
             json = try JSONValue(parsing: Array(text.utf8)[...])
         } catch {
-            throw text == "{" ? .pretty : .notJSON(error)
+            throw text == "{" ? .prettyPrinted : .notJSON(error)
         }
-        if json.isTraceHead { throw .trace }
+        if json.isTraceHead { throw .traceHeader }
         if let count = json.value(at: "seeds", "count")?.integer { throw .series(count: count) }
         guard case .string(let version) = json.value(at: "version") else {
-            throw .missing("version")
+            throw .missingMember("version")
         }
-        guard let engine = try? EngineVersion(of: json) else { throw .missing("engine") }
-        origin = Origin(version: version, engine: engine)
+        guard let engine = try? EngineVersion(of: json) else { throw .missingMember("engine") }
+        origin = Provenance(version: version, engine: engine)
         let isSession = json.value(at: "commands") != nil
         let isPartial = json.value(at: "partial") != nil
         guard !isPartial || isSession || json.value(at: RunReport.earlyEndKey) != nil else {
@@ -116,12 +121,13 @@ struct RunLine {
         do {
             session = try isSession ? Session(json) : nil
             scenario =
-                try session?.scripted()
-                ?? scenarios.scenario(json.value(at: "scenario") ?? .null).asMeant(by: json)
+                try session?.scriptedScenario()
+                ?? scenarios.scenario(json.value(at: "scenario") ?? .null).adoptingModels(
+                    impliedBy: json)
         } catch {
-            throw .scenario("\(error)")
+            throw .invalidScenario("\(error)")
         }
-        let endsEarly = isPartial || Recount.hidesEarlyEnd(json, of: scenario)
+        let endsEarly = isPartial || ReportCorrection.hidesEarlyEnd(json, of: scenario)
         outcome = try Self.outcome(in: json, seed: scenario.seed, endsEarly: endsEarly)
         outcome.protocolMetrics = Self.metrics(of: scenario.broadcastProtocol.rule, in: json)
         if case .object(let kinds)? = json.value(at: Metric.kindsPath) {
@@ -135,8 +141,8 @@ struct RunLine {
         hasGroups = json.value(at: "groups") != nil
         hasMembership = json.value(at: "membership") != nil
         challenge = json.challenge
-        if let member = json.value(at: SweepJob.key) {
-            guard let job = SweepJob(member) else { throw .missing(SweepJob.key) }
+        if let member = json.value(at: SweepJob.jsonKey) {
+            guard let job = SweepJob(member) else { throw .missingMember(SweepJob.jsonKey) }
             self.job = job
             outcome.addResults(ofJob: member)
         }
@@ -169,7 +175,7 @@ struct RunLine {
                 let metric =
                     rule.metrics.first { $0.name == member.key }
                     ?? ProtocolMetric(ofFile: member.key)
-                return metric.map { ($0, member.value.reading) }
+                return metric.map { ($0, member.value.metricReading) }
             })
     }
 
@@ -178,13 +184,13 @@ struct RunLine {
     {
         guard case .string(let digits) = json.value(at: "digest"),
             let digest = UInt64(digits, radix: 16)
-        else { throw .missing("digest") }
+        else { throw .missingMember("digest") }
         guard case .bool(let isValid)? = endsEarly ? true : json.value(at: "valid?") else {
-            throw .missing("valid?")
+            throw .missingMember("valid?")
         }
         for metric in Metric.basicColumns
         where metric.value(inReport: json) == nil && !metric.isNull(inReport: json) {
-            throw .missing(metric.jsonPath.joined(separator: "."))
+            throw .missingMember(metric.jsonPath.joined(separator: "."))
         }
         var outcome = RunOutcome(
             seed: seed, digest: digest, isValid: isValid, measuring: { $0.value(inReport: json) })

@@ -13,7 +13,7 @@ struct RunTable {
 
     /// Creates a table with columns for the numbers that protocol files record under the names in
     /// `records`, and for `quantities`.
-    init(records: [String] = [], quantities: [Quantity] = []) {
+    init(recordedNames records: [String] = [], quantities: [Quantity] = []) {
         recorded = Set(records).sorted().flatMap(ProtocolMetric.statistics).map(Metric.of)
         let usual = [
             Metric.basicColumns, Self.laterMetrics, Metric.deliveryColumns, recorded,
@@ -27,22 +27,25 @@ struct RunTable {
 
     /// The names of the columns.
     var header: String {
-        let options = Scenario().columns
-        let later = Self.withRounds(options.later.map(\.name), Self.laterMetrics.map(\.key))
+        let options = Scenario().csvColumns
+        let later = Self.withRounds(options.later.map(\.name), Self.laterMetrics.map(\.exportKey))
         let names: [[String]] = [
             ["version"], options.first.map(\.name), ["latency-map-text", "digest", "valid"],
-            Metric.basicColumns.map(\.key), ["engine"], later, Metric.deliveryColumns.map(\.key),
+            Metric.basicColumns.map(\.exportKey), ["engine"], later,
+            Metric.deliveryColumns.map(\.exportKey),
             Self.withRecorded(options.newest.map(\.name), recorded.map(\.name)),
-            Metric.allCoverageMetrics.map(\.key), asked.map(\.readingKey),
+            Metric.allCoverageMetrics.map(\.exportKey), asked.map(\.readingKey),
         ]
         return Array(names.joined()).csvRow
     }
 
     /// Returns the row of a run. A cell is empty if the option is inactive for the run, or if
     /// there was nothing to measure.
-    func row(of scenario: Scenario, _ outcome: RunOutcome, by origin: Origin = .current) -> String {
-        let cell = { (metric: Metric) in metric.value(in: outcome)?.plain ?? "" }
-        let options = scenario.columns
+    func row(of scenario: Scenario, _ outcome: RunOutcome, by origin: Provenance = .current)
+        -> String
+    {
+        let cell = { (metric: Metric) in metric.value(in: outcome)?.compactText ?? "" }
+        let options = scenario.csvColumns
         let later = Self.withRounds(options.later.map(\.value.text), Self.laterMetrics.map(cell))
         let cells: [[String]] = [
             [origin.version], options.first.map(\.value.text),
@@ -51,7 +54,8 @@ struct RunTable {
             Metric.basicColumns.map(cell),
             ["\(origin.engine.number)"], later, Metric.deliveryColumns.map(cell),
             Self.withRecorded(options.newest.map(\.value.text), recorded.map(cell)),
-            Metric.allCoverageMetrics.map(cell), asked.map { outcome.value(of: $0)?.plain ?? "" },
+            Metric.allCoverageMetrics.map(cell),
+            asked.map { outcome.value(of: $0)?.compactText ?? "" },
         ]
         return Array(cells.joined()).csvRow
     }
@@ -63,7 +67,7 @@ struct RunTable {
     }
 
     /// The number of the newest options that version 0.9.0 had.
-    private static let countBeforeRecorded = Scenario().columns.newest.prefix {
+    private static let countBeforeRecorded = Scenario().csvColumns.newest.prefix {
         $0.name != "batch-clock"
     }.count
 

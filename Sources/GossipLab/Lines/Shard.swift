@@ -19,10 +19,10 @@ struct Shard: Hashable, CustomStringConvertible {
 
     /// Returns the indices of the shard's runs, ascending. The sweep runs its `combinations` with
     /// the first of `seedCount` seeds, then with the second, and so on.
-    func indices(of combinations: [Scenario], seedCount: Int) -> [Int] {
+    func runIndices(of combinations: [Scenario], seedCount: Int) -> [Int] {
         let sizes = combinations.map(\.size)
         let largestFirst = sizes.indices.sorted { (sizes[$1], $0) < (sizes[$0], $1) }
-        return places(among: combinations.count * seedCount).map { place in
+        return dealtPositions(among: combinations.count * seedCount).map { place in
             let (rank, seed) = place.quotientAndRemainder(dividingBy: seedCount)
             return seed * combinations.count + largestFirst[rank]
         }.sorted()
@@ -34,7 +34,7 @@ struct Shard: Hashable, CustomStringConvertible {
     /// If every round began with the same shard, then 2 shards of `--topology line,complete` would
     /// get one topology each. Multiples of the golden ratio spread the starts evenly, whatever the
     /// lengths of the lists are (Fibonacci hashing).
-    func places(among runCount: Int) -> [Int] {
+    func dealtPositions(among runCount: Int) -> [Int] {
         stride(from: 0, to: runCount, by: count).enumerated().map { round, start in
             let fraction = UInt64(round) &* 0x9E37_79B9_7F4A_7C15
             let offset = Int(fraction.multipliedFullWidth(by: UInt64(count)).high)

@@ -4,11 +4,11 @@ import Formats
 /// The results of a run in a file, without its scenario.
 struct StoredRun {
     private(set) var outcome: RunOutcome
-    let origin: Origin
+    let origin: Provenance
     /// The number of the run in its sweep; nil if it is not known.
-    let number: Int?
+    let runNumber: Int?
     /// The goals and axes of its sweep; nil if they are not known.
-    let comparison: ComparisonText?
+    let criteria: SweepCriteriaText?
     private let line: Int
     private let path: String?
 
@@ -16,8 +16,8 @@ struct StoredRun {
     init(_ run: RunLine, line: Int, of path: String? = nil) {
         outcome = run.outcome
         origin = run.origin
-        number = run.job?.number
-        comparison = run.job?.outline.comparison
+        runNumber = run.job?.runNumber
+        criteria = run.job?.outline.criteria
         self.line = line
         self.path = path
     }
@@ -40,14 +40,16 @@ struct StoredRun {
     }
 
     /// Returns the likely reason why `other` has stored another result for this run.
-    private func conflict(with other: Origin, in scenario: Scenario) -> InvalidLine.Flaw {
+    private func conflict(with other: Provenance, in scenario: Scenario) -> InvalidLine.Flaw {
         let place = "line \(line)" + (path.map { " of \($0)" } ?? "")
-        guard origin.engine.hasSameEvents(as: other.engine) else { return .changed(since: place) }
+        guard origin.engine.hasSameEvents(as: other.engine) else {
+            return .changedByEngine(since: place)
+        }
 
         let older = min(origin.release, other.release)
         guard origin.release != other.release,
-            let notice = older.correction(of: PlannedRun(scenario))
-        else { return .conflicting(by: place) }
+            let notice = older.correctionNotice(for: PlannedRun(scenario))
+        else { return .conflictingResult(at: place) }
         return .corrected(since: place, notice: notice)
     }
 }

@@ -8,7 +8,7 @@ struct SweepAxis: Equatable {
     /// The option, such as `--topology`.
     let option: String
     /// The command-line arguments for each value; empty for a fault that is left out.
-    private(set) var choices: [[String]]
+    private(set) var argumentsPerValue: [[String]]
 
     /// The name of the setting, such as `topology`.
     var name: String { String(option.dropFirst(2)) }
@@ -41,9 +41,11 @@ struct SweepAxis: Equatable {
             if let flag = Setting(option: word), flag.isFlag {
                 let index = axes.firstIndex { $0.name == flag.name } ?? axes.count
                 if index == axes.count {
-                    axes.append(SweepAxis(option: "--\(flag.name)", choices: []))
+                    axes.append(SweepAxis(option: "--\(flag.name)", argumentsPerValue: []))
                 }
-                if !axes[index].choices.contains([word]) { axes[index].choices.append([word]) }
+                if !axes[index].argumentsPerValue.contains([word]) {
+                    axes[index].argumentsPerValue.append([word])
+                }
                 continue
             }
             let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
@@ -58,7 +60,8 @@ struct SweepAxis: Equatable {
                 throw ValidationError(
                     "'\(option)' is there twice: give it once, with a list of values.")
             }
-            axes.append(SweepAxis(option: option, choices: try choices(of: option, in: text)))
+            axes.append(
+                SweepAxis(option: option, argumentsPerValue: try choices(of: option, in: text)))
         }
         return axes
     }

@@ -11,11 +11,11 @@ import Maelstrom
 /// the faults that a challenge asks about.
 struct SweepJob: Hashable {
     /// The name of the member.
-    static let key = "sweep"
+    static let jsonKey = "sweep"
 
     let outline: SweepOutline
     /// The number of the run in the order of the sweep, from 1.
-    let number: Int
+    let runNumber: Int
     /// The preset and the challenge that were named for the run's combination.
     var preset: String?
     var challenge: BroadcastChallenge?
@@ -24,7 +24,7 @@ struct SweepJob: Hashable {
 
     private var members: [(key: String, value: JSONValue)] {
         let own: [(String, JSONValue?)] = [
-            ("run", JSONValue(number)), ("shard", shard.map { .string("\($0)") }),
+            ("run", JSONValue(runNumber)), ("shard", shard.map { .string("\($0)") }),
             ("preset", preset.map(JSONValue.string)),
             ("challenge", challenge.map { .string($0.name) }),
         ]
@@ -35,16 +35,16 @@ struct SweepJob: Hashable {
     /// goals and axes.
     func line(of report: RunReport, _ outcome: RunOutcome) -> JSONValue {
         let own = JSONValue(members: members.map { ($0.key, $0.value) })
-            .with(Self.readingsKey, outcome.readingsJSON)
-            .with(Self.disturbancesKey, outcome.disturbances?.json)
+            .appendingMember(Self.readingsKey, outcome.readingsJSON)
+            .appendingMember(Self.disturbancesKey, outcome.disturbances?.json)
         return report.json.withVerdict(in: challenge, on: [ChallengeEvidence(report)])
-            .with(Self.key, own)
+            .appendingMember(Self.jsonKey, own)
     }
 
     /// Returns the line for the run in `report`, after measuring the goals and axes; nil if
     /// `isWanted` has returned false. Throws a `ValidationError` if these cannot be parsed.
     func line(measuring report: RunReport, while isWanted: () -> Bool) throws -> JSONValue? {
-        let quantities = try Comparison(parsing: outline.comparison).operands
+        let quantities = try SweepCriteria(parsing: outline.criteria).requiredQuantities
         return RunOutcome(report, measuring: quantities, while: isWanted).map {
             line(of: report, $0)
         }
@@ -61,7 +61,7 @@ extension SweepJob {
             return nil
         }
         self.init(
-            outline: outline, number: number, preset: json.string(at: "preset"),
+            outline: outline, runNumber: number, preset: json.string(at: "preset"),
             challenge: json.string(at: "challenge").flatMap(BroadcastChallenge.named),
             shard: json.string(at: "shard").flatMap { try? Shard(parsing: $0) })
     }
@@ -71,7 +71,7 @@ extension SweepJob {
     /// The members as one word: `id=9f2c…:combinations=3:arguments=+--topology+grid,heap:run=5`.
     ///
     /// It needs no quotes, which a list of jobs would lose in `xargs` or in `$(sed -n 5p jobs)`.
-    var word: String {
+    var argument: String {
         func text(of value: JSONValue) -> String {
             switch value {
             case .array(let elements): elements.map { "+" + text(of: $0) }.joined()
@@ -84,7 +84,7 @@ extension SweepJob {
     }
 
     /// Parses a `word`. Throws a `ValidationError` if it is none.
-    init(word: String) throws {
+    init(argument word: String) throws {
         let members = word.split(separator: ":").map { field -> (String, JSONValue) in
             let key = String(field.prefix { $0 != "=" })
             let text = field.dropFirst(key.count + 1)
@@ -98,7 +98,7 @@ extension SweepJob {
         guard let job = SweepJob(JSONValue(members: members)) else {
             throw ValidationError("it must be as 'gossip-lab sweep --list-jobs' has printed it")
         }
-        _ = try Comparison(parsing: job.outline.comparison)
+        _ = try SweepCriteria(parsing: job.outline.criteria)
         self = job
     }
 }
@@ -123,7 +123,7 @@ extension RunOutcome {
         disturbances = Disturbances(json.value(at: SweepJob.disturbancesKey) ?? [:])
         guard case .object(let object)? = json.value(at: SweepJob.readingsKey) else { return }
         for member in object.members {
-            let value = member.value == Self.infinity ? .infinity : member.value.reading
+            let value = member.value == Self.infinity ? .infinity : member.value.metricReading
             readings.updateValue(value, forKey: member.key)
         }
     }
@@ -131,7 +131,7 @@ extension RunOutcome {
 
 extension JSONValue {
     /// The number; nil if it is none, or so large that its square would overflow.
-    var reading: Double? {
+    var metricReading: Double? {
         guard case .number(let number) = self else { return nil }
         return Double(number.text).flatMap { abs($0) < 1e150 ? $0 : nil }
     }

@@ -12,35 +12,35 @@ struct SweepOutline: Hashable {
     let seeds: RangeList
     /// The options that describe the runs.
     let arguments: [String]
-    let comparison: ComparisonText
+    let criteria: SweepCriteriaText
 
     /// A text that is equal for sweeps with the same runs.
-    var name: String { "\(id) \(seeds)" }
+    var runSetKey: String { "\(id) \(seeds)" }
 
     var runCount: Int { combinationCount * seeds.count }
 
     /// Returns the words of the shell command for the sweep, which has these `combinations`.
     func command(for combinations: [Scenario]) -> [String] {
         ["gossip-lab", "sweep"] + arguments.withInlineInputs(of: combinations)
-            + comparison.arguments
+            + criteria.arguments
     }
 
     /// Returns true if this sweep has the options of `other`, but with longer lists of values.
     func extends(_ other: SweepOutline) -> Bool {
-        guard combinationCount > other.combinationCount, commands == other.commands,
+        guard combinationCount > other.combinationCount, doArguments == other.doArguments,
             let axes, let otherAxes = other.axes
         else { return false }
         return axes.elementsEqual(otherAxes) {
-            $0.option == $1.option && Set($0.choices).isSuperset(of: $1.choices)
+            $0.option == $1.option && Set($0.argumentsPerValue).isSuperset(of: $1.argumentsPerValue)
         }
     }
 
     /// The option `--do` with its text, which ends the `arguments`; empty if there is none.
-    var commands: ArraySlice<String> { arguments.drop { $0 != "--do" } }
+    var doArguments: ArraySlice<String> { arguments.drop { $0 != "--do" } }
 
     /// The options that make the combinations, sorted by name; nil if they cannot be parsed.
     private var axes: [SweepAxis]? {
-        try? SweepAxis.axes(of: arguments.dropLast(commands.count))
+        try? SweepAxis.axes(of: arguments.dropLast(doArguments.count))
             .filter { !["--seed", "--runs"].contains($0.option) }
             .sorted { $0.option < $1.option }
     }
@@ -62,9 +62,9 @@ extension SweepOutline {
         return [
             ("id", .string(id)), ("combinations", JSONValue(combinationCount)),
             ("seeds", .string("\(seeds)")), ("arguments", list(arguments)),
-            ("goals", comparison.goals.isEmpty ? .none : .some(list(comparison.goals))),
-            ("x-axis", comparison.xAxis.map(JSONValue.string)),
-            ("y-axis", comparison.yAxis.map(JSONValue.string)),
+            ("goals", criteria.goals.isEmpty ? .none : .some(list(criteria.goals))),
+            ("x-axis", criteria.xAxis.map(JSONValue.string)),
+            ("y-axis", criteria.yAxis.map(JSONValue.string)),
         ]
     }
 
@@ -75,11 +75,11 @@ extension SweepOutline {
             (0...Self.maxRunCount / seeds.count).contains(count),
             let arguments = json.strings(at: "arguments"), let goals = json.strings(at: "goals")
         else { return nil }
-        let comparison = ComparisonText(
+        let comparison = SweepCriteriaText(
             goals: goals, xAxis: json.string(at: "x-axis"), yAxis: json.string(at: "y-axis"))
         self.init(
             id: id, combinationCount: count, seeds: seeds, arguments: arguments,
-            comparison: comparison)
+            criteria: comparison)
     }
 }
 

@@ -14,13 +14,13 @@ enum ValueRange {
 
         static let number = Quantity { text in
             text.last == "%"
-                ? OptionText.scaled(text.dropLast(), by: 10_000)
-                : OptionText.count(text, by: 1_000_000)
+                ? OptionText.scaledDecimal(text.dropLast(), by: 10_000)
+                : OptionText.count(text, scaledBy: 1_000_000)
         } text: {
             $0.isMultiple(of: 1_000_000) ? "\($0 / 1_000_000)" : "\(Double($0) / 1e6)"
         }
         static let duration = Quantity(
-            read: { OptionText.span($0)?.microseconds },
+            read: { OptionText.timeSpan($0)?.microseconds },
             text: { SettingValue.text(of: .microseconds($0)) })
         static let size = Quantity(read: OptionText.bytes, text: { "\($0)" })
         static let bandwidth = Quantity(read: OptionText.bitsPerSecond, text: { "\($0)bit" })

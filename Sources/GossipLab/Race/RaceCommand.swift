@@ -68,18 +68,18 @@ struct RaceCommand: ParsableCommand {
         guard let race else { throw ExitCode.internalError }
         let scenarios = race.contenders.map(\.scenario)
         if arguments.contains(where: { $0.contains("--topology") || Overlay.named($0) != nil }) {
-            Scenario.announceUnusedTopology(in: scenarios)
+            Scenario.warnAboutUnusedTopology(in: scenarios)
         }
-        Scenario.announceCost(of: scenarios)
-        Scenario.announce(race.warnings)
-        if format != .text { LegacyNotice(on: scenarios).announce() }
-        SweepNames.namePrintedLines(of: scenarios)
+        Scenario.warnAboutSettingsAndCost(of: scenarios)
+        Scenario.printWarnings(race.warnings)
+        if format != .text { LegacyNotice(on: scenarios).printWarnings() }
+        CombinationNames.labelProtocolOutput(of: scenarios)
         let line = ProgressLine()
         let pairs = race.runPairs { progress in
-            line.update { progress().text(count: scenarios.count * race.seeds.count) }
+            line.update { progress().text(totalCount: scenarios.count * race.seeds.count) }
         }
         line.clear()
-        Scenario.announceUnusedCommands(in: pairs.flatMap(\.series).flatMap(\.outcomes))
+        Scenario.warnAboutUnusedCommands(in: pairs.flatMap(\.series).flatMap(\.outcomes))
         if let ignoredCommandsNote = race.ignoredCommandsNote {
             StandardError.writeLine("gossip-lab: \(ignoredCommandsNote)")
         }
@@ -109,8 +109,8 @@ struct RacePlan: Equatable {
     ///
     /// Throws a `ValidationError` about the first mistake.
     init(arguments: [String], seedCount: Int, commands: String? = nil) throws {
-        let contenders = try Contenders(arguments, of: "gossip-lab race", doing: commands)
-        seeds = try contenders.scenarios[0].seed.seeds(seedCount)
+        let contenders = try Contenders(arguments, program: "gossip-lab race", commands: commands)
+        seeds = try contenders.scenarios[0].seed.consecutiveSeeds(seedCount)
         let scenarios = contenders.scenarios
         let names = Self.names(of: scenarios, given: contenders.names)
         self.contenders = zip(names, scenarios).map { RaceReport.Contender(name: $0, scenario: $1) }
@@ -147,7 +147,7 @@ struct RacePlan: Equatable {
     /// scenarios differ. Letters replace names that are equal, empty or too long.
     private static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
         let combinations = scenarios.map { SweepReport.Combination(scenario: $0, outcomes: []) }
-        let sweepNames = SweepNames(SweepReport(combinations))
+        let sweepNames = CombinationNames(SweepReport(combinations))
         // A comma would split the name when it is part of a sentence.
         let names = zip(given, combinations).map { name, combination in
             name ?? sweepNames.name(of: combination).replacing(", ", with: " ")

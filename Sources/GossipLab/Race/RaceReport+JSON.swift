@@ -7,7 +7,7 @@ extension RaceReport {
     /// milliseconds. Unmeasured metrics are null, and so is the winner if there is none.
     var json: JSONValue {
         let metrics = (Metric.basicColumns + Metric.deliveryColumns).map {
-            ($0.key, json(of: $0))
+            ($0.exportKey, json(of: $0))
         }
         let results: JSONObject = [
             "names": both { .string(self[$0].name) }, "scenarios": both { self[$0].scenario.json },
@@ -22,9 +22,9 @@ extension RaceReport {
         }
         let verdicts = chosenChallenge.map { _ in both { self.results(of: $0).first?.json ?? .null }
         }
-        return .report(by: Origin.current.members, results, isPartial: isPartial)
-            .with("ended-early-seeds", endsEarly ? .some(earlySeeds) : .none)
-            .with(ChallengeResult.key, verdicts)
+        return .report(by: Provenance.current.jsonMembers, results, isPartial: isPartial)
+            .appendingMember("ended-early-seeds", endsEarly ? .some(earlySeeds) : .none)
+            .appendingMember(ChallengeResult.jsonKey, verdicts)
     }
 
     private func json(of metric: Metric) -> JSONValue {

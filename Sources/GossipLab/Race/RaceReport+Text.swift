@@ -57,7 +57,7 @@ extension RaceReport {
             lines.append(
                 SeriesReport.row(
                     metric.shortHeading,
-                    columns.map { $0.1.mean(of: metric).mean.map(metric.cell) ?? "-" }))
+                    columns.map { $0.1.mean(of: metric).mean.map(metric.tableCellText) ?? "-" }))
         }
         lines += [SeriesReport.row("valid runs", columns.map { validCell(of: $0.1) }), ""]
         lines += latencyLines(ofPairs: pairs)
@@ -121,7 +121,7 @@ extension RaceReport {
             }
             let options = ["--runs", "\(pairs[0].requestedCount)"]
             let command = scenario.command(
-                beside: options, preset: preset, challenge: pairs[0].chosenChallenge)
+                extraOptions: options, preset: preset, challenge: pairs[0].chosenChallenge)
             repetitions.append(Fact("repeat \(letter)", command))
         }
         return (explanations + repetitions).compactMap { $0?.line }
@@ -139,18 +139,21 @@ extension RaceReport {
         let first = pairs[0]
         guard !first.heats.isEmpty else { return [] }
         let others = pairs.filter { $0.a == first.a }.map { ($0.b.name, $0.results(of: .b)) }
-        return Fact.all(comparing: [(first.a.name, first.results(of: .a))] + others).flatMap {
-            $0.lines()
-        }
+        return Fact.challengeVerdicts(comparing: [(first.a.name, first.results(of: .a))] + others)
+            .flatMap {
+                $0.lines()
+            }
     }
 
     // MARK: Differences
 
     /// The options in which the contenders differ, side by side.
     private var differenceLines: [String] {
-        let options = zip(a.scenario.options, b.scenario.options).filter { $0.value != $1.value }
+        let options = zip(a.scenario.settingValues, b.scenario.settingValues).filter {
+            $0.value != $1.value
+        }
         var rows = options.map { a, b in
-            [Setting.usualName(of: a.name), a.value.words, b.value.words]
+            [Setting.usualName(of: a.name), a.value.tableText, b.value.tableText]
         }
         let protocols = [a, b].map(\.scenario.protocolName)
         if protocols[0] != protocols[1] {
@@ -178,7 +181,9 @@ extension RaceReport {
     // MARK: Table
 
     /// The words that say that the numbers are means; nil for a single seed.
-    var meansText: String? { heats.count > 1 ? "mean of \(heats.count.grouped("run"))" : nil }
+    var meansText: String? {
+        heats.count > 1 ? "mean of \(heats.count.groupedWithNoun("run"))" : nil
+    }
 
     /// The metrics of the table.
     private var metrics: [Metric] {
@@ -214,7 +219,8 @@ extension RaceReport {
                     comparison.difference.marginOfError,
                 ]
                 return Self.row(
-                    metric.name, numbers.map { $0.map(metric.cell) ?? "-" } + [""], better: "-")
+                    metric.name, numbers.map { $0.map(metric.tableCellText) ?? "-" } + [""],
+                    better: "-")
             }
             let title = metric.shortHeading.replacing("delivery latency", with: "delivery")
             return Self.row(

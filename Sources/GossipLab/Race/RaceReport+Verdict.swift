@@ -87,7 +87,7 @@ extension RaceReport {
     /// A sentence about the invalid runs.
     private var validityText: String {
         let counts = Side.allCases.map { invalidSeeds(of: $0).count }
-        let ofRuns = "of \(heats.count.of("run"))"
+        let ofRuns = "of \(heats.count.withNoun("run"))"
         let hasGoals = [a, b].contains { $0.scenario.broadcastProtocol.traits.goal != nil }
         guard let winner = verdict.winner else {
             return "both \(hasGoals ? "miss their goal" : "leave values missing"), \(a.name) in "

@@ -23,7 +23,9 @@ struct ComparisonOptions: ParsableArguments {
         transform: Self.goal)
     var goals: [String] = []
 
-    var text: ComparisonText { ComparisonText(goals: goals, xAxis: xAxis, yAxis: yAxis) }
+    var criteriaText: SweepCriteriaText {
+        SweepCriteriaText(goals: goals, xAxis: xAxis, yAxis: yAxis)
+    }
 
     /// Returns `text`, after checking it.
     private static func axis(_ text: String) throws -> String {

@@ -12,7 +12,7 @@ struct MissingRuns {
     /// The largest number of files that a command names one by one, if a pattern would do.
     private static let maxListedFiles = 4
 
-    private let sources: [RunCollection.Source]
+    private let sources: [RunCollection.ScannedFile]
     private let combinations: [Scenario]
     /// The sweeps that lack runs.
     private let partial: [StoredSweep]
@@ -25,39 +25,39 @@ struct MissingRuns {
 
     /// Creates the notices on `collection`, whose `sweeps` are known.
     init(in collection: RunCollection, of sweeps: [StoredSweep]) {
-        sources = collection.sources
+        sources = collection.scannedFiles
         combinations = collection.combinations
         partial = sweeps.filter { $0.missingCount > 0 }
         outlines = sweeps.map(\.outline)
         let knownCount = sweeps.reduce(0) { $0 + $1.outline.runCount }
-        isComplete = partial.isEmpty && knownCount >= collection.keys.count
-        hasOneSweep = sweeps.count == 1 && sweeps[0].storedCount == collection.keys.count
+        isComplete = partial.isEmpty && knownCount >= collection.runKeys.count
+        hasOneSweep = sweeps.count == 1 && sweeps[0].storedCount == collection.runKeys.count
     }
 
     /// The verdict on all files; nil if no run is known to be missing.
-    var verdict: Fact? {
+    var partialFact: Fact? {
         guard !partial.isEmpty else { return nil }
         let missingCount = partial.reduce(0) { $0 + $1.missingCount }
         let runCount = partial.reduce(0) { $0 + $1.outline.runCount }
         let limit = partial.allSatisfy(\.isCountExact) ? "" : "up to "
         return Fact(
             "PARTIAL",
-            "\(limit)\(missingCount.grouped) of \(runCount.grouped("run")) "
+            "\(limit)\(missingCount.grouped) of \(runCount.groupedWithNoun("run")) "
                 + "\(missingCount == 1 ? "is" : "are") missing"
                 + (partial.count > 1 ? " from \(partial.count) sweeps" : "")
                 + ", so the results may change")
     }
 
     /// The notice on skipped lines that have cost no run; nil if there are none.
-    var harmlessNotice: String? { isComplete ? skippedText : nil }
+    var skippedLinesNotice: String? { isComplete ? skippedText : nil }
 
     /// Returns the first lines of the report; none if nothing is missing. Only commands are wider
     /// than `columns`.
     func lines(columns: Int) -> [String] {
         guard !isComplete else { return [] }
-        let empty = sources.filter { $0.combinations.isEmpty }.map(\.path)
+        let empty = sources.filter { $0.combinationIndices.isEmpty }.map(\.path)
         let facts = [
-            verdict, empty.isEmpty ? nil : Fact("no runs in", empty.listed(atMost: 20)),
+            partialFact, empty.isEmpty ? nil : Fact("no runs in", empty.listed(atMost: 20)),
             skippedText.map { Fact("caution", $0) },
         ]
         return facts.flatMap { $0?.lines(columns: columns) ?? [] }
@@ -66,7 +66,7 @@ struct MissingRuns {
 
     private var skippedText: String? {
         guard let source = sources.first(where: { $0.skipped.count > 0 }),
-            let first = source.skipped.first
+            let first = source.skipped.firstInvalidLine
         else { return nil }
         let count = sources.reduce(0) { $0 + $1.skipped.count }
         return SkippedLines.notice(count: count, first: first, in: source.path)
@@ -90,9 +90,9 @@ struct MissingRuns {
     private func output(for sweep: StoredSweep) -> String {
         let start = (isPiped ? "" : stem) + "missing"
         let usual = "\(start).ndjson"
-        let isOwn = paths.firstIndex(of: usual).map(sweep.sources.contains) == true
+        let isOwn = paths.firstIndex(of: usual).map(sweep.scannedFileIndices.contains) == true
         let isFree = partial.count == 1 && (isOwn || !LineFile.exists(at: usual))
-        return isFree ? usual : "\(start)-\(sweep.outline.name.shortHash.prefix(6)).ndjson"
+        return isFree ? usual : "\(start)-\(sweep.outline.runSetKey.shortHash.prefix(6)).ndjson"
     }
 
     /// Returns the lines that say how to make the missing runs of `sweep`.
@@ -106,7 +106,7 @@ struct MissingRuns {
             return Fact("caution", text).lines(columns: columns)
         }
 
-        let start = outline.command(for: sweep.combinations.sorted().map { combinations[$0] })
+        let start = outline.command(for: sweep.combinationIndices.sorted().map { combinations[$0] })
         if hasOneSweep, shards.isEmpty, paths.count == 1, paths[0].hasSuffix(".ndjson") {
             let command = start + ["--output", paths[0]]
             return [Fact("to finish", command.shellCommand).line]
@@ -135,8 +135,8 @@ struct MissingRuns {
     /// Returns true if `--do` has a percentage, but the stored runs name their nodes, as up to
     /// version 0.11.0. A shard without stored runs would then begin another sweep.
     private func mayHaveFixedPercentage(_ sweep: StoredSweep) -> Bool {
-        sweep.outline.commands.contains { $0.contains("%") }
-            && sweep.combinations.contains { combinations[$0].script?.dependsOnSeed == false }
+        sweep.outline.doArguments.contains { $0.contains("%") }
+            && sweep.combinationIndices.contains { combinations[$0].script?.dependsOnSeed == false }
     }
 
     /// The start that all paths share, up to its last `/`, `-` or `_`. A file with this start
@@ -159,7 +159,7 @@ struct MissingRuns {
         let matching = [ending, ""].first { ending in
             Set(visible.filter { $0.hasPrefix(stem) && $0.hasSuffix(ending) }) == given
         }
-        return matching.map { [stem, $0].map { $0.isEmpty ? "" : $0.shellWord } }?
+        return matching.map { [stem, $0].map { $0.isEmpty ? "" : $0.shellQuoted } }?
             .joined(separator: "*")
     }
 }

@@ -4,7 +4,7 @@ import Formats
 /// The values of the options in many scenarios. Only the options that differ take memory.
 struct OptionColumns {
     /// The names of all options.
-    private(set) var names: [String] = []
+    private(set) var optionNames: [String] = []
     /// `columns[i]` has the value of option i in each scenario; it is empty if they are all equal.
     private(set) var columns: [[SettingValue]] = []
 
@@ -13,7 +13,7 @@ struct OptionColumns {
         var first: [SettingValue] = []
         for (count, row) in rows.enumerated() {
             if count == 0 {
-                names = row.map(\.name)
+                optionNames = row.map(\.name)
                 first = row.map(\.value)
                 columns = row.map { _ in [] }
             }
@@ -28,7 +28,7 @@ struct OptionColumns {
     }
 
     /// The indices of the options that differ.
-    var differing: [Int] { columns.indices.filter { !columns[$0].isEmpty } }
+    var differingIndices: [Int] { columns.indices.filter { !columns[$0].isEmpty } }
 
     /// Returns the number of different rows if they have only the options at `indices`.
     func distinctCount(of indices: [Int]) -> Int {

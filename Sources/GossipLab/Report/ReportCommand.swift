@@ -68,37 +68,37 @@ struct ReportCommand: ParsableCommand {
             }
             return try StandardOutput.writeLine(texts.joined(separator: "\n\n"))
         }
-        if let svg { try SweepReport.checkChart(at: svg) }
+        if let svg { try SweepReport.checkChartIsWritable(at: svg) }
         let collection = try RunCollection(reading: files)
         try checkHasRuns(collection)
 
         let sweeps = collection.sweeps()
         let missing = MissingRuns(in: collection, of: sweeps)
         let comparison = try comparison(of: sweeps)
-        let cautions = try cautions(on: comparison.operands, in: collection)
-        let head = missing.lines(columns: SweepReport.columns) + cautions
+        let cautions = try cautions(on: comparison.requiredQuantities, in: collection)
+        let head = missing.lines(columns: SweepReport.outputColumnCount) + cautions
         var report = collection.report.choosingAxes(x: comparison.xAxis, y: comparison.yAxis)
-        report.isPartial = missing.verdict != nil
+        report.isPartial = missing.partialFact != nil
 
-        Scenario.announce([missing.harmlessNotice].compactMap(\.self))
+        Scenario.printWarnings([missing.skippedLinesNotice].compactMap(\.self))
         switch format {
         case .text:
-            let text = report.text(columns: SweepReport.columns, goals: comparison.goals)
+            let text = report.text(columns: SweepReport.outputColumnCount, goals: comparison.goals)
             // In a terminal, the first lines have scrolled away by now.
-            let tail = notes(on: collection) + [missing.verdict?.line].compactMap(\.self)
+            let tail = notes(on: collection) + [missing.partialFact?.line].compactMap(\.self)
             let lines = (head.isEmpty ? [] : head + [""]) + [text] + tail
             try StandardOutput.writeLine(lines.joined(separator: "\n"))
         case .csv:
-            try collection.printTable(with: comparison.operands)
+            try collection.printCSV(with: comparison.requiredQuantities)
             for line in head + notes(on: collection) { StandardError.writeLine(line) }
         }
         if let svg { try report.drawChart(at: svg) }
     }
 
     private func checkHasRuns(_ collection: RunCollection) throws {
-        guard collection.keys.isEmpty else { return }
-        for source in collection.sources {
-            if let line = source.skipped.first { throw line.failure(in: source.path) }
+        guard collection.runKeys.isEmpty else { return }
+        for source in collection.scannedFiles {
+            if let line = source.skipped.firstInvalidLine { throw line.failure(in: source.path) }
         }
         let names = files.map { "'\($0)'" }.listed(atMost: 20, separator: ", ")
         throw InputFailure(
@@ -107,19 +107,21 @@ struct ReportCommand: ParsableCommand {
 
     /// Returns the goals and axes that the user has given, or else those on which `sweeps` agree.
     /// Prints a notice if the lines disagree.
-    private func comparison(of sweeps: [StoredSweep]) throws -> Comparison {
-        let latest = Set(sweeps.map(\.outline.comparison))
+    private func comparison(of sweeps: [StoredSweep]) throws -> SweepCriteria {
+        let latest = Set(sweeps.map(\.outline.criteria))
         let common = latest.count == 1 ? latest.first : nil
-        if axes.text.arguments.isEmpty, common == nil || sweeps.contains(where: \.hasOtherGoals),
+        if axes.criteriaText.arguments.isEmpty,
+            common == nil || sweeps.contains(where: \.hasOtherGoals),
             !sweeps.isEmpty
         {
-            Scenario.announce([
+            Scenario.printWarnings([
                 "the runs were stored with different goals or axes, so the report has "
                     + "\(common == nil ? "none" : "those of the last line"): give it yours"
             ])
         }
         do {
-            return try Comparison(parsing: axes.text.completed(by: common ?? ComparisonText()))
+            return try SweepCriteria(
+                parsing: axes.criteriaText.withDefaults(from: common ?? SweepCriteriaText()))
         } catch {
             throw InputFailure(
                 "a goal or an axis of the stored sweep is wrong, so give another: \(error)")
@@ -140,19 +142,19 @@ struct ReportCommand: ParsableCommand {
                 throw InputFailure("no stored run has '\(quantity.text)': \(advice).")
             }
             let count = collection.outcomes.count { !$0.hasMeasured($0.quantityForGoal(quantity)) }
-            let subject = count.grouped("run was", plural: "runs were")
+            let subject = count.groupedWithNoun("run was", plural: "runs were")
             let fact = Fact("caution", "\(subject) stored without '\(quantity.text)': \(advice)")
-            return count > 0 ? fact.lines(columns: SweepReport.columns) : []
+            return count > 0 ? fact.lines(columns: SweepReport.outputColumnCount) : []
         }
     }
 
     private func notes(on collection: RunCollection) -> [String] {
-        let count = collection.repeatedCount
+        let count = collection.duplicateLineCount
         let repetition =
             count == 1
             ? "1 line repeats a run and is not counted"
             : "\(count) lines repeat a run and are not counted"
-        return [count > 0 ? repetition : nil, collection.caution].compactMap(\.self)
+        return [count > 0 ? repetition : nil, collection.mixedEnginesWarning].compactMap(\.self)
     }
 }
 
@@ -163,14 +165,14 @@ extension ReportCommand {
             var texts: [String] = []
             let line = ProgressLine()
             defer { line.clear() }
-            line.endsProgramOnInterrupt()
+            line.stopCatchingInterrupts()
             for file in files {
                 guard var log = try TestLog.opened(at: file) else {
                     if texts.isEmpty { return nil }
                     throw InputFailure("'\(file)' is not the log of a test, as '\(files[0])' is.")
                 }
                 try log.read(showing: line)
-                texts.append(log.record.text(log: file))
+                texts.append(log.record.reportText(logPath: file))
             }
             return texts.isEmpty ? nil : texts
         }

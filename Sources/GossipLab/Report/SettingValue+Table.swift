@@ -4,7 +4,7 @@ import Text
 
 extension SettingValue {
     /// The value as tables show it.
-    var words: String {
+    var tableText: String {
         switch self {
         case .flag(let isSet): isSet ? "yes" : "no"
         case .texts([]): "none"
@@ -22,13 +22,13 @@ extension SettingValue {
 
     /// Returns true if this value sorts before `other`, another value of the same option.
     func comesBefore(_ other: SettingValue) -> Bool {
-        if let quantity, let other = other.quantity { return quantity < other }
+        if let numericValue, let other = other.numericValue { return numericValue < other }
         return text < other.text
     }
 
     /// The value as a number, a duration in microseconds, a bandwidth in bits per second; nil for
     /// anything else.
-    var quantity: Double? {
+    var numericValue: Double? {
         switch self {
         case .integer(let integer): Double(integer)
         case .number(let number): number

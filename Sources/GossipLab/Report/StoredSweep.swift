@@ -16,11 +16,11 @@ struct StoredSweep {
     /// True if an earlier line has other goals or axes.
     private(set) var hasOtherGoals = false
     /// The runs whose lines name the sweep, with the shards that made them.
-    private var ownRuns: [RunCollection.Key: Shard?] = [:]
+    private var ownRuns: [RunCollection.RunKey: Shard?] = [:]
     /// The indices of the files with those lines.
-    private(set) var sources: Set<Int> = []
+    private(set) var scannedFileIndices: Set<Int> = []
     /// The indices of the combinations that are known to belong to the sweep.
-    private(set) var combinations: Set<Int> = []
+    private(set) var combinationIndices: Set<Int> = []
     /// The number of its runs in the collection; 0 before `countRuns`.
     private(set) var storedCount = 0
     /// False if further runs in its files may belong to it, so that fewer may be missing. The
@@ -30,12 +30,12 @@ struct StoredSweep {
     init(_ outline: SweepOutline) { self.outline = outline }
 
     /// Adds a line of the file with the index `source`.
-    mutating func add(_ job: SweepJob, for run: RunCollection.Key, from source: Int) {
-        hasOtherGoals = hasOtherGoals || job.outline.comparison != outline.comparison
+    mutating func add(_ job: SweepJob, for run: RunCollection.RunKey, from source: Int) {
+        hasOtherGoals = hasOtherGoals || job.outline.criteria != outline.criteria
         outline = job.outline
         ownRuns.updateValue(job.shard, forKey: run)
-        sources.insert(source)
-        combinations.insert(run.combination)
+        scannedFileIndices.insert(source)
+        combinationIndices.insert(run.combinationIndex)
     }
 
     var missingCount: Int { max(0, outline.runCount - storedCount) }
@@ -48,44 +48,46 @@ struct StoredSweep {
             case let shard?? = counts.keys.first
         else { return [] }
         return shard.siblings.filter {
-            counts[$0] ?? 0 < $0.places(among: outline.runCount).count
+            counts[$0] ?? 0 < $0.dealtPositions(among: outline.runCount).count
         }
     }
 
-    private func includes(_ run: RunCollection.Key) -> Bool {
-        combinations.contains(run.combination) && outline.seeds.contains(run.seed)
+    private func includes(_ run: RunCollection.RunKey) -> Bool {
+        combinationIndices.contains(run.combinationIndex) && outline.seeds.contains(run.seed)
     }
 
     fileprivate mutating func countRuns(in collection: RunCollection) {
-        let ofOwnFiles = Set(sources.flatMap { collection.sources[$0].combinations })
+        let ofOwnFiles = Set(
+            scannedFileIndices.flatMap { collection.scannedFiles[$0].combinationIndices })
         // The id shows whether the other combinations of its files, or of all files, are its own.
-        if combinations.count < outline.combinationCount {
+        if combinationIndices.count < outline.combinationCount {
             let candidates = [ofOwnFiles, Set(collection.combinations.indices)]
             let whole = candidates.first { indices in
                 indices.count == outline.combinationCount
                     && SweepOutline.id(of: indices.map { collection.combinations[$0] })
                         == outline.id
             }
-            combinations = whole ?? withCombinationsOfSmallerSweeps(in: collection)
+            combinationIndices = whole ?? withCombinationsOfSmallerSweeps(in: collection)
         }
-        storedCount = collection.keys.count(where: includes)
+        storedCount = collection.runKeys.count(where: includes)
         isCountExact =
-            combinations.count >= outline.combinationCount
-            || ofOwnFiles.isSubset(of: combinations)
+            combinationIndices.count >= outline.combinationCount
+            || ofOwnFiles.isSubset(of: combinationIndices)
     }
 
     /// Returns the known combinations, and those of the sweeps whose files this sweep has continued
     /// with longer lists. It has written no line for the runs that were there.
     private func withCombinationsOfSmallerSweeps(in collection: RunCollection) -> Set<Int> {
         let smaller = collection.namedSweeps.filter {
-            !$0.sources.isDisjoint(with: sources) && outline.extends($0.outline)
+            !$0.scannedFileIndices.isDisjoint(with: scannedFileIndices)
+                && outline.extends($0.outline)
         }
-        let all = combinations.union(smaller.flatMap(\.combinations))
+        let all = combinationIndices.union(smaller.flatMap(\.combinationIndices))
         // If all were its own, the id would have matched.
         let isPlausible =
             all.count < outline.combinationCount
-            && all.map { collection.combinations[$0] }.changedFiles.isEmpty
-        return isPlausible ? all : combinations
+            && all.map { collection.combinations[$0] }.filesWithSeveralVersions.isEmpty
+        return isPlausible ? all : combinationIndices
     }
 
     /// Returns true if the sweep has taken over the runs of `other`, and not made them all again.

@@ -29,7 +29,7 @@ extension SweepReport {
     }
 
     /// False if no run has clients, so that only messages and a protocol's own metrics count.
-    var hasValues: Bool {
+    var hasClients: Bool {
         combinations.isEmpty || combinations.contains(where: \.scenario.hasClients)
     }
 
@@ -39,8 +39,8 @@ extension SweepReport {
     }
 
     /// The messages along a numeric option or, failing that, the first recorded mean by messages.
-    var axesWithoutValues: Axes {
-        if let name = SweepNames(SweepReport(combinations)).lineOption,
+    var axesWithoutClients: Axes {
+        if let name = CombinationNames(SweepReport(combinations)).lineOption,
             let option = try? Quantity(parsing: "--\(name)")
         {
             return Axes(x: option, y: Quantity(.messages))
@@ -53,13 +53,13 @@ extension SweepReport {
     /// are nil.
     func choosingAxes(x: Quantity? = nil, y: Quantity? = nil) -> SweepReport {
         var report = self
-        if x == nil && y == nil && hasValues {
-            if isAboutDeliveries, !SweepNames(self).showsGrowth {
+        if x == nil && y == nil && hasClients {
+            if isAboutDeliveries, !CombinationNames(self).isNodeCountSweep {
                 report.chosenAxes = Self.deliveryAxes
             }
             return report
         }
-        let usual = !hasValues ? axesWithoutValues : isAboutDeliveries ? Self.deliveryAxes : axes
+        let usual = !hasClients ? axesWithoutClients : isAboutDeliveries ? Self.deliveryAxes : axes
         // A default that the user has taken for the other axis changes places.
         report.chosenAxes = Axes(
             x: x ?? (y?.metric == usual.x.metric ? usual.y : usual.x),
@@ -69,19 +69,19 @@ extension SweepReport {
 
     /// Returns the Pareto front of each task; none if there is nothing to compare, or if less is
     /// not better on an axis.
-    func fronts(_ names: SweepNames) -> [[Int]] {
+    func paretoFronts(_ names: CombinationNames) -> [[Int]] {
         guard let chosenAxes else { return [front] }
         let tasks = names.tasks(of: self)
         let areCosts = [chosenAxes.x, chosenAxes.y].allSatisfy {
-            hasValues && $0.metric.subject != .settings && $0.metric.unit != .real
+            hasClients && $0.metric.subject != .settings && $0.metric.unit != .real
                 && !$0.metric.name.hasPrefix("reached")
         }
         return areCosts && tasks.count < combinations.count ? tasks.map(front(among:)) : []
     }
 
     /// Returns the lowest combination of each task on each of the chosen axes.
-    func lowest(_ names: SweepNames) -> [Fact] {
-        let (fronts, axes) = (fronts(names), axes)
+    func lowestOnAxesFacts(_ names: CombinationNames) -> [Fact] {
+        let (fronts, axes) = (paretoFronts(names), axes)
         guard fronts.count <= Self.maxAnsweredTasks else { return [] }
         let titles =
             axes == Self.deliveryAxes ? ["fastest", "cheapest"] : ["lowest y", "lowest x"]

@@ -5,18 +5,18 @@ import Text
 
 extension SweepReport {
     /// Throws an `InputFailure` if no chart can be written to the file at `path`.
-    static func checkChart(at path: String) throws { try write(nil, to: path) }
+    static func checkChartIsWritable(at path: String) throws { try write(nil, to: path) }
 
     /// Draws the chart into the file at `path`. If it throws an `InputFailure`, the file is
     /// unchanged.
     func drawChart(at path: String) throws {
-        let names = SweepNames(self)
+        let names = CombinationNames(self)
         try Self.write(GrowthChart(self, names)?.svg ?? TradeOffChart(self, names).svg, to: path)
     }
 
     private static func write(_ svg: String?, to path: String) throws {
         do {
-            let kind = FileKind(start: TradeOffChart.svgStart)
+            let kind = FileKind(prefix: TradeOffChart.svgStart)
             var file = try AtomicFile(path: path, mayReplaceKinds: [kind])
             guard let svg else { return }
             try file.write(svg)
@@ -29,10 +29,10 @@ extension SweepReport {
 
 extension TradeOffChart {
     /// Creates the chart of `report`. Pass `names` to avoid computing them again.
-    init(_ report: SweepReport, _ names: SweepNames? = nil) {
-        let names = names ?? SweepNames(report)
-        let (front, axes) = (Set(report.fronts(names).joined()), report.axes)
-        let best = report.questions.map { question in
+    init(_ report: SweepReport, _ names: CombinationNames? = nil) {
+        let names = names ?? CombinationNames(report)
+        let (front, axes) = (Set(report.paretoFronts(names).joined()), report.axes)
+        let best = report.challengeSets.map { question in
             (question.name, report.cheapest(passing: question.challenges)?.scenario)
         }
         let panelOptions = names.panelOptions(of: report)
@@ -95,7 +95,7 @@ extension TradeOffChart {
         }
         let title = xTitle.replacing("maximum", with: "max")
         let key = keyEntries(in: charts).joined(separator: "   ")
-            .wrapped(to: width - 6, apart: "   ").map { "      " + $0 }
+            .wrapped(to: width - 6, separator: "   ").map { "      " + $0 }
         return (plots + [title.rightAligned(to: width), ""] + key).joined(separator: "\n")
     }
 
@@ -124,10 +124,10 @@ extension GrowthChart {
     private static let barWidth = 20
 
     /// Creates the chart of a sweep over the number of nodes; nil for any other sweep.
-    init?(_ report: SweepReport, _ names: SweepNames) {
-        guard names.showsGrowth else { return nil }
+    init?(_ report: SweepReport, _ names: CombinationNames) {
+        guard names.isNodeCountSweep else { return nil }
         let countsRounds = report.endsAtConvergence && report.hasRounds
-        let series = names.clusters(of: report).map { name, clusters in
+        let series = names.combinationsBySeries(of: report).map { name, clusters in
             let points = clusters.compactMap { cluster -> Point? in
                 let time =
                     countsRounds

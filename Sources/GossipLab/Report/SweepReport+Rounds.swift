@@ -34,7 +34,7 @@ extension SweepReport {
         ].filter(\.0).map(\.1).joined(separator: ", ")
         return Fact(
             "unconverged",
-            "\(count.of("run")) \(failure), or reached the limit of \(rounds ?? time.spaced)")
+            "\(count.withNoun("run")) \(failure), or reached the limit of \(rounds ?? time.spaced)")
     }
 }
 

@@ -6,7 +6,7 @@ import Text
 
 extension SweepReport {
     /// The width of a report on standard output, in characters.
-    static var columns: Int {
+    static var outputColumnCount: Int {
         let columns = StandardOutput.isTerminal ? StandardOutput.columns ?? 80 : 80
         return min(max(columns, 60), 200)
     }
@@ -16,13 +16,13 @@ extension SweepReport {
     func text(
         columns: Int, goals: [Goal] = [], isUTF8: Bool = CharacterEncoding.isUTF8
     ) -> String {
-        let names = SweepNames(self)
-        let goals = GoalAnswer(goals: goals, report: self, names: names)
+        let names = CombinationNames(self)
+        let goals = GoalEvaluation(goals: goals, report: self, names: names)
         // A single value has no trade-off between latency and messages per operation.
         let hasTradeOff =
-            hasValues
+            hasClients
             ? !endsAtConvergence || chosenAxes != nil
-            : axes != axesWithoutValues || axes.x.metric.subject == .settings
+            : axes != axesWithoutClients || axes.x.metric.subject == .settings
         let chart =
             GrowthChart(self, names)?.text(isUTF8: isUTF8)
             ?? (hasTradeOff
@@ -42,25 +42,27 @@ extension SweepReport {
 
     private var series: [RunSeries] { combinations.map { ($0.scenario, $0.outcomes) } }
 
-    private func head(_ names: SweepNames) -> [Fact] {
+    private func head(_ names: CombinationNames) -> [Fact] {
         let runs = combinations.flatMap(\.outcomes)
         let invalidCount = runs.count { !$0.isValid }
         let axes = axes
         let unmeasuredCount =
             runs.count - combinations.reduce(0) { $0 + $1.measuredCount(by: axes) }
-        let unequal = names.conditions.filter { $0 != "node-count" || !names.showsGrowth }
+        let unequal = names.conditionOptions.filter {
+            $0 != "node-count" || !names.isNodeCountSweep
+        }
         var facts = [Fact("common", names.commonText), Fact("seeds", seedsText)]
             .filter { !$0.text.isEmpty }
-        if names.varied.contains("topology"),
+        if names.variedOptions.contains("topology"),
             let remark = combinations.lazy.compactMap(\.scenario.unusedTopologyRemark).first
         {
             facts.append(Fact("caution", remark))
         }
-        facts += combinations.map(\.scenario).changedFiles.map {
+        facts += combinations.map(\.scenario).filesWithSeveralVersions.map {
             Fact(
                 "caution",
                 "the runs have \($0.versionCount) versions of \($0.file.name), which the column "
-                    + "\($0.file.column) keeps apart"
+                    + "\($0.file.hashColumnName) keeps apart"
             )
         }
         if let earlyEnds = Fact(earlyEndsIn: series) { facts.append(earlyEnds) }
@@ -74,7 +76,7 @@ extension SweepReport {
             facts.append(
                 Fact(
                     "invalid",
-                    "\(invalidCount.of("run")) lost a value or left it missing: such "
+                    "\(invalidCount.withNoun("run")) lost a value or left it missing: such "
                         + "combinations are not on the front"))
         }
         if unmeasuredCount > 0 {
@@ -82,7 +84,7 @@ extension SweepReport {
             facts.append(
                 Fact(
                     "unmeasured",
-                    "\(unmeasuredCount.of("run")) had no \(lack): such "
+                    "\(unmeasuredCount.withNoun("run")) had no \(lack): such "
                         + "combinations are not on the front, and their means are over the other "
                         + "runs"))
         }
@@ -126,7 +128,7 @@ extension SweepReport {
 
     /// Returns the best combination for each challenge and for both, and the command that repeats
     /// the last. If no run could be judged, it begins with the two ends of the Pareto front.
-    private func answer(_ names: SweepNames, columns: Int) -> [String] {
+    private func answer(_ names: CombinationNames, columns: Int) -> [String] {
         guard !challenges.isEmpty else { return extremes(names).map(\.line) }
         var lines: [String] = []
         let verdicts = combinations.flatMap { challenges.map($0.result).map(\.overallVerdict) }
@@ -135,20 +137,21 @@ extension SweepReport {
         }
 
         lines.append("fewest messages per operation among the combinations that pass:")
-        for question in questions {
+        for question in challengeSets {
             lines += answer(to: question, names, columns: columns)
         }
-        let line = questions.last.flatMap { cheapest(passing: $0.challenges) }.flatMap(command(of:))
+        let line = challengeSets.last.flatMap { cheapest(passing: $0.challenges) }.flatMap(
+            repeatCommand(of:))
         return lines + (line.map { [Fact("repeat", $0).line] } ?? [])
     }
 
-    private func extremes(_ names: SweepNames) -> [Fact] {
-        if chosenAxes != nil { return lowest(names) }
+    private func extremes(_ names: CombinationNames) -> [Fact] {
+        if chosenAxes != nil { return lowestOnAxesFacts(names) }
         // The cluster size is a given, not a setting to optimize.
-        return names.showsGrowth || endsAtConvergence ? [] : ends(names)
+        return names.isNodeCountSweep || endsAtConvergence ? [] : ends(names)
     }
 
-    private func ends(_ names: SweepNames) -> [Fact] {
+    private func ends(_ names: CombinationNames) -> [Fact] {
         guard let fastest = front.first, let cheapest = front.last else {
             return [Fact("front", "empty: no combination has only valid runs")]
         }
@@ -159,7 +162,7 @@ extension SweepReport {
     }
 
     private func answer(
-        to question: (name: String, challenges: [BroadcastChallenge]), _ names: SweepNames,
+        to question: (name: String, challenges: [BroadcastChallenge]), _ names: CombinationNames,
         columns: Int
     ) -> [String] {
         guard let best = cheapest(passing: question.challenges) else {
@@ -174,14 +177,15 @@ extension SweepReport {
     }
 
     /// Returns the reason why no combination passes all `challenges`.
-    private func shortfall(in challenges: [BroadcastChallenge], _ names: SweepNames) -> String {
+    private func shortfall(in challenges: [BroadcastChallenge], _ names: CombinationNames) -> String
+    {
         let combinations = combinations.filter { combination in
             challenges.allSatisfy { takesPart(combination, in: $0) }
         }
         let results: [[ChallengeResult]] = combinations.map { challenges.map($0.result) }
         let unrefuted = results.first { $0.allSatisfy(\.overallVerdict.failures.isEmpty) }
         if let open = unrefuted?.first(where: { $0.overallVerdict != .passed }) {
-            return open.statement
+            return open.verdictText
         }
 
         let counts = zip(combinations, results).map { combination, results in
@@ -197,25 +201,25 @@ extension SweepReport {
             + "\(nearest.outcomes.count) runs"
     }
 
-    private func description(of combination: Combination, _ names: SweepNames) -> String {
+    private func description(of combination: Combination, _ names: CombinationNames) -> String {
         let latencies: [Metric] =
             isChallenge
             ? [.stableLatency(0.5), .stableLatency(1)]
             : [.latency(0.5), .latency(1)]
         let means = ([.messagesPerOperation] + latencies).map {
-            combination.outcomes.mean(of: $0).mean.map($0.cell) ?? "-"
+            combination.outcomes.mean(of: $0).mean.map($0.tableCellText) ?? "-"
         }
         return "\(names.name(of: combination)): \(means[0]) msgs/op, "
             + "\(isChallenge ? "stable " : "")\(means[1]) / \(means[2]) ms (median / max)"
     }
 
     /// Returns the command that repeats the runs of `combination`; nil if their seeds have gaps.
-    func command(of combination: Combination) -> String? {
+    func repeatCommand(of combination: Combination) -> String? {
         let seeds = combination.outcomes.map(\.seed)
         guard zip(seeds, seeds.dropFirst()).allSatisfy({ $1 - $0 == 1 }) else { return nil }
         let key = combination.scenario.seeded(0)
         return combination.scenario.command(
-            beside: ["--runs", "\(seeds.count)"], preset: chosenPresets[key],
+            extraOptions: ["--runs", "\(seeds.count)"], preset: chosenPresets[key],
             challenge: chosenChallenges[key])
     }
 }

@@ -29,7 +29,7 @@ struct SweepTable {
             return column
         }
 
-        var width: Int { ([head.0, head.1] + cells).reduce(0) { max($0, $1.columns) } }
+        var width: Int { ([head.0, head.1] + cells).reduce(0) { max($0, $1.displayWidth) } }
     }
 
     /// The maximum number of rows. A longer table shows only the Pareto front, or its first rows if
@@ -37,20 +37,21 @@ struct SweepTable {
     private static let maxRows = 60
 
     private let report: SweepReport
-    private let names: SweepNames
-    private let goals: GoalAnswer
+    private let names: CombinationNames
+    private let goals: GoalEvaluation
     private let plusMinus: String
     private let front: Set<Int>
     private let isAboutDeliveries: Bool
 
-    init(_ report: SweepReport, _ names: SweepNames, _ goals: GoalAnswer, isUTF8: Bool) {
+    init(_ report: SweepReport, _ names: CombinationNames, _ goals: GoalEvaluation, isUTF8: Bool) {
         self.report = report
         self.names = names
         self.goals = goals
         plusMinus = isUTF8 ? "±" : "+-"
         // A Pareto front across cluster sizes is meaningless: the smallest always wins.
-        let hasFront = report.chosenAxes != nil || !names.showsGrowth && !report.endsAtConvergence
-        front = hasFront ? Set(report.fronts(names).joined()) : []
+        let hasFront =
+            report.chosenAxes != nil || !names.isNodeCountSweep && !report.endsAtConvergence
+        front = hasFront ? Set(report.paretoFronts(names).joined()) : []
         isAboutDeliveries = report.isAboutDeliveries
     }
 
@@ -91,14 +92,14 @@ struct SweepTable {
         let axes = report.axes
         var rule = "nothing else is both cheaper and faster"
         if report.chosenAxes != nil {
-            let conditions = names.conditions.joined(separator: ", ")
+            let conditions = names.conditionOptions.joined(separator: ", ")
             rule =
                 "nothing \(conditions.isEmpty ? "else" : "with this \(conditions)") is lower on both axes"
         }
         if isShortened && front.isEmpty {
             notes.append(
                 "the first \(Self.maxRows) of \(report.combinations.count) combinations"
-                    + (names.showsGrowth || report.chosenAxes != nil
+                    + (names.isNodeCountSweep || report.chosenAxes != nil
                         ? "" : ": none is valid in all runs, so there is no front")
             )
         } else if isShortened {
@@ -135,7 +136,7 @@ struct SweepTable {
         if let open = results.map(\.overallVerdict).first(where: { !$0.gaps.isEmpty }),
             let reason = open.reasons.first
         {
-            notes.append("? \(open.word): \(reason)")
+            notes.append("? \(open.label): \(reason)")
         }
         let hasIntervals = report.combinations.contains { $0.outcomes.count > 1 }
         notes.append("means over seeds\(hasIntervals ? ", with 95 % confidence intervals" : "")")
@@ -158,7 +159,7 @@ struct SweepTable {
         func share(_ count: Int, of combination: Combination) -> String {
             "\(count)/\(combination.outcomes.count)"
         }
-        var columns = names.shown.map { name in
+        var columns = names.shownOptions.map { name in
             Column(Self.head(Setting.usualName(of: name)), of: rows) {
                 names.value(of: name, in: $0)
             }
@@ -166,7 +167,7 @@ struct SweepTable {
         columns += reachColumns(of: rows)
         let chosen = [report.chosenAxes?.y, report.chosenAxes?.x].compactMap(\.self)
         var usual =
-            !report.hasValues
+            !report.hasClients
             ? [column(("messages", "per run"), .messages, in: rows)]
             : isAboutDeliveries ? deliveryColumns(of: rows) : latencyColumns(of: rows)
         usual += fileColumns(of: rows)
@@ -174,9 +175,9 @@ struct SweepTable {
             column.metric == quantity.metric && quantity.instant == nil
         }
         let leading = chosen.filter { quantity in
-            report.hasValues || !usual.contains { isShown($0, quantity) }
+            report.hasClients || !usual.contains { isShown($0, quantity) }
         }
-        columns += leading.filter { !names.shown.contains($0.metric.name) }.map { quantity in
+        columns += leading.filter { !names.shownOptions.contains($0.metric.name) }.map { quantity in
             usual.first { isShown($0, quantity) }?.required ?? column(of: quantity, in: rows)
         }
         columns += usual.filter { column in !leading.contains { isShown(column, $0) } }
@@ -309,7 +310,7 @@ struct SweepTable {
         _ head: (String, String), _ metric: Metric, in rows: [Combination], isOptional: Bool = false
     ) -> Column {
         var column = Column(head, of: rows, isOptional: isOptional) {
-            text($0.outcomes.mean(of: metric), of: $0, metric.cell)
+            text($0.outcomes.mean(of: metric), of: $0, metric.tableCellText)
         }
         column.metric = metric
         return column
@@ -327,7 +328,7 @@ struct SweepTable {
             let estimate = combination.mean(of: quantity)
             if estimate.count == 0, combination.isInfinite(quantity) { return metric.infinityText }
             guard metric.unit != .bytes else { return estimate.mean?.byteText ?? "-" }
-            return text(estimate, of: combination, metric.cell)
+            return text(estimate, of: combination, metric.tableCellText)
         }
         column.metric = metric
         return column
@@ -365,7 +366,7 @@ struct SweepTable {
     private func row(_ cells: [String], of columns: [Column]) -> String {
         zip(cells, columns).enumerated().map { index, pair in
             let (cell, column) = pair
-            return index < names.shown.count
+            return index < names.shownOptions.count
                 ? cell.padded(to: column.width) : cell.rightAligned(to: column.width)
         }.joined(separator: "  ")
     }

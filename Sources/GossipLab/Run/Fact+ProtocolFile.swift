@@ -12,7 +12,7 @@ extension Fact {
         guard file.declarations?.spreadsValues != false else {
             let text =
                 "\(file.name) has no on_value, so it spreads no values: run it without clients"
-            return [Fact("advice", "\(text), with " + "'--rate 0'".unbroken)]
+            return [Fact("advice", "\(text), with " + "'--rate 0'".nonBreaking)]
         }
 
         var texts: [String] = []
@@ -24,7 +24,7 @@ extension Fact {
         if sendsNoValues {
             texts.append(
                 "no message of \(file.name) carried a value; only values= carries a value, as in "
-                    + "send(peer, 'push', values=[value])".unbroken)
+                    + "send(peer, 'push', values=[value])".nonBreaking)
         }
         return texts.map { Fact("advice", $0) }
     }

@@ -29,9 +29,11 @@ extension GroupReport {
 extension RunReport {
     /// Returns the report as JSON, with the group and membership results if there are any.
     func json(with groups: GroupReport?, _ membership: MembershipReport? = nil) -> JSONValue {
-        json.with("groups", groups?.json)
-            .with("probes", membership.map { _ in Experiment(scenario).probeTraffic.json })
-            .with("membership", membership?.json)
+        json.appendingMember("groups", groups?.json)
+            .appendingMember(
+                "probes", membership.map { _ in Experiment(scenario).probeTraffic.json }
+            )
+            .appendingMember("membership", membership?.json)
     }
 }
 
@@ -41,7 +43,7 @@ extension LatencyHistogram {
         guard count > 0 else { return .null }
         return JSONValue(
             members: Quantiles<Int>.shares.map { share in
-                (share.plain, JSONValue(quantile(share)?.inMilliseconds))
+                (share.compactText, JSONValue(quantile(share)?.inMilliseconds))
             })
     }
 }

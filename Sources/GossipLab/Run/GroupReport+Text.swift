@@ -25,13 +25,13 @@ extension GroupReport {
     }
 
     /// The width of the first column, with its gap.
-    private var titleWidth: Int { 1 + max(12, titles.map(\.columns).max() ?? 0) }
+    private var titleWidth: Int { 1 + max(12, titles.map(\.displayWidth).max() ?? 0) }
 
     /// The group names, truncated to fit a column. Long names with a common prefix keep their
     /// endings.
     private var titles: [String] {
         let names = groups.map(\.name)
-        let starts = names.map { $0.columns > 15 ? $0.prefix(14) + "…" : $0 }
+        let starts = names.map { $0.displayWidth > 15 ? $0.prefix(14) + "…" : $0 }
         let counts = Dictionary(starts.map { ($0, 1) }, uniquingKeysWith: +)
         return zip(names, starts).map { name, start in
             counts[start] == 1 ? start : name.prefix(5) + "…" + name.suffix(9)
@@ -104,12 +104,14 @@ extension GroupReport.Group {
 
     /// The values that the group lacked after a fault or in the end; nil if there are none.
     fileprivate var lossText: String? {
-        let missed = missedCount.of("value")
+        let missed = missedCount.withNoun("value")
         if incompleteCount > 0 {
             return (missedCount > 0 ? "\(missed), " : "") + "\(incompleteCount) missing in the end"
         }
         guard missedCount > 0 else { return nil }
-        let wait = longestCatchUpTime.map { $0.brief.replacing(Fact.nonBreakingSpace, with: " ") }
+        let wait = longestCatchUpTime.map {
+            $0.adaptiveUnitText.replacing(Fact.nonBreakingSpace, with: " ")
+        }
         return missed + (wait.map { ", all there \($0) later" } ?? "")
     }
 }

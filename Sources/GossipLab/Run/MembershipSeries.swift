@@ -25,7 +25,7 @@ extension MembershipReport {
         let name = "\(crash.node) crashed"
         guard let declared = crash.timeToDeclaration, let suspected = crash.timeToSuspicion else {
             let suspicion = crash.timeToSuspicion.map {
-                "suspected after \($0.inTenths), never declared dead"
+                "suspected after \($0.secondsText), never declared dead"
             }
             return Fact(name, suspicion ?? "nobody noticed")
         }
@@ -33,22 +33,22 @@ extension MembershipReport {
             ("half", crash.timeUntilHalfKnow), ("99 %", crash.timeUntilNearlyAllKnow),
             ("all", crash.timeUntilAllKnow),
         ].map {
-            "\($0) \($1.map { "after \($0.inTenths)" } ?? "never")"
+            "\($0) \($1.map { "after \($0.secondsText)" } ?? "never")"
         }
         return Fact(
             name,
-            "suspected after \(suspected.inTenths), declared dead after \(declared.inTenths); it "
+            "suspected after \(suspected.secondsText), declared dead after \(declared.secondsText); it "
                 + "was known to \(known.joined(separator: ", "))")
     }
 
     private static func fact(on alarm: FalsePositive) -> Fact {
-        let back = alarm.duration.map { "alive again for all after \($0.inTenths)" }
+        let back = alarm.duration.map { "alive again for all after \($0.secondsText)" }
         let others = alarm.believerCount - 1
-        let believers = others == 0 ? "" : " and \(others.of("other"))"
+        let believers = others == 0 ? "" : " and \(others.withNoun("other"))"
         return Fact(
             "\(alarm.node) lived",
             "\(alarm.wasPaused ? "paused, and " : "")declared dead at "
-                + "\(alarm.at.sinceStart.inTenths) by \(alarm.source)\(believers); "
+                + "\(alarm.at.sinceStart.secondsText) by \(alarm.source)\(believers); "
                 + (back ?? "some never saw a refutation"))
     }
 
@@ -146,7 +146,7 @@ struct MembershipSeries {
             lines.append(SeriesReport.row("after a crash", columns.map(\.0)))
             lines += rows.map { title, _, times in
                 SeriesReport.row(
-                    title, columns.map { Self.time($1, of: times)?.inTenths ?? "never" })
+                    title, columns.map { Self.time($1, of: times)?.secondsText ?? "never" })
             }
         }
         return lines + [falsePositives.line, traffic.fact.line]
@@ -165,7 +165,7 @@ struct MembershipSeries {
     var json: JSONValue {
         let times = rows.map { _, key, times in
             let quantiles = Self.columns.map { share in
-                (share.plain, JSONValue(Self.time(share, of: times)?.inMilliseconds))
+                (share.compactText, JSONValue(Self.time(share, of: times)?.inMilliseconds))
             }
             return (key, JSONValue(members: quantiles))
         }

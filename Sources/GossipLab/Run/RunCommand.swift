@@ -47,7 +47,7 @@ struct RunCommand: ParsableCommand {
         help: ArgumentHelp(
             "Print the line of one run of a sweep. 'gossip-lab sweep --list-jobs' writes this option.",
             valueName: "job"),
-        transform: SweepJob.init(word:))
+        transform: SweepJob.init(argument:))
     var job: SweepJob?
 
     @OptionGroup(title: "A session of the dashboard")
@@ -75,13 +75,13 @@ struct RunCommand: ParsableCommand {
         }
         let isExact = seeds == nil && !asSweep && job == nil
         request = try RunRequest(repetition, options, isExact: isExact, isJob: job != nil)
-        if let seeds { _ = try request.scenario.seed.seeds(seeds) }
+        if let seeds { _ = try request.scenario.seed.consecutiveSeeds(seeds) }
     }
 
     func run() throws {
         if let job { return try runJob(job) }
-        request.announce()
-        if format != .text { LegacyNotice(on: [request.scenario]).announce() }
+        request.printWarnings()
+        if format != .text { LegacyNotice(on: [request.scenario]).printWarnings() }
         if let seeds { try runSeries(of: seeds) } else { try runOnce(request) }
     }
 
@@ -101,14 +101,15 @@ struct RunCommand: ParsableCommand {
         let results = RunResults(running: request.scenario, hasDetails: !asSweep, showing: line)
         let report = results.report
         line.clear()
-        if !asSweep, !report.isInterrupted, let other = try request.substitute(after: report.digest)
+        if !asSweep, !report.isInterrupted,
+            let other = try request.fallbackRequest(afterDigest: report.digest)
         {
-            Scenario.announce([other.session?.remark].compactMap(\.self))
+            Scenario.printWarnings([other.session?.replayWarning].compactMap(\.self))
             return try runOnce(other)
         }
-        request.announceResult(report.scriptResult, digest: report.digest)
+        request.printResultWarnings(report.scriptResult, digest: report.digest)
 
-        let session = asSweep || request.session?.isRecorded != true ? nil : request.session
+        let session = asSweep || request.session?.hasActivity != true ? nil : request.session
         try format.write(
             results.text(for: request),
             results.json(in: request.challenge, as: session?.recorded(by: report)))
@@ -121,9 +122,9 @@ struct RunCommand: ParsableCommand {
         let line = ProgressLine()
         ProtocolConsole.nameRuns { "seed \($0.seed)" }
         let report = SeriesReport(running: scenario, seedCount: count) { progress in
-            line.update { progress().text(count: count) }
+            line.update { progress().text(totalCount: count) }
         }
-        let detection = scenario.forDetection(
+        let detection = scenario.forFailureDetection(
             endsEarly: report.outcomes.contains(where: \.endsEarly))
         let membership =
             scenario.detectsFailures && !report.isPartial
@@ -131,12 +132,12 @@ struct RunCommand: ParsableCommand {
                 line.update { "failure detection: \(finishedCount) of \(count) runs" }
             } : nil
         line.clear()
-        Scenario.announceUnusedCommands(in: report.outcomes)
-        request.announceResult(nil, digest: report.outcomes.first?.digest)
+        Scenario.warnAboutUnusedCommands(in: report.outcomes)
+        request.printResultWarnings(nil, digest: report.outcomes.first?.digest)
 
         try format.write(
             report.text(for: request, membership: membership),
-            report.json.with("membership", membership?.json).withVerdict(
+            report.json.appendingMember("membership", membership?.json).withVerdict(
                 in: request.challenge, on: report.evidence))
         if report.isPartial { throw ExitCode.interrupted }
         if !report.isValid { throw ExitCode.invalidRun }

@@ -31,7 +31,7 @@ extension RunReport {
     }
 
     private func text(of coverage: Coverage) -> String {
-        let values = coverage.valueCount.grouped("value")
+        let values = coverage.valueCount.groupedWithNoun("value")
         let isMean = coverage.valueCount > 1
         guard coverage.reachedCount == coverage.valueCount else {
             let word = isPartial ? "not so far" : "never"
@@ -40,7 +40,7 @@ extension RunReport {
         }
 
         let amount = { (number: Double, noun: String) in
-            Int(exactly: number).map { $0.of(noun) } ?? "\(number.fixed(1)) \(noun)s"
+            Int(exactly: number).map { $0.withNoun(noun) } ?? "\(number.fixed(1)) \(noun)s"
         }
         let parts = [
             coverage.milliseconds.map { "\($0.fixed(0)) ms" },
@@ -65,7 +65,7 @@ extension RunReport {
         if areAllDown { return "; all nodes are down" }
         let followsLiveCount = epidemic.ending == .converged && protocolReport.progress == nil
         let (one, many) = followsLiveCount ? ("is", "are") : ("node is", "nodes are")
-        return "; \(epidemic.excludedCount.grouped(one, plural: many)) down"
+        return "; \(epidemic.excludedCount.groupedWithNoun(one, plural: many)) down"
     }
 
     /// The protocol's own lines, or else its metrics.
@@ -81,7 +81,8 @@ extension RunReport {
 
     /// The clause after "not converged". More time helps only if every node can be reached.
     private var limitAdvice: String {
-        scenario.disconnection != nil ? ": some nodes cannot be reached" : ": raise '--time-limit'"
+        scenario.unreachableNodesWarning != nil
+            ? ": some nodes cannot be reached" : ": raise '--time-limit'"
     }
 
     /// The end of a run until convergence that has no rounds; nil for any other run.
@@ -138,7 +139,7 @@ extension RunReport {
 
     /// The verdict on the only value of a run until convergence; nil if no live node lacks it, and
     /// for any other run.
-    var shortfall: String? {
+    var missingValueVerdict: String? {
         guard scenario.convergesOnLiveNodes, !propagation.incomplete.isEmpty else { return nil }
         return unreachedText.map { "the value is missing at \($0)" }
     }
@@ -150,7 +151,7 @@ extension RunReport {
             let share = epidemic.reachedShare
         else { return nil }
         let count = Int(((1 - share) * Double(liveCount)).rounded())
-        return "\(count.grouped) of the \(liveCount.grouped(nodeNoun))"
+        return "\(count.grouped) of the \(liveCount.groupedWithNoun(nodeNoun))"
     }
 
     /// The verdict on the protocol's own goal; nil if it has none, or if a value is missing too.

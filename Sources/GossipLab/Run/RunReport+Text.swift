@@ -12,7 +12,8 @@ extension RunResults {
         let commands = [
             report.valueToExplain.flatMap(request.command(explaining:)).map { Fact("explain", $0) },
             Fact(
-                completing: challenge?.result(of: [ChallengeEvidence(report)]), of: scenario,
+                testCommandCompleting: challenge?.result(of: [ChallengeEvidence(report)]),
+                of: scenario,
                 preset: request.preset),
         ]
         let setting = [
@@ -28,7 +29,7 @@ extension RunResults {
             // A command stays in one line, so that it can be copied.
             commands.compactMap { $0?.line }, lines(detectionFacts),
             lines(report.epidemicFacts + report.figures), groups?.lines ?? [], lines(setting),
-            [Fact("repeat", request.command).line],
+            [Fact("repeat", request.repeatCommand).line],
         ]
         return parts.joined().joined(separator: "\n")
     }
@@ -41,7 +42,7 @@ extension RunResults {
             facts.append(Fact("", "failure detection was followed only until the early end"))
         }
         facts.append(Experiment(report.scenario).probeTraffic.fact)
-        return facts.map { $0.naming(report.scenario.overlay.nodeNames) }
+        return facts.map { $0.withNodeNames(report.scenario.overlay.nodeNames) }
     }
 }
 
@@ -100,8 +101,8 @@ extension RunReport {
 
     private var countsText: String {
         let operations =
-            ", \(traffic.operationCount.of("operation")), \(traffic.broadcastCount.of("broadcast"))"
-        return "\(traffic.serverSendCount.of("message")) between nodes"
+            ", \(traffic.operationCount.withNoun("operation")), \(traffic.broadcastCount.withNoun("broadcast"))"
+        return "\(traffic.serverSendCount.withNoun("message")) between nodes"
             + (hasOperations ? operations : "")
     }
 
@@ -113,7 +114,7 @@ extension RunReport {
             (hasValues ? "\(values.fixed(2)) values and " : "")
                 + "\(bytes.fixed(1)) bytes per message",
             (hasOperations ? traffic.bytesPerOperation : nil).map { "\($0.fixed(0)) bytes/op" },
-            traffic.bytesPerBroadcast.map { "\($0.fixed(0)) per broadcast".unbroken },
+            traffic.bytesPerBroadcast.map { "\($0.fixed(0)) per broadcast".nonBreaking },
         ].compactMap { $0 }.joined(separator: ", ")
     }
 
@@ -137,7 +138,7 @@ extension RunReport {
                 }
             }
             let numbers = (["mean \(mean.fixed(0))"] + quantiles).joined(separator: "  ")
-            return Fact("delivery", "\(numbers) ms " + "until a node has a value".unbroken)
+            return Fact("delivery", "\(numbers) ms " + "until a node has a value".nonBreaking)
         }
         let duplicates = Metric.duplicatesPerNode.value(in: self).map {
             Fact("duplicates", "\($0.fixed(2)) per node and value")
@@ -161,7 +162,7 @@ extension RunReport {
         return [
             Fact(
                 "propagation",
-                "\(latencies)\(measured) " + "until all nodes have a value".unbroken),
+                "\(latencies)\(measured) " + "until all nodes have a value".nonBreaking),
             Fact("", reached),
         ]
     }
@@ -186,10 +187,11 @@ extension RunReport {
         let causes = groups.map { _, groups in
             let state = groups[0].state
             let count = groups.reduce(0) { $0 + $1.count }
-            return "\(count.grouped("value")) \(Self.cause(of: state, count: count, in: run))"
+            return
+                "\(count.groupedWithNoun("value")) \(Self.cause(of: state, count: count, in: run))"
         }
         var facts = [Fact("missing", causes.joined(separator: "; "))]
-        if !isPartial, shortfall == nil, !workload.lost.isEmpty {
+        if !isPartial, missingValueVerdict == nil, !workload.lost.isEmpty {
             facts.append(
                 Fact("", "Maelstrom calls a value lost only if the very last read lacks it"))
         }
@@ -211,7 +213,7 @@ extension RunReport {
 
     /// Returns a predicate if the topology is not connected at some time; otherwise nil.
     private static func lackOfPaths(in run: PlannedRun) -> String? {
-        let reasons = run.scenarios.map(\.disconnection)
+        let reasons = run.successiveScenarios.map(\.unreachableNodesWarning)
         guard let reason = reasons.compactMap(\.self).first else { return nil }
         return reasons.contains(nil)
             ? "died out, or had no path while the topology was not connected"
@@ -248,7 +250,8 @@ extension RunReport {
         else { return nil }
         let count = spreading.silentNodes(among: scenario.nodeCount).count
         let silence =
-            count == 0 ? "" : "\(count.grouped("node is", plural: "nodes are")) silent, and "
+            count == 0
+            ? "" : "\(count.groupedWithNoun("node is", plural: "nodes are")) silent, and "
         return Fact("advice", "\(silence)\(limit): add '--gossip-mode push-pull-digest'")
     }
 
@@ -275,7 +278,7 @@ extension RunReport {
                         ? "there was no value to lose"
                         : "the run has ended; without clients, nothing is checked")
         }
-        if let shortfall { return Fact("INVALID", shortfall) }
+        if let missingValueVerdict { return Fact("INVALID", missingValueVerdict) }
         let missing = "missing at some \(judgedNoun)"
         let losses = [(workload.lost, "lost"), (propagation.incomplete, missing)]
             .filter { !$0.0.isEmpty }.map { "\($0.count) \($1): \($0.listed(atMost: 5))" }

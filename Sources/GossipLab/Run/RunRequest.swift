@@ -26,11 +26,11 @@ struct RunRequest {
         isJob: Bool = false
     ) throws {
         var repetition = repetition
-        let options = try repetition.movingWords(to: options)
+        let options = try repetition.moveBareWords(to: options)
         let session = try repetition.session(with: options, checksMessages: !isJob)
         let isStored = session?.digest != nil
         scenario =
-            try (isExact && isStored ? session?.replayed() : session?.scripted())
+            try (isExact && isStored ? session?.replayScenario() : session?.scriptedScenario())
             ?? options.scenario()
         self.session = session
         self.repetition = repetition
@@ -44,35 +44,38 @@ struct RunRequest {
     var challenge: BroadcastChallenge? { options.given.challenge ?? session?.challenge }
 
     /// True if the options describe any run but the default one.
-    var isGiven: Bool { scenario != Scenario() || options.presetWasGiven || options.seedWasGiven }
+    var differsFromDefault: Bool {
+        scenario != Scenario() || options.presetWasGiven || options.seedWasGiven
+    }
 
     // MARK: Notices
 
     /// Prints the warnings about the options and the scenario on standard error.
-    func announce() {
-        Scenario.announce(repetition?.warnings(about: options, in: scenario) ?? [])
-        Scenario.announce([session?.remark].compactMap(\.self))
-        if options.given.contains("topology") { Scenario.announceUnusedTopology(in: [scenario]) }
-        Scenario.announceCost(of: [scenario])
+    func printWarnings() {
+        Scenario.printWarnings(repetition?.warnings(about: options, in: scenario) ?? [])
+        Scenario.printWarnings([session?.replayWarning].compactMap(\.self))
+        if options.given.contains("topology") { Scenario.warnAboutUnusedTopology(in: [scenario]) }
+        Scenario.warnAboutSettingsAndCost(of: [scenario])
     }
 
     /// Prints the warnings about a finished run: commands without an effect, and a protocol file
     /// that led to another `digest` in the version that saved it.
-    func announceResult(_ result: ScriptResult?, digest: UInt64?) {
+    func printResultWarnings(_ result: ScriptResult?, digest: UInt64?) {
         guard !ProgressLine.isInterrupted else { return }
-        Scenario.announce(unused: result?.unusedCommands ?? [])
-        let difference = digest.flatMap { session?.remark(onDigest: $0) }
-        Scenario.announce([difference].compactMap(\.self))
+        Scenario.warnAboutUnusedCommands(listedIn: result?.unusedCommands ?? [])
+        let difference = digest.flatMap { session?.mismatchWarning(forDigest: $0) }
+        Scenario.printWarnings([difference].compactMap(\.self))
     }
 
     /// Returns the request to run instead if a stored session has not ended with its `digest`; nil
     /// if it has. Throws a `ValidationError` unless the version may be the cause.
-    func substitute(after digest: UInt64) throws -> RunRequest? {
-        guard let session, let other = try repetition?.substitute(for: session, endingWith: digest)
+    func fallbackRequest(afterDigest digest: UInt64) throws -> RunRequest? {
+        guard let session,
+            let other = try repetition?.fallbackSession(for: session, replayDigest: digest)
         else { return nil }
         var request = self
         request.session = other
-        request.scenario = try other.replayed()
+        request.scenario = try other.replayScenario()
         return request
     }
 
@@ -83,7 +86,7 @@ struct RunRequest {
         }
         let changed = ["rate", "gossip-mode"].filter { usual.text(of: $0) != scenario.text(of: $0) }
         guard !changed.isEmpty else { return nil }
-        let list = changed.map { "--\($0) \(scenario.text(of: $0))".unbroken }
+        let list = changed.map { "--\($0) \(scenario.text(of: $0))".nonBreaking }
         return Fact(
             "defaults",
             "--do begins with those of the dashboard, \(list.joined(separator: " and ")); for "
@@ -93,21 +96,21 @@ struct RunRequest {
     // MARK: Commands
 
     /// The shell command that repeats the run.
-    var command: String {
+    var repeatCommand: String {
         storedArguments.map { (["gossip-lab", "run"] + $0).shellCommand } ?? command(for: scenario)
     }
 
     /// Returns the shell command for a `variant` of the run, with further `options`.
-    func command(for variant: Scenario, beside options: [String] = []) -> String {
-        variant.command(beside: options, preset: preset, challenge: challenge)
+    func command(for variant: Scenario, extraOptions options: [String] = []) -> String {
+        variant.command(extraOptions: options, preset: preset, challenge: challenge)
     }
 
     /// Returns the shell command that explains `value`; nil if only `run` can repeat the session.
     func command(explaining value: ValueID) -> String? {
         guard let stored = storedArguments else {
-            return scenario.command("explain", beside: ["\(value)"], preset: preset)
+            return scenario.command("explain", extraOptions: ["\(value)"], preset: preset)
         }
-        guard (try? session?.scripted()) != nil else { return nil }
+        guard (try? session?.scriptedScenario()) != nil else { return nil }
         return (["gossip-lab", "explain", "\(value)"] + stored).shellCommand
     }
 

@@ -24,7 +24,7 @@ struct RunResults {
 
         (report, groups) = experiment.runByGroups(while: isWanted)
         if scenario.detectsFailures, !report.isInterrupted {
-            let detection = Experiment(scenario.forDetection(endsEarly: report.isPartial))
+            let detection = Experiment(scenario.forFailureDetection(endsEarly: report.isPartial))
             membership = detection.runFailureDetector { progress in
                 line.update { "failure detection: \(progress.text)" }
             }
@@ -33,11 +33,12 @@ struct RunResults {
 
     /// Adds details by running `scenario`, which must be that of the report, again.
     mutating func addDetails(
-        of scenario: Scenario, groups hasGroups: Bool, membership hasMembership: Bool
+        of scenario: Scenario, includesGroups hasGroups: Bool,
+        includesMembership hasMembership: Bool
     ) {
         if hasGroups { groups = Experiment(scenario).runByGroups().groups }
         if hasMembership {
-            membership = Experiment(scenario.forDetection(endsEarly: report.isPartial))
+            membership = Experiment(scenario.forFailureDetection(endsEarly: report.isPartial))
                 .runFailureDetector()
         }
     }
@@ -54,7 +55,7 @@ struct RunResults {
 extension Scenario {
     /// Returns the scenario in which to follow failure detection. That takes as long as it needs,
     /// unless the script has ended the run early.
-    func forDetection(endsEarly: Bool) -> Scenario {
+    func forFailureDetection(endsEarly: Bool) -> Scenario {
         var scenario = self
         if !endsEarly { scenario.script?.end = nil }
         return scenario

@@ -5,7 +5,7 @@ import Text
 /// The main figures of a series, under the labels that a single run has.
 extension SeriesReport {
     /// The means over the runs. If each run has one value, its times are quantiles over the runs.
-    var figures: [Fact] {
+    var statisticsFacts: [Fact] {
         guard scenario.hasClients else { return [] }
         let costs = [
             scenario.endsAtConvergence ? nil : mean(.messagesPerOperation).map { "\($0) msgs/op" },
@@ -43,14 +43,14 @@ extension SeriesReport {
     // MARK: Means
 
     private func mean(_ metric: Metric) -> String? {
-        outcomes.mean(of: metric).mean.map(metric.cell)
+        outcomes.mean(of: metric).mean.map(metric.tableCellText)
     }
 
     /// Returns the end of a line with means, which counts the runs that have `metric`.
     private func meansRemark(on metric: Metric) -> String {
         let count = outcomes.mean(of: metric).count
         let isOneOfMany = count == 1 && outcomes.count > 1
-        return isOneOfMany ? " " + "(in 1 run)".unbroken : Fact.meanRemark(runCount: count)
+        return isOneOfMany ? " " + "(in 1 run)".nonBreaking : Fact.meanRemark(runCount: count)
     }
 
     /// Returns the mean of each quantile that the runs have taken over their values.
@@ -75,7 +75,7 @@ extension SeriesReport {
     private var factsOnOneValue: [Fact] {
         // A run that does not converge has no rounds.
         let rounds = hasRounds ? outcomes.map { Metric.rounds.value(in: $0) ?? .infinity } : []
-        let runs = outcomes.count.grouped("run")
+        let runs = outcomes.count.groupedWithNoun("run")
         var facts = Self.facts(
             "propagation", [(values(of: .timeToAllNodes(1)), "ms"), (rounds, "rounds")])
         facts.append(Fact("", "until all nodes have the value: quantiles over \(runs)"))

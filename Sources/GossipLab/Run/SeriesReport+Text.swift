@@ -33,18 +33,20 @@ extension SeriesReport {
         let results = outcomes.isEmpty ? [] : challenges.map { Fact($0.result(of: evidence)) }
         let runs = ["--runs", "\(requestedCount)"]
         let cautions = Fact.cautionLines(on: [(scenario, outcomes)]) {
-            request.command(for: $0, beside: runs)
+            request.command(for: $0, extraOptions: runs)
         }
-        let test = Fact(completing: challenge?.result(of: evidence), of: scenario, preset: preset)
+        let test = Fact(
+            testCommandCompleting: challenge?.result(of: evidence), of: scenario, preset: preset)
 
         let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
         let parts: [[String]] = [
             lines(verdict + results), cautions,
             Fact(forcedHealingIn: outcomes)?.lines() ?? [],
             commandsForFailure(of: request).map(\.line), test.map { [$0.line] } ?? [],
-            membership.map { $0.lines + [""] } ?? [], lines(figures), [""], tableLines, [""],
+            membership.map { $0.lines + [""] } ?? [], lines(statisticsFacts), [""], tableLines,
+            [""],
             lines(details(of: request)),
-            [Fact("repeat", request.command(for: scenario, beside: runs)).line],
+            [Fact("repeat", request.command(for: scenario, extraOptions: runs)).line],
         ]
         return parts.joined().joined(separator: "\n")
     }
@@ -84,17 +86,17 @@ extension SeriesReport {
         let values = values(of: metric)
         if case let count = values.count(where: \.isInfinite), count > 0 {
             let cells = [metric.infinityText, "-", "-"]
-            return Self.row(metric.shortHeading, cells) + "  in \(count.grouped("run"))"
+            return Self.row(metric.shortHeading, cells) + "  in \(count.groupedWithNoun("run"))"
         }
 
         let estimate = MeanEstimate(of: values)
         let isOfSome = !values.isEmpty && values.count < outcomes.count
-        let remark = isOfSome ? "  of \(values.count.grouped("run"))" : ""
+        let remark = isOfSome ? "  of \(values.count.groupedWithNoun("run"))" : ""
         guard metric.unit == .real else {
             return Self.row(metric.shortHeading, estimate, times: metric.displayFactor) + remark
         }
         let numbers = [estimate.mean, estimate.interval?.lowerBound, estimate.interval?.upperBound]
-        return Self.row(metric.name, numbers.map { $0.map(metric.cell) ?? "-" }) + remark
+        return Self.row(metric.name, numbers.map { $0.map(metric.tableCellText) ?? "-" }) + remark
     }
 
     private func details(of request: RunRequest) -> [Fact] {
@@ -160,11 +162,13 @@ extension SeriesReport {
     var json: JSONValue {
         var metrics = Metric.basicColumns + [.reachedShare] + (hasRounds ? [.rounds] : [])
         if outcomes.mean(of: .down).mean ?? 0 > 0 { metrics.append(.down) }
-        let means = (metrics + Metric.deliveryColumns).map { ($0.key, outcomes.mean(of: $0).json) }
+        let means = (metrics + Metric.deliveryColumns).map {
+            ($0.exportKey, outcomes.mean(of: $0).json)
+        }
         let own = outcomes.protocolMetrics.filter { $0.unit == .real }.map {
             ($0.name, outcomes.mean(of: $0).json)
         }
-        let coverage = coverageMetrics.map { ($0.key, coverageJSON(of: $0)) }
+        let coverage = coverageMetrics.map { ($0.exportKey, coverageJSON(of: $0)) }
         let earlySeeds = outcomes.filter(\.endsEarly).map { JSONValue($0.seed) }
         let endsEarly = !earlySeeds.isEmpty
         let results: JSONObject = [
@@ -176,8 +180,8 @@ extension SeriesReport {
             "invalid-seeds": .array(invalidSeeds.map { JSONValue($0) }),
             "valid?": (isPartial || endsEarly) && isValid ? "unknown" : .bool(isValid),
         ]
-        return .report(by: Origin.current.members, results, isPartial: isPartial)
-            .with("ended-early-seeds", endsEarly ? .array(earlySeeds) : .none)
+        return .report(by: Provenance.current.jsonMembers, results, isPartial: isPartial)
+            .appendingMember("ended-early-seeds", endsEarly ? .array(earlySeeds) : .none)
     }
 
     /// Returns the mean of `metric`, which is null if it is "never" in any run.
@@ -185,7 +189,7 @@ extension SeriesReport {
         let values = values(of: metric)
         let neverCount = values.count(where: \.isInfinite)
         let estimate = neverCount > 0 ? MeanEstimate(of: []) : MeanEstimate(of: values)
-        return estimate.json.with("never-count", JSONValue(neverCount))
+        return estimate.json.appendingMember("never-count", JSONValue(neverCount))
     }
 }
 

@@ -42,7 +42,7 @@ struct ShrinkCommand: ParsableCommand {
         if let word = log, !LineFile.exists(at: word) || BareWord.isProtocolFile(word), word != "-",
             let option = BareWord.option(for: word)
         {
-            try options.add(option, word)
+            try options.addBareWord(option, word)
             log = nil
         }
         guard log != nil || !options.given.isEmpty else {
@@ -91,12 +91,12 @@ struct ShrinkCommand: ParsableCommand {
 
     /// Returns a shrinker for the run logged at `path`.
     private func shrinking(_ path: String, _ line: ProgressLine) throws -> TestShrinker {
-        guard LineFile.exists(at: RunStore.log(in: path)) else {
+        guard LineFile.exists(at: RunStore.logPath(in: path)) else {
             throw InputFailure(
                 "there is no run in '\(path)': give the folder of one that failed, such as "
                     + "store/latest.")
         }
-        var lines = try NumberedLines(path: RunStore.log(in: path))
+        var lines = try NumberedLines(path: RunStore.logPath(in: path))
         guard let first = try lines.next() else {
             throw TestShrinker.cutOffLog(in: path, isEmpty: true)
         }

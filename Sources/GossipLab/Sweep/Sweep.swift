@@ -28,7 +28,7 @@ struct Sweep {
     var isComplete: Bool { completedCount == runs.count }
 
     /// The indices of the runs that are not complete.
-    var missing: [Int] { runs.indices.filter { outcomes[$0] == nil } }
+    var missingRunIndices: [Int] { runs.indices.filter { outcomes[$0] == nil } }
 
     /// Executes the missing runs, or stops early when `shouldContinue`, which is called as by
     /// `RunPool`, returns false.
@@ -39,7 +39,7 @@ struct Sweep {
         while shouldContinue: @escaping @Sendable (_ progress: () -> RunPool.Progress) -> Bool,
         keep: @escaping @Sendable (Int, RunPool.Results) throws -> Void
     ) throws {
-        let missing = missing
+        let missing = missingRunIndices
         let made = Mutex<[RunOutcome]>([])
         defer {
             newOutcomes = made.withLock(\.self)
@@ -56,7 +56,7 @@ struct Sweep {
 
     /// Adds the `quantities` to those outcomes of a complete sweep that were stored without them.
     /// Returns false if `isWanted` has.
-    mutating func measure(while isWanted: @Sendable () -> Bool) -> Bool {
+    mutating func measureQuantities(while isWanted: @Sendable () -> Bool) -> Bool {
         let known = outcomes.compactMap(\.self)
         guard let all = known.adding(quantities, of: runs, while: isWanted) else { return false }
         outcomes = all

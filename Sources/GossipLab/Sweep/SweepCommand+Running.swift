@@ -27,23 +27,23 @@ extension SweepCommand {
     }
 
     /// Lists or executes the runs of `plan` that are not stored yet, and reports on all runs.
-    func sweep(_ plan: SweepPlan) throws {
-        if let svg { try SweepReport.checkChart(at: svg) }
-        let comparison = try Comparison(parsing: axes.text)
+    func runSweep(_ plan: SweepPlan) throws {
+        if let svg { try SweepReport.checkChartIsWritable(at: svg) }
+        let comparison = try SweepCriteria(parsing: axes.criteriaText)
         var work = try SweepWork(self, plan: plan)
-        work.sweep.quantities = comparison.operands
+        work.sweep.quantities = comparison.requiredQuantities
         work.sweep.workerCount = workerCount
-        work.announce()
-        if !printsSummary, work.plan.models.isEmpty {
-            LegacyNotice(on: plan.combinations).announce()
+        work.printWarnings()
+        if !printsSummary, work.plan.legacyModels.isEmpty {
+            LegacyNotice(on: plan.combinations).printWarnings()
         }
-        if plan.given.contains("topology") {
-            Scenario.announceUnusedTopology(in: plan.combinations)
+        if plan.givenSettings.contains("topology") {
+            Scenario.warnAboutUnusedTopology(in: plan.combinations)
         }
         if listJobs { return try work.listJobs() }
 
         let countBefore = work.sweep.completedCount
-        SweepNames.namePrintedLines(of: plan.combinations)
+        CombinationNames.labelProtocolOutput(of: plan.combinations)
         do {
             try makeRuns(of: &work)
         } catch let failure as SystemFailure {
@@ -51,7 +51,7 @@ extension SweepCommand {
                 "'--output \(output ?? "")' cannot be written: \(failure). "
                     + advice(for: failure, after: work))
         }
-        Scenario.announceUnusedCommands(in: work.sweep.newOutcomes)
+        Scenario.warnAboutUnusedCommands(in: work.sweep.newOutcomes)
 
         if work.sweep.isComplete { try measureQuantities(in: &work.sweep) }
         try report(on: work, by: comparison, countBefore: countBefore)
@@ -60,12 +60,12 @@ extension SweepCommand {
 
     private func makeRuns(of work: inout SweepWork) throws {
         let file = work.file
-        let job = work.job
+        let job = work.jobForRun
         let isCSV = file.map { $0.format == .csv } ?? (printsRuns && format == .csv)
         let table = isCSV ? work.table : nil
         let write = { @Sendable (line: String) throws in
             if let file { return try file.append(line) }
-            try isCSV ? StandardOutput.writeData(line) : StandardOutput.writeJSON(line)
+            try isCSV ? StandardOutput.writeRawLine(line) : StandardOutput.writeJSON(line)
         }
         if let table { try write(table.header) }
 
@@ -75,7 +75,7 @@ extension SweepCommand {
         let line = ProgressLine(isVisible: !(printsRuns && StandardOutput.isTerminal))
         defer { line.clear() }
         try work.sweep.runMissing { progress in
-            line.update { progress().text(count: count, countBefore: countBefore) }
+            line.update { progress().text(totalCount: count, storedCount: countBefore) }
                 && file?.isUntouched != false
         } keep: { index, results in
             guard keepsRuns else { return }
@@ -93,7 +93,7 @@ extension SweepCommand {
         guard shard == nil else { return }
         let line = ProgressLine()
         defer { line.clear() }
-        guard sweep.measure(while: { line.update { "measuring the metrics" } }) else {
+        guard sweep.measureQuantities(while: { line.update { "measuring the metrics" } }) else {
             StandardError.writeLine("gossip-lab: ended before the metrics were measured")
             throw ExitCode.interrupted
         }
@@ -102,13 +102,13 @@ extension SweepCommand {
         where metric.unit == .real && !known.contains(metric) {
             StandardError.writeLine(
                 "gossip-lab: no run ends with '\(metric.name)'"
-                    + metric.name.suggestion(among: known.map(\.name)))
+                    + metric.name.didYouMeanSuffix(among: known.map(\.name)))
         }
     }
 
     private func advice(for failure: SystemFailure, after work: SweepWork) -> String {
         let isContinued = work.file?.format == .ndjson
-        if failure.isInterference {
+        if failure.isExternalChange {
             return isContinued
                 ? "Restore it if you can, and repeat the command, which runs whatever is missing."
                 : "Delete what is left of it, and repeat the command."
@@ -120,7 +120,7 @@ extension SweepCommand {
     }
 
     /// Prints the summary or the table, and draws the chart.
-    private func report(on work: SweepWork, by comparison: Comparison, countBefore: Int) throws {
+    private func report(on work: SweepWork, by comparison: SweepCriteria, countBefore: Int) throws {
         let sweep = work.sweep
         if printsSummary || (svg != nil && sweep.isComplete) {
             var report = sweep.report.choosingAxes(x: comparison.xAxis, y: comparison.yAxis)
@@ -128,7 +128,7 @@ extension SweepCommand {
             report.chosenPresets = work.plan.presets
             if printsSummary, sweep.completedCount > 0 {
                 try StandardOutput.writeLine(
-                    report.text(columns: SweepReport.columns, goals: comparison.goals))
+                    report.text(columns: SweepReport.outputColumnCount, goals: comparison.goals))
             }
             if let svg, sweep.isComplete { try report.drawChart(at: svg) }
         }
@@ -137,7 +137,7 @@ extension SweepCommand {
         let notes = notes(on: sweep, countBefore: countBefore)
         guard format == .csv else { return try notes.forEach(StandardOutput.writeLine) }
         try work.printTable()
-        if !sweep.isComplete { Scenario.announce(notes) }
+        if !sweep.isComplete { Scenario.printWarnings(notes) }
     }
 
     /// Returns the lines that say which runs there are.
@@ -146,7 +146,7 @@ extension SweepCommand {
         let completedCount = sweep.completedCount
         var notes: [String] = []
         if let shard, let output, completedCount == count {
-            notes.append("shard \(shard) is complete, with \(count.of("run")) in \(output)")
+            notes.append("shard \(shard) is complete, with \(count.withNoun("run")) in \(output)")
         }
         if countBefore > 0 {
             let place = skip.isEmpty ? output : nil

@@ -123,8 +123,8 @@ struct SweepCommand: ParsableCommand {
 
     func run() throws {
         guard let plan else { throw ExitCode.internalError }
-        Scenario.announce(plan.warnings)
-        try sweep(plan)
+        Scenario.printWarnings(plan.warnings)
+        try runSweep(plan)
     }
 }
 

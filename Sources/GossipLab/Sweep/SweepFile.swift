@@ -40,7 +40,7 @@ final class SweepFile: Sendable {
     /// the models of that version.
     let plan: SweepPlan
     /// The runs that were in the file when it was opened, by their indices in the plan.
-    let runs: [Int: StoredRun]
+    let storedRuns: [Int: StoredRun]
     /// The notice on the lines that are not runs; nil if there are none.
     let notice: String?
 
@@ -60,23 +60,23 @@ final class SweepFile: Sendable {
             switch format {
             case .ndjson:
                 let found = try Self.runs(of: &plan, in: &lines)
-                runs = found.runs
-                notice = found.skipped.first.map {
+                storedRuns = found.runs
+                notice = found.skipped.firstInvalidLine.map {
                     SkippedLines.notice(count: found.skipped.count, first: $0, in: path)
                 }
                 // A sweep that was killed may have written only the start of its next line. That
                 // run is made again.
-                if use == .appending, let line = found.skipped.unfinished {
+                if use == .appending, let line = found.skipped.unfinishedLastLine {
                     try lines.remove(unfinished: line)
                 }
             case .csv:
                 // An existing table is not replaced, because the user may have edited it.
-                guard try lines.next() == nil, lines.number == 0 else {
+                guard try lines.next() == nil, lines.lineNumber == 0 else {
                     throw InputFailure(
                         "'--output \(path)' exists, and a sweep only continues .ndjson files: "
                             + "delete it, or name another file.")
                 }
-                runs = [:]
+                storedRuns = [:]
                 notice = nil
             }
             self.plan = plan
@@ -94,14 +94,15 @@ final class SweepFile: Sendable {
         var combinations = plan.combinationIndices
         let seeds = Dictionary(uniqueKeysWithValues: zip(plan.seeds, 0...))
         var found: [Int: StoredRun] = [:]
-        var foreignOrigin: (origin: Origin, line: Int)?
+        var foreignOrigin: (origin: Provenance, line: Int)?
         let skipped = try lines.readRuns(
             with: ScenarioReader(knowing: plan.combinations)
         ) { run, number throws(InvalidLine.Flaw) in
             let stored = run.scenario.seeded(plan.seeds[0]).asStored
             let release = run.origin.release
             // The runs so far must also belong to the earlier plan.
-            if combinations[stored] == nil, let older = plan.continuing(stored, of: release),
+            if combinations[stored] == nil,
+                let older = plan.withLegacyModelsOfRun(stored, writtenBy: release),
                 case let kept = plan.renumbering(found, for: older), kept.count == found.count
             {
                 plan = older
@@ -110,10 +111,10 @@ final class SweepFile: Sendable {
             }
             var combination = combinations[stored]
             if combination == nil {
-                let planned = plan.models.counterpart(of: stored, by: release)
+                let planned = plan.legacyModels.counterpart(of: stored, by: release)
                 combination = combinations[planned.scenario]
-                plan.hasEarlierForms = true
-                if planned.isDifferent { plan.deviatingVersion = run.origin.version }
+                plan.hasRunsInLegacyForm = true
+                if planned.isDifferent { plan.versionWithoutLegacyModels = run.origin.version }
             }
 
             guard let seed = seeds[run.scenario.seed], let combination
@@ -125,10 +126,11 @@ final class SweepFile: Sendable {
                 foreignOrigin = foreignOrigin ?? (run.origin, number)
             }
         }
-        if found.isEmpty, let first = skipped.first { throw first }
+        if found.isEmpty, let first = skipped.firstInvalidLine { throw first }
         // With nothing to add, the engine does not matter.
         if let foreignOrigin, found.count < plan.runCount {
-            throw InvalidLine(number: foreignOrigin.line, flaw: .otherEngine(foreignOrigin.origin))
+            throw InvalidLine(
+                lineNumber: foreignOrigin.line, flaw: .otherEngine(foreignOrigin.origin))
         }
         return (found, skipped)
     }
@@ -194,8 +196,8 @@ extension SweepPlan {
     /// Returns the first option of `scenario` with a value that no run of the plan has, such as
     /// `--topology ring`; nil if only the combination is unknown.
     fileprivate func unknownOption(of scenario: Scenario) -> String? {
-        let known = combinations.map { $0.options.map(\.value) }
-        for (index, option) in scenario.options.enumerated() {
+        let known = combinations.map { $0.settingValues.map(\.value) }
+        for (index, option) in scenario.settingValues.enumerated() {
             let isKnown =
                 option.name == "seed"
                 ? seeds.contains(scenario.seed)

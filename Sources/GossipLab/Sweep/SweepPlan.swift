@@ -18,13 +18,13 @@ struct SweepPlan {
     /// The seeds that every combination is run with.
     let seeds: [UInt64]
     /// The earlier models with which the sweep's file was begun; empty for a new sweep.
-    let models: [LegacyModel]
+    let legacyModels: [LegacyModel]
     /// The version that has continued the file without those models; nil if none has.
-    var deviatingVersion: String?
+    var versionWithoutLegacyModels: String?
     /// True if the file has runs in a form that only stands for one of the `combinations`.
-    var hasEarlierForms = false
+    var hasRunsInLegacyForm = false
     /// The settings among all the choices.
-    let given: GivenSettings
+    let givenSettings: GivenSettings
     private let arguments: [String]
     private let seedCount: Int?
     /// The text of `--do`; nil if there is none.
@@ -42,7 +42,10 @@ struct SweepPlan {
     /// `seedCount` is the number of consecutive seeds, starting with the scenario's own; nil means
     /// 10, or `fewSeedCount`. It must be nil if `--seed` is a list. Throws a `ValidationError`
     /// about the first mistake.
-    init(arguments: [String], seedCount: Int?, commands: String? = nil, models: [LegacyModel] = [])
+    init(
+        arguments: [String], seedCount: Int?, commands: String? = nil,
+        legacyModels models: [LegacyModel] = []
+    )
         throws
     {
         var axes = try SweepAxis.axes(of: arguments)
@@ -50,7 +53,7 @@ struct SweepPlan {
         axes.removeAll { $0.option == "--seed" }
         var seeds = try Self.seeds(from: seedAxis, count: seedCount)
         // The product of long lists may not fit into an integer.
-        let runCount = axes.reduce(Double(seeds.count)) { $0 * Double($1.choices.count) }
+        let runCount = axes.reduce(Double(seeds.count)) { $0 * Double($1.argumentsPerValue.count) }
         guard runCount <= Double(SweepOutline.maxRunCount) else {
             throw ValidationError(
                 "these are \(Int(min(runCount, 1e15))) runs, and a sweep has at most "
@@ -59,12 +62,15 @@ struct SweepPlan {
         // Each value is parsed once: that is slow, and there are many more combinations than
         // values.
         let settings = try axes.map { axis in
-            try axis.choices.map { try ScenarioOptions.parse(reading: $0, isTyped: true).given }
+            try axis.argumentsPerValue.map {
+                try ScenarioOptions.parse(reading: $0, isTyped: true).given
+            }
         }
         let firstSeed = seeds[0]
         // Under an earlier model, choices that differ today may give the same run.
         let resolved = try Self.combinations(of: axes, settings, mayRepeat: !models.isEmpty) {
-            try $0.firstRun(seed: firstSeed, doing: commands, models: models, skipsInactive: $1)
+            try $0.firstRun(
+                seed: firstSeed, commandText: commands, models: models, skipsInactive: $1)
         }
         let scenarios = resolved.map(\.scenario)
         combinations = scenarios
@@ -73,13 +79,13 @@ struct SweepPlan {
             challenges[scenario.seeded(0)] = choices.challenge
         }
 
-        given = settings.joined().reduce(GivenSettings()) { $0.adding($1) }
-        self.models = models
+        givenSettings = settings.joined().reduce(GivenSettings()) { $0.adding($1) }
+        self.legacyModels = models
         self.commands = commands
         warnings =
-            (commands == nil ? given.ineffectiveOptions(in: scenarios) : [])
-            + settings.flatMap { $0.firstAmbiguities(in: scenarios) }
-        if seedCount == nil, seedAxis?.choices.count ?? 0 <= 1,
+            (commands == nil ? givenSettings.ineffectiveOptionWarnings(in: scenarios) : [])
+            + settings.flatMap { $0.firstAmbiguityWarnings(in: scenarios) }
+        if seedCount == nil, seedAxis?.argumentsPerValue.count ?? 0 <= 1,
             combinations.contains(where: {
                 $0.workload.valueInterval != nil && $0.nodeCount >= 1_000
             })
@@ -91,23 +97,24 @@ struct SweepPlan {
 
     /// Returns the plan with the earlier models that the `stored` run of `release` has; nil if the
     /// arguments allow none that makes a difference.
-    func continuing(_ stored: Scenario, of release: ReleaseNumber) -> SweepPlan? {
+    func withLegacyModelsOfRun(_ stored: Scenario, writtenBy release: ReleaseNumber) -> SweepPlan? {
         var plan = self
         for model in LegacyModel.candidates(for: stored, of: release, among: combinations) {
             plan = plan.adding(model) ?? plan
         }
-        return plan.models == models ? nil : plan
+        return plan.legacyModels == legacyModels ? nil : plan
     }
 
     /// Returns the plan with the earlier models under which `collection` has runs of this very
     /// sweep, such as the shards of an earlier release; otherwise the plan itself.
-    func continuing(sweepIn collection: RunCollection) -> SweepPlan {
+    func withLegacyModels(ofSweepIn collection: RunCollection) -> SweepPlan {
         let ids = collection.namedSweeps.map(\.outline.id)
         guard !ids.isEmpty, !ids.contains(SweepOutline.id(of: combinations)) else { return self }
 
         for sweep in collection.namedSweeps {
-            guard let index = sweep.combinations.min(),
-                let older = continuing(collection.combinations[index], of: .current),
+            guard let index = sweep.combinationIndices.min(),
+                let older = withLegacyModelsOfRun(
+                    collection.combinations[index], writtenBy: .current),
                 SweepOutline.id(of: older.combinations) == sweep.outline.id
             else { continue }
             return older
@@ -118,12 +125,15 @@ struct SweepPlan {
     /// Returns the plan with one more model; nil if the arguments rule that out, or if it makes no
     /// difference.
     private func adding(_ model: LegacyModel) -> SweepPlan? {
-        guard !models.contains(model), !model.isOverruled(by: given) else { return nil }
+        guard !legacyModels.contains(model), !model.isOverruled(by: givenSettings) else {
+            return nil
+        }
         var older = try? SweepPlan(
-            arguments: arguments, seedCount: seedCount, commands: commands, models: models + [model]
+            arguments: arguments, seedCount: seedCount, commands: commands,
+            legacyModels: legacyModels + [model]
         )
-        older?.deviatingVersion = deviatingVersion
-        older?.hasEarlierForms = hasEarlierForms
+        older?.versionWithoutLegacyModels = versionWithoutLegacyModels
+        older?.hasRunsInLegacyForm = hasRunsInLegacyForm
         return older?.combinations == combinations ? nil : older
     }
 
@@ -140,30 +150,31 @@ struct SweepPlan {
 
     /// Returns the indices of the runs of `shard`, ascending; all if it is nil.
     func indices(in shard: Shard?) -> [Int] {
-        shard?.indices(of: combinations, seedCount: seeds.count) ?? Array(0..<runCount)
+        shard?.runIndices(of: combinations, seedCount: seeds.count) ?? Array(0..<runCount)
     }
 
     /// Returns the function that gives the job of the run at an index.
-    func jobs(comparing comparison: ComparisonText, in shard: Shard?) -> @Sendable (Int) -> SweepJob
+    func jobFactory(comparing comparison: SweepCriteriaText, in shard: Shard?)
+        -> @Sendable (Int) -> SweepJob
     {
         let options = [("--runs", seedCount.map(String.init)), ("--do", commands)]
         let outline = SweepOutline(
             id: SweepOutline.id(of: combinations),
             // A report cannot tell which runs such a file lacks.
-            combinationCount: hasEarlierForms ? 0 : combinations.count, seeds: RangeList(seeds),
+            combinationCount: hasRunsInLegacyForm ? 0 : combinations.count, seeds: RangeList(seeds),
             arguments: arguments.withInlineInputs(of: combinations)
                 + options.flatMap { name, value in value.map { [name, $0] } ?? [] },
-            comparison: comparison)
+            criteria: comparison)
         return { index in
             let combination = self[index].seeded(0)
             return SweepJob(
-                outline: outline, number: index + 1, preset: presets[combination],
+                outline: outline, runNumber: index + 1, preset: presets[combination],
                 challenge: challenges[combination], shard: shard)
         }
     }
 
     private static func seeds(from axis: SweepAxis?, count: Int?) throws -> [UInt64] {
-        let seeds = try (axis?.choices ?? []).map { choice in
+        let seeds = try (axis?.argumentsPerValue ?? []).map { choice in
             try ScenarioOptions.parse(reading: choice).scenario().seed
         }
         if seeds.count > 1 {
@@ -177,7 +188,7 @@ struct SweepPlan {
             }
             return seeds
         }
-        return try (seeds.first ?? Scenario().seed).seeds(count ?? 10)
+        return try (seeds.first ?? Scenario().seed).consecutiveSeeds(count ?? 10)
     }
 
     /// Returns the scenario of each combination, with its settings. `resolve` makes a scenario of
@@ -186,7 +197,7 @@ struct SweepPlan {
         of axes: [SweepAxis], _ settings: [[GivenSettings]], mayRepeat: Bool,
         resolve: (GivenSettings, _ skipsInactive: Bool) throws -> Scenario
     ) throws -> [(scenario: Scenario, given: GivenSettings)] {
-        let indices = axes.map { Array($0.choices.indices) }.combinations()
+        let indices = axes.map { Array($0.argumentsPerValue.indices) }.cartesianProduct()
         var found: [Scenario: (indices: [Int], isReduced: Bool)] = [:]
         var refusal: (any Error)?
         let combinations = try indices.compactMap { indices -> (Scenario, GivenSettings)? in
@@ -201,7 +212,7 @@ struct SweepPlan {
                 // Leave out options without an effect in this combination; they may matter in other
                 // combinations.
                 guard let reduced = try? resolve(choices, true) else {
-                    throw axes.allSatisfy { $0.choices.count == 1 }
+                    throw axes.allSatisfy { $0.argumentsPerValue.count == 1 }
                         ? error
                         : ValidationError("\(error)\nThis is about '\(words(axes, indices))'.")
                 }
@@ -225,6 +236,6 @@ struct SweepPlan {
 
     /// Returns the arguments of a combination. `indices` has the index of its choice on each axis.
     private static func words(_ axes: [SweepAxis], _ indices: [Int]) -> String {
-        zip(axes, indices).flatMap { $0.choices[$1] }.joined(separator: " ")
+        zip(axes, indices).flatMap { $0.argumentsPerValue[$1] }.joined(separator: " ")
     }
 }

@@ -10,9 +10,9 @@ struct SweepWork {
     let file: SweepFile?
     var sweep: Sweep
     /// Returns the job of the run with an index in `sweep`.
-    let job: @Sendable (Int) -> SweepJob
+    let jobForRun: @Sendable (Int) -> SweepJob
     /// `origins[i]` is the program that has made, or will make, run i of `sweep`.
-    private let origins: [Origin]
+    private let origins: [Provenance]
     /// True if `report` will give the answer, and some runs were stored with other goals or axes.
     private let hasOtherGoals: Bool
     /// The file that has given the plan its models; nil if those of `--skip` have.
@@ -29,18 +29,18 @@ struct SweepWork {
         let output = path.map(FileIdentity.init(path:))
         let others = try RunCollection(
             reading: command.skip.filter { FileIdentity(path: $0) != output })
-        let begun = plan.continuing(sweepIn: others)
+        let begun = plan.withLegacyModels(ofSweepIn: others)
         let file = try path.map { try SweepFile(path: $0, plan: begun, for: use) }
         let plan = file?.plan ?? begun
-        pathWithModels = begun.models.isEmpty ? path : nil
+        pathWithModels = begun.legacyModels.isEmpty ? path : nil
 
         let indices = plan.indices(in: command.shard)
         let runs = indices.map { plan[$0] }
-        let jobs = plan.jobs(comparing: command.axes.text, in: command.shard)
+        let jobs = plan.jobFactory(comparing: command.axes.criteriaText, in: command.shard)
         let named = others.combinations(namedBy: jobs(0).outline)
         let stored = zip(indices, runs).map { index, run -> StoredRun? in
-            if let own = file?.runs[index] { return own }
-            guard !others.keys.isEmpty, let other = others[run.asStored],
+            if let own = file?.storedRuns[index] { return own }
+            guard !others.runKeys.isEmpty, let other = others[run.asStored],
                 other.origin.engine.hasSameEvents(as: .current)
             else { return nil }
             // A report needs one line of this sweep to know that a combination belongs to it. So if
@@ -52,40 +52,40 @@ struct SweepWork {
         sweep = Sweep(runs: runs) { stored[$0]?.outcome }
         origins = stored.map { $0?.origin ?? .current }
         let isPart = command.shard != nil || command.listJobs
-        let comparisons = stored.lazy.compactMap(\.self).map { $0.comparison ?? ComparisonText() }
-        hasOtherGoals = isPart && comparisons.contains { $0 != command.axes.text }
-        job = { jobs(indices[$0]) }
+        let comparisons = stored.lazy.compactMap(\.self).map { $0.criteria ?? SweepCriteriaText() }
+        hasOtherGoals = isPart && comparisons.contains { $0 != command.axes.criteriaText }
+        jobForRun = { jobs(indices[$0]) }
         self.plan = plan
         self.file = file
     }
 
     /// Prints the warnings about the files, and about the missing runs.
-    func announce() {
-        Scenario.announce([file?.notice, remarkOnModels].compactMap(\.self))
-        if !sweep.missing.isEmpty, let correction {
-            Scenario.announce(["\(correction) in the new runs"])
+    func printWarnings() {
+        Scenario.printWarnings([file?.notice, remarkOnModels].compactMap(\.self))
+        if !sweep.missingRunIndices.isEmpty, let correction {
+            Scenario.printWarnings(["\(correction) in the new runs"])
         }
         if hasOtherGoals {
-            Scenario.announce([
+            Scenario.printWarnings([
                 "the stored runs keep their own goals and axes: give yours to 'gossip-lab report'"
             ])
         }
-        Scenario.announceCost(of: sweep.missing.lazy.map { sweep.runs[$0] })
+        Scenario.warnAboutSettingsAndCost(of: sweep.missingRunIndices.lazy.map { sweep.runs[$0] })
     }
 
     /// The notice on a stored run that would be different today; nil if there is none.
     private var correction: String? {
         for (origin, run) in zip(origins, sweep.runs) where origin != .current {
-            if let notice = origin.release.correction(of: PlannedRun(run)) { return notice }
+            if let notice = origin.release.correctionNotice(for: PlannedRun(run)) { return notice }
         }
         return nil
     }
 
     /// A warning if a file makes the sweep continue with earlier models.
     private var remarkOnModels: String? {
-        guard !plan.models.isEmpty else { return nil }
-        let selections = plan.models.map(\.selection).joined(separator: " and ")
-        let mixture = plan.deviatingVersion.map {
+        guard !plan.legacyModels.isEmpty else { return nil }
+        let selections = plan.legacyModels.map(\.optionOrSubject).joined(separator: " and ")
+        let mixture = plan.versionWithoutLegacyModels.map {
             "; its runs from \($0) lack that, and only 'report' keeps them apart"
         }
         let subject = pathWithModels.map { "'\($0)' was" } ?? "the files of '--skip' were"
@@ -96,26 +96,29 @@ struct SweepWork {
 
     /// Prints a shell command for each missing run.
     func listJobs() throws {
-        for index in sweep.missing {
-            let command = sweep.runs[index].command(beside: ["--format", "ndjson"])
-            try StandardOutput.writeData("\(command) --job \(job(index).word.shellWord)")
+        for index in sweep.missingRunIndices {
+            let command = sweep.runs[index].command(extraOptions: ["--format", "ndjson"])
+            try StandardOutput.writeRawLine(
+                "\(command) --job \(jobForRun(index).argument.shellQuoted)")
         }
     }
 
     /// The table for the runs.
     var table: RunTable {
         RunTable(
-            records: plan.combinations.flatMap { $0.protocolFile?.declarations?.recordNames ?? [] },
+            recordedNames: plan.combinations.flatMap {
+                $0.protocolFile?.declarations?.recordNames ?? []
+            },
             quantities: sweep.quantities)
     }
 
     /// Prints the complete runs as CSV.
     func printTable() throws {
         let table = table
-        try StandardOutput.writeData(table.header)
+        try StandardOutput.writeRawLine(table.header)
         for (index, outcome) in sweep.outcomes.enumerated() {
             guard let outcome else { continue }
-            try StandardOutput.writeData(
+            try StandardOutput.writeRawLine(
                 table.row(of: sweep.runs[index], outcome, by: origins[index]))
         }
     }

@@ -12,12 +12,13 @@ extension TestCommand {
     typealias AddedRun = (title: String, outcome: TestPool.Outcome)
 
     /// Returns the result of the whole test that began with `round`, and writes its pending report.
-    func completing(_ round: Round) throws -> Round {
+    func finishMustPassTest(_ round: TestResult) throws -> TestResult {
         var addedRuns: [AddedRun] = []
-        let whole = round.status == 0 ? try addRequiredRuns(to: round, &addedRuns) : round
+        let whole = round.exitStatus == 0 ? try addRequiredRuns(to: round, &addedRuns) : round
         if let report = round.pendingReport {
-            try format.write("", report.with("must-pass", whole.json(addedRuns: addedRuns)))
-            let results = whole.status == 0 ? round.outcomes.compactMap(\.result) : []
+            try format.write(
+                "", report.appendingMember("must-pass", whole.json(addedRuns: addedRuns)))
+            let results = whole.exitStatus == 0 ? round.outcomes.compactMap(\.challengeResult) : []
             for line in try plan.linesOnUntestedPartitions(after: results) {
                 StandardError.writeLine(line)
             }
@@ -26,31 +27,33 @@ extension TestCommand {
     }
 
     /// Returns the result of a valid `round`, after the runs that its challenge still requires.
-    private func addRequiredRuns(to round: Round, _ addedRuns: inout [AddedRun]) throws -> Round {
+    private func addRequiredRuns(to round: TestResult, _ addedRuns: inout [AddedRun]) throws
+        -> TestResult
+    {
         var judged = round
-        if round.gaps == [.faults], let seed = round.outcomes.first?.seed {
+        if round.challengeGaps == [.faults], let seed = round.outcomes.first?.seed {
             var plan = try plan.withoutFaults
             plan.scenario.seed = seed
             judged = try addRun(plan, titled: "no faults", to: &addedRuns) {
-                $0.result?.overallVerdict.text ?? "valid"
+                $0.challengeResult?.overallVerdict.text ?? "valid"
             }
-            if judged.status != 0 { return judged }
+            if judged.exitStatus != 0 { return judged }
         }
 
         if round.outcomes.allSatisfy(\.lacksPartitions) {
             guard let plan = try plan.partitioned else {
                 StandardError.writeLine(
                     "Error: no partition separates nodes: raise '--time-limit'.")
-                return Round(status: Self.unknownStatus)
+                return TestResult(exitStatus: Self.unknownStatus)
             }
             let added = try addRun(plan, titled: "partitions", to: &addedRuns) { _ in
-                judged.gaps.isEmpty ? "passed" : "valid"
+                judged.challengeGaps.isEmpty ? "passed" : "valid"
             }
-            if added.status != 0 { return added }
+            if added.exitStatus != 0 { return added }
         }
 
-        if !judged.gaps.isEmpty {
-            let verdict = ChallengeVerdict.notJudged(judged.gaps).text
+        if !judged.challengeGaps.isEmpty {
+            let verdict = ChallengeVerdict.notJudged(judged.challengeGaps).text
             StandardError.writeLine("'--must-pass' fails, because the challenge was \(verdict).")
         }
         return judged
@@ -61,7 +64,7 @@ extension TestCommand {
     private func addRun(
         _ plan: TestPlan, titled title: String, to addedRuns: inout [AddedRun],
         verdict: (TestPool.Outcome) -> String
-    ) throws -> Round {
+    ) throws -> TestResult {
         let plan = plan.usingDataSubfolder(title.replacing(" ", with: "-"))
         let line = ProgressLine()
         let pool = TestPool(storingIn: store, mustPass: true)
@@ -69,9 +72,11 @@ extension TestCommand {
         let outcomes = pool.run([plan]) { line.update { "the run with \(title)" } }.outcomes
         line.clear()
         guard let outcome = outcomes.compactMap(\.self).first else {
-            if ProgressLine.isInterrupted { return Round(status: ExitCode.interrupted.rawValue) }
+            if ProgressLine.isInterrupted {
+                return TestResult(exitStatus: ExitCode.interrupted.rawValue)
+            }
             StandardError.writeLine("Error: \(pool.obstacle ?? "the run has no verdict").")
-            return Round(status: 255)
+            return TestResult(exitStatus: 255)
         }
 
         let ordinal = addedRuns.isEmpty ? "second" : "third"
@@ -81,30 +86,31 @@ extension TestCommand {
         if format == .text {
             try StandardOutput.writeLine(fact.line)
         } else {
-            StandardError.writeLine("\(fact.line); see \(outcome.path.shellWord)")
+            StandardError.writeLine("\(fact.line); see \(outcome.path.shellQuoted)")
         }
         guard outcome.failure != nil else {
             RunStore.linkAsLatest(latest, in: store)
-            return Round(status: 0, outcomes: [outcome])
+            return TestResult(exitStatus: 0, outcomes: [outcome])
         }
 
         if format == .text, var log = try TestLog.opened(at: outcome.path) {
             try log.read(showing: line)
             line.clear()
-            try StandardOutput.writeLine("\n\(log.record.text(log: outcome.path))")
+            try StandardOutput.writeLine("\n\(log.record.reportText(logPath: outcome.path))")
         }
-        return Round(status: outcome.status, failures: [outcome])
+        return TestResult(exitStatus: outcome.exitStatus, failures: [outcome])
     }
 }
 
-extension TestCommand.Round {
+extension TestCommand.TestResult {
     /// Returns the final verdict under `--must-pass`, with the verdicts on the added runs.
     func json(addedRuns: [TestCommand.AddedRun]) -> JSONValue {
         let runs = addedRuns.map { title, outcome -> JSONValue in
             // A run with partitions need only be valid: no limit is meant for it.
             let isJudged = outcome.faultFamilies.isEmpty
             let alone = Self(
-                status: outcome.status, failures: [outcome], outcomes: isJudged ? [outcome] : [])
+                exitStatus: outcome.exitStatus, failures: [outcome],
+                outcomes: isJudged ? [outcome] : [])
             let identity: [(String, JSONValue)] = [
                 ("name", .string(title)), ("seed", JSONValue(outcome.seed)),
                 ("store", .string(outcome.path)),
@@ -115,17 +121,18 @@ extension TestCommand.Round {
     }
 
     private var verdictMembers: [(String, JSONValue)] {
-        let exitStatus = status == 0 && !gaps.isEmpty ? TestCommand.unknownStatus : status
+        let exitStatus =
+            exitStatus == 0 && !challengeGaps.isEmpty ? TestCommand.unknownStatus : exitStatus
         let verdict: ChallengeVerdict =
             switch exitStatus {
             case 0: .passed
             case 1: .notPassed([])
-            default: .notJudged(gaps)
+            default: .notJudged(challengeGaps)
             }
         let kinds = Set(failures.compactMap(\.reason)).sorted()
         let reasons = kinds.isEmpty ? verdict.reasons : kinds
         return [
-            ("verdict", .string(verdict.word)), ("reasons", .array(reasons.map { .string($0) })),
+            ("verdict", .string(verdict.label)), ("reasons", .array(reasons.map { .string($0) })),
             ("exit-status", JSONValue(Int(exitStatus))),
         ]
     }

@@ -33,13 +33,13 @@ extension TestCommand {
         while true {
             if try build(program.build) {
                 try retry(&minimal, &failures)
-                if minimal == nil && failures.isEmpty { failures = try runRound().failures }
+                if minimal == nil && failures.isEmpty { failures = try runWholeTest().failures }
                 StandardError.writeLine(waiting)
                 minimal = try shrunk(minimal, or: failures.first, until: program) ?? minimal
             } else {
                 StandardError.writeLine(waiting)
             }
-            let name = program.nextChange { !ProgressLine.isInterrupted }
+            let name = program.waitForChange { !ProgressLine.isInterrupted }
             guard let name else { throw ExitCode.interrupted }
             try StandardOutput.writeLine("\n\(name) has changed.")
         }
@@ -71,7 +71,7 @@ extension TestCommand {
                 likeRunIn: path, storingIn: "\(store)/shrink", isLowPriority: true,
                 while: shouldContinue)
             found = try search?.shrink(while: shouldContinue)
-            reason = search?.reasonForNone
+            reason = search?.reasonForNoMinimalRun
         } catch {
             reason = "\(error)"
         }
@@ -103,11 +103,12 @@ extension TestCommand {
         failures = outcomes.filter { $0.failure != nil }
         var lines = facts.map(\.line)
         if let (run, isProof) = again {
-            if isProof || failures.contains(where: { $0.failures.contains(run.failure) }) {
+            if isProof || failures.contains(where: { $0.failures.contains(run.failureKind) }) {
                 minimal = run
-                lines = [Fact("minimal run", "still fails: \(run.failure)").line] + run.conclusion
+                lines =
+                    [Fact("minimal run", "still fails: \(run.failureKind)").line] + run.conclusion
             } else {
-                let text = "inconclusive: \(run.failure), but not in a run of full size"
+                let text = "inconclusive: \(run.failureKind), but not in a run of full size"
                 lines = [Fact("minimal run", text).line, Fact("repeat", run.command).line] + lines
             }
         }

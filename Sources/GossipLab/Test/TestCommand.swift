@@ -92,8 +92,8 @@ struct TestCommand: ParsableCommand {
     }
 
     /// The exit status of a test, and its failed runs.
-    struct Round {
-        let status: Int32
+    struct TestResult {
+        let exitStatus: Int32
         var failures: [TestPool.Outcome] = []
         /// The runs that decide the challenge, apart from an added run with partitions.
         var outcomes: [TestPool.Outcome] = []
@@ -101,8 +101,10 @@ struct TestCommand: ParsableCommand {
         var pendingReport: JSONValue?
 
         /// The reasons why the challenge is not judged, even with a run with partitions.
-        var gaps: [ChallengeVerdict.Gap] {
-            outcomes.map { $0.gaps.filter { $0 != .noPartitions } }.first { !$0.isEmpty } ?? []
+        var challengeGaps: [ChallengeVerdict.Gap] {
+            outcomes.map { $0.reasonsNotJudged.filter { $0 != .noPartitions } }.first {
+                !$0.isEmpty
+            } ?? []
         }
     }
 
@@ -122,7 +124,7 @@ struct TestCommand: ParsableCommand {
     }
 
     func run() throws {
-        for note in options.notes { StandardError.writeLine("Note: \(note)") }
+        for note in options.warnings { StandardError.writeLine("Note: \(note)") }
         if watch { return try runWatchMode() }
         let plan = try plan
         for note in plan.scenario.topologyWarnings { StandardError.writeLine("Note: \(note).") }
@@ -132,9 +134,9 @@ struct TestCommand: ParsableCommand {
         guard isBuilt else { throw ExitCode(255) }
         var isJudged = true
         for _ in 0..<testCount {
-            let round = try runRound()
-            if round.status != 0 { throw ExitCode(round.status) }
-            isJudged = isJudged && round.gaps.isEmpty
+            let round = try runWholeTest()
+            if round.exitStatus != 0 { throw ExitCode(round.exitStatus) }
+            isJudged = isJudged && round.challengeGaps.isEmpty
         }
         if mustPass && !isJudged { throw ExitCode(Self.unknownStatus) }
     }
@@ -158,9 +160,9 @@ struct TestCommand: ParsableCommand {
     }
 
     /// Runs the whole test.
-    func runRound() throws -> Round {
+    func runWholeTest() throws -> TestResult {
         let round = isSeries ? try runMany() : try runOnce()
-        return mustPass ? try completing(round) : round
+        return mustPass ? try finishMustPassTest(round) : round
     }
 
     /// Writes a report, or returns it if the final verdict must be added first.
@@ -173,17 +175,17 @@ struct TestCommand: ParsableCommand {
     }
 
     /// Runs the test with many seeds.
-    private func runMany() throws -> Round {
+    private func runMany() throws -> TestResult {
         let (line, start, requested) = (ProgressLine(), ContinuousClock.now, runs)
         let pool = TestPool(storingIn: store, mustPass: mustPass)
-        var series = TestSeries(plan: try plan, runs: pool)
+        var series = TestSeries(plan: try plan, pool: pool)
         series.run(count: requested ?? Self.maxRuns, endsWithFailure: untilFailure) {
             line.update { Self.progress(of: pool, of: requested, since: start) }
         }
         line.clear()
         if let obstacle = pool.obstacle {
             StandardError.writeLine("Error: \(obstacle).")
-            return Round(status: 255)
+            return TestResult(exitStatus: 255)
         }
         let outcomes = series.outcomes
         let failures = outcomes.quickestFirst.filter { $0.failure != nil }
@@ -192,14 +194,14 @@ struct TestCommand: ParsableCommand {
             // Point `latest` at the interesting run, not at the run that happened to start last.
             RunStore.linkAsLatest(failed.path, in: store)
         }
-        let text = TestSeriesText(
+        let text = TestSeriesReport(
             outcomes: outcomes, requestedCount: requested ?? outcomes.count, load: series.load,
             arguments: Array(CommandLine.arguments.dropFirst()), plan: series.plan)
         let pendingReport = try writeOrWithhold(text.text, text.json)
         // No verdict (255) is worse than invalid (1), which is worse than unknown (2).
-        let worst = [255, 1, 2].first { status in outcomes.contains { $0.status == status } }
-        return Round(
-            status: ProgressLine.isInterrupted ? ExitCode.interrupted.rawValue : worst ?? 0,
+        let worst = [255, 1, 2].first { status in outcomes.contains { $0.exitStatus == status } }
+        return TestResult(
+            exitStatus: ProgressLine.isInterrupted ? ExitCode.interrupted.rawValue : worst ?? 0,
             failures: failures, outcomes: outcomes, pendingReport: pendingReport)
     }
 
@@ -219,7 +221,7 @@ struct TestCommand: ParsableCommand {
 
     /// Runs the test once, and again in real time if virtual time or the machine may be to blame
     /// for a failure.
-    private func runOnce() throws -> Round {
+    private func runOnce() throws -> TestResult {
         var plan = try plan
         plan.reportsClientMessages = logNetSend
         while true {
@@ -227,14 +229,16 @@ struct TestCommand: ParsableCommand {
             case .ended(let round): return round
             case .inconclusive(let rerun):
                 // Only the second start shows if tracing has kept the nodes from getting ready.
-                if rerun.cause != .start { StandardError.writeLine("Note: \(rerun.note)") }
+                if rerun.cause != .failedStartup {
+                    StandardError.writeLine("Note: \(rerun.announcement)")
+                }
                 plan = rerun.plan
             }
         }
     }
 
     private enum Attempt {
-        case ended(Round)
+        case ended(TestResult)
         /// The run has no report, because a rerun replaces it.
         case inconclusive(Rerun)
     }
@@ -245,44 +249,45 @@ struct TestCommand: ParsableCommand {
             run = try TestRun(plan, storingIn: store)
         } catch {
             StandardError.writeLine(
-                "Error: \(TestRun.reason(for: error, plan, storingIn: store)).")
-            return .ended(Round(status: error is ProgramFailure ? 255 : Self.usageError.rawValue))
+                "Error: \(TestRun.startFailureReason(for: error, plan, storingIn: store)).")
+            return .ended(
+                TestResult(exitStatus: error is ProgramFailure ? 255 : Self.usageError.rawValue))
         }
         let line = ProgressLine()
-        var errors = StderrTail(of: plan.names, in: run.store.path)
+        var errors = StderrTail(of: plan.nodeNames, in: run.store.path)
         var diagnostics = LiveDiagnostics()
         func show(_ news: [ProcessRun.Notification], mistakesOlderThan pause: Duration?) {
             var texts = news.compactMap { text(of: $0, in: plan, &diagnostics) }
-            if logStderr { texts += errors.next() }
+            if logStderr { texts += errors.readNewLines() }
             if let pause { texts += diagnostics.texts(olderThan: pause) }
             if !texts.isEmpty { line.clear() }
             for text in texts { StandardError.writeLine(text) }
         }
         // In virtual time, most runs end before anyone could read an early message.
-        run.reportFirstAnomaly(pause: .seconds(1))
+        run.reportFirstAnomaly(checkInterval: .seconds(1))
         while run.state.isActive {
-            show(run.turn(), mistakesOlderThan: .seconds(1))
+            show(run.runTurn(), mistakesOlderThan: .seconds(1))
             if !line.update(showing: { run.progress }) { break }
         }
         line.clear()
-        let news = run.end()
+        let news = run.endAndWriteResults()
         if let rerun = run.rerun { return .inconclusive(rerun) }
         // A text report includes the remaining mistakes.
         show(news, mistakesOlderThan: format == .text ? nil : .zero)
-        if let end = run.provenAt {
+        if let end = run.provenInvalidAt {
             StandardError.writeLine(
                 "The run was stopped at \(end.text), because it can no longer be valid.")
         }
         let pendingReport = try report(on: run)
         if run.record.isPartial {
             return .ended(
-                Round(status: ExitCode.interrupted.rawValue, pendingReport: pendingReport))
+                TestResult(exitStatus: ExitCode.interrupted.rawValue, pendingReport: pendingReport))
         }
         let outcome = TestPool.Outcome(run, mustPass: mustPass)
-        let failures = outcome.status == 0 ? [] : [outcome]
+        let failures = outcome.exitStatus == 0 ? [] : [outcome]
         return .ended(
-            Round(
-                status: outcome.status, failures: failures, outcomes: [outcome],
+            TestResult(
+                exitStatus: outcome.exitStatus, failures: failures, outcomes: [outcome],
                 pendingReport: pendingReport))
     }
 
@@ -291,9 +296,10 @@ struct TestCommand: ParsableCommand {
         if let failure = run.store.failure {
             StandardError.writeLine("Note: the log in '\(run.store.path)' is cut off: \(failure).")
         }
-        let pending = try writeOrWithhold(run.record.text(log: run.store.path), run.record.json)
+        let pending = try writeOrWithhold(
+            run.record.reportText(logPath: run.store.path), run.record.json)
         if Self.isMaelstrom && format == .text && run.record.isJudged {
-            try StandardOutput.writeData("\n\(run.record.lastLines)")
+            try StandardOutput.writeRawLine("\n\(run.record.maelstromClosingText)")
         }
         return pending
     }
@@ -319,7 +325,7 @@ struct TestCommand: ParsableCommand {
             return "\(source) > \(destination): \(String(decoding: body, as: UTF8.self))"
         case .forwarded(let message):
             // A message forwarded to a node is already printed as a client message.
-            guard logNetSend, Services.names.contains(message.receiver) else { return nil }
+            guard logNetSend, Services.addresses.contains(message.receiver) else { return nil }
             return "\(message.client) > \(message.receiver): \(JSONValue.object(message.body))"
         case .event(let entry, let text, _):
             let body = String(decoding: text ?? [], as: UTF8.self)
@@ -348,7 +354,7 @@ private struct LiveDiagnostics {
             waiting.remove(at: index)
             return nil
         }
-        return counts[mistake.kind, default: 0] <= 4 ? "\(mistake.withdrawal)\n" : nil
+        return counts[mistake.kind, default: 0] <= 4 ? "\(mistake.withdrawalSentence)\n" : nil
     }
 
     /// Returns the texts of the mistakes that have waited for `pause`.
@@ -364,7 +370,7 @@ private struct LiveDiagnostics {
         counts[mistake.kind, default: 0] += 1
         return switch counts[mistake.kind, default: 0] {
         case 1: "\(mistake)\n"
-        case 2...4: "\(mistake.brief)\n"
+        case 2...4: "\(mistake.sentence)\n"
         default: nil
         }
     }

@@ -33,8 +33,8 @@ struct TestLog: ~Copyable {
     ) throws(InputFailure) -> TestLog? {
         // A pipe can be read only once, so leave it to the readers of other formats.
         guard path != "-", !TextFile.mayBlock(path: path),
-            var lines = try? NumberedLines(path: RunStore.log(in: path)),
-            let first = try? lines.next(longest: 1 << 20),
+            var lines = try? NumberedLines(path: RunStore.logPath(in: path)),
+            let first = try? lines.next(maxLength: 1 << 20),
             let json = try? JSONValue(parsing: first.bytes[...]), TestRecord.Reader.canRead(json)
         else { return nil }
         return try TestLog(json, followedBy: lines, judgedBy: change)
@@ -67,7 +67,7 @@ struct TestLog: ~Copyable {
             do {
                 guard let json = try line.json else { return }
                 if let news = try reader.read(json) { take(news) }
-                guard progress.update(showing: { "line \(lines.number)" }) else { return }
+                guard progress.update(showing: { "line \(lines.lineNumber)" }) else { return }
             } catch {
                 throw lines.failure("\(error)", advice: Self.advice)
             }

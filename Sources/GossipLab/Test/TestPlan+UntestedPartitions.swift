@@ -18,7 +18,7 @@ extension TestPlan {
             BroadcastChallenge.named(result.name) != nil && result.overallVerdict.failures.isEmpty
                 && Challenge.named(result.name)?.requiresPartitions == false
         }
-        guard let result, !hasPartitions, names.count > 1, !program.isEmpty else { return [] }
+        guard let result, !hasPartitions, nodeNames.count > 1, !program.isEmpty else { return [] }
 
         var words = ["gossip-lab", "test", "--challenge", result.name, "--must-pass"]
         words += ["--fault", Self.latePartition, "--bin", program]

@@ -12,11 +12,12 @@ extension TestPlan {
         let program = command.joined(separator: " ")
         let faults =
             scenario.nemesis.families.map(\.rawValue)
-            + scenario.faults.map { scenario.network.naming("\($0)") }
+            + scenario.faults.map { scenario.network.substitutingGroupNames("\($0)") }
         let limit = scenario.workload.timeLimit.map { " for \($0.spaced)" } ?? ""
         return
-            ([names.count.of("node") + " of \(program)", scenario.network.latencyPhrase] + faults
-            + ["\(scenario.workload.rate.plain) op/s\(limit)", "seed \(scenario.seed)"])
+            ([nodeNames.count.withNoun("node") + " of \(program)", scenario.network.latencyPhrase]
+            + faults
+            + ["\(scenario.workload.rate.compactText) op/s\(limit)", "seed \(scenario.seed)"])
             .joined(separator: ", ")
     }
 }
@@ -24,7 +25,7 @@ extension TestPlan {
 extension TestRecord {
     /// Returns the report: the verdict, the costs against the challenge's limits, and the
     /// statistics. `path` is the path of the log.
-    func text(log path: String) -> String {
+    func reportText(logPath path: String) -> String {
         ResultText(run: self, verdict: verdict, judgement: judgement, path: path).text
     }
 }
@@ -44,7 +45,7 @@ private struct ResultText {
         facts += notes.map { Fact("note", $0) }
 
         let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
-        let caution = judgement.caution.map { Fact("caution", $0).lines() } ?? []
+        let caution = judgement.busyMachineWarning.map { Fact("caution", $0).lines() } ?? []
         // A command or a path stays in one line, so that it can be copied.
         let parts: [[String]] = [
             headline, caution, counterexample, observations, hypothesis, anomalies, otherMistakes,
@@ -58,16 +59,16 @@ private struct ResultText {
     private var commands: [Fact] {
         var facts: [Fact] = []
         if let value = run.firstMissingValue {
-            let command = "gossip-lab explain \(value) --trace \(path.shellWord)"
+            let command = "gossip-lab explain \(value) --trace \(path.shellQuoted)"
             facts.append(Fact("explain", "\(command) shows where it got stuck"))
         }
         if let key = firstKey {
-            let command = "gossip-lab explain \("\(key)".shellWord) --trace \(path.shellWord)"
+            let command = "gossip-lab explain \("\(key)".shellQuoted) --trace \(path.shellQuoted)"
             facts.append(Fact("explain", "\(command) shows that key's history"))
         }
         if judgement.isValid == false && run.isJudged {
             let folder = path.hasSuffix("/log.ndjson") ? String(path.dropLast(11)) : path
-            let command = "gossip-lab shrink \(folder.shellWord)"
+            let command = "gossip-lab shrink \(folder.shellQuoted)"
             facts.append(Fact("shrink", "\(command) finds a minimal run that fails like this"))
         }
         return facts
@@ -95,16 +96,18 @@ private struct ResultText {
     /// The verdict and its reason. If a single line proves the mistake, that line, the advice and
     /// the result follow. An inferred cause is printed later, after the observations.
     private var headline: [String] {
-        let first = Fact(judgement.word, judgement.reason).lines()
-        let result = judgement.result.map { Fact("result", $0).lines() } ?? []
+        let first = Fact(judgement.verdictWord, judgement.reason).lines()
+        let result = judgement.checkerFinding.map { Fact("result", $0).lines() } ?? []
         guard let mistake = mainMistake else {
             return first + (mainObservation?.evidence ?? []).map { "    \($0)" } + result
         }
         if isInferred(mistake) {
-            guard judgement.isValid != true, let result = judgement.result else { return first }
-            return Fact(judgement.word, result).lines()
+            guard judgement.isValid != true, let result = judgement.checkerFinding else {
+                return first
+            }
+            return Fact(judgement.verdictWord, result).lines()
         }
-        let finding = isInReason(mistake) ? [] : Fact("", mistake.brief).lines()
+        let finding = isInReason(mistake) ? [] : Fact("", mistake.sentence).lines()
         return first + finding + details(of: mistake) + result
     }
 
@@ -133,11 +136,11 @@ private struct ResultText {
     private var hypothesis: [String] {
         guard let mistake = mainMistake, isInferred(mistake) else { return [] }
         guard mistake.kind.isMissedLimit else {
-            return Fact("cause", mistake.brief).lines() + details(of: mistake)
+            return Fact("cause", mistake.sentence).lines() + details(of: mistake)
         }
 
         let advice = mistake.advice.split(separator: "\n").map(String.init)
-        return Fact.lines("cause", paragraphs: missedLimits.map(\.brief))
+        return Fact.lines("cause", paragraphs: missedLimits.map(\.sentence))
             + Fact.lines("advice", paragraphs: advice)
     }
 
@@ -160,12 +163,12 @@ private struct ResultText {
             $0 != mainMistake && !$0.kind.isMissedLimit && !isInReason($0)
                 && !($0.kind == .noReply && hasOpenRequests)
         }.prefix(3)
-            .flatMap { Fact("also", $0.brief).lines() + details(of: $0) }
+            .flatMap { Fact("also", $0.sentence).lines() + details(of: $0) }
     }
 
     /// The first key in the counterexample of the first anomaly; nil if there is none.
     private var firstKey: Substring? {
-        verdict.findings.firstAnomaly.flatMap { fault in
+        verdict.findings.worstForbiddenAnomaly.flatMap { fault in
             ([fault.summary] + fault.evidence.map(\.text)).lazy
                 .compactMap { $0.firstMatch(of: /key ([^\s,;:]+)/)?.1 }.first
         }
@@ -182,7 +185,8 @@ private struct ResultText {
     private var anomalies: [String] {
         let isDefault = run.plan.options.consistencyModels.map(\.name) == ["strict-serializable"]
         let source = isDefault ? "the default; --consistency-models names others" : nil
-        return verdict.findings.lines(in: run.plan.workload, run.plan.options, source: source)
+        return verdict.findings.anomalyLines(
+            in: run.plan.workload, run.plan.options, modelSource: source)
     }
 
     /// Sentences about mistakes that do not change the verdict.
@@ -198,14 +202,14 @@ private struct ResultText {
     }
 
     private var nodesFact: Fact {
-        let names = run.plan.names
+        let names = run.plan.nodeNames
         let more = names.count > 5 ? " …" : ""
         return Fact("nodes", "\(names.count): \(names.prefix(5).joined(separator: " "))\(more)")
     }
 
     private var challengeLines: [String] {
         guard run.isJudged else { return [] }
-        return judgement.results.flatMap { Fact($0).lines() }
+        return judgement.challengeResults.flatMap { Fact($0).lines() }
             + run.plan.linesOnUntestedPartitions(after: judgement.decisiveResults)
     }
 
@@ -234,7 +238,7 @@ private struct ResultText {
         }
 
         let details = findings.details.compactMap { label, count in
-            traffic.perOperation(count).map { "\($0.fixedOrBound(2)) \(label)".unbroken }
+            traffic.perOperation(count).map { "\($0.fixedOrBound(2)) \(label)".nonBreaking }
         }
         let areInCause = missedLimits.contains { $0.kind == .tooCostly }
         let facts = [
@@ -251,7 +255,7 @@ private struct ResultText {
     }
 
     private var operationsFact: Fact {
-        let texts = verdict.counts.map { type, counts in
+        let texts = verdict.countsByType.map { type, counts in
             let parts = [
                 (counts.ok, "ok"), (counts.failed, "failed"), (counts.indeterminate, "unknown"),
             ]
@@ -269,7 +273,7 @@ private struct ResultText {
         ].filter { $0.0 > 0 }
         guard !counts.isEmpty else { return nil }
         return Fact(
-            "faults", counts.map { "\($0.0.of("message")) \($0.1)" }.joined(separator: ", "))
+            "faults", counts.map { "\($0.0.withNoun("message")) \($0.1)" }.joined(separator: ", "))
     }
 
     /// Sentences about faults that were requested or required, but never took effect.
@@ -278,12 +282,12 @@ private struct ResultText {
         let (traffic, families) = (run.measurements.traffic, run.plan.scenario.nemesis.families)
         if run.lacksPartitions && families.isEmpty {
             return [
-                "partitions, which challenge \(run.plan.challenge ?? "") also requires: "
+                "partitions, which challenge \(run.plan.challengeName ?? "") also requires: "
                     + "--must-pass makes a second run, with --nemesis partition"
             ]
         }
         return families.compactMap { family in
-            if family == .partition, judgement.gaps.contains(.noPartitions) {
+            if family == .partition, judgement.reasonsNotJudged.contains(.noPartitions) {
                 return unsuitablePartitions
             }
             let fact: String? =
@@ -316,7 +320,7 @@ private struct ResultText {
                 let sum = counts.reduce(0) { $0 + $1.value }
                 return ["\(counts.count) nodes were \(verb) \(sum) times in all"]
             }
-            return counts.map { "\(run.plan.names[$0.index]) was \(verb) \($1.times)" }
+            return counts.map { "\(run.plan.nodeNames[$0.index]) was \(verb) \($1.times)" }
         }
         return texts.isEmpty ? nil : Fact("outages", texts.joined(separator: ", "))
     }
@@ -326,7 +330,9 @@ extension Findings {
     /// Returns the lines after the counterexample: the anomalies by name, and the consistency
     /// models. `source` says where the models came from, such as `the default`; nil for the command
     /// line.
-    func lines(in workload: any MaelstromWorkload, _ options: WorkloadOptions, source: String?)
+    func anomalyLines(
+        in workload: any MaelstromWorkload, _ options: WorkloadOptions, modelSource source: String?
+    )
         -> [String]
     {
         // Anomalies that Maelstrom does not name have the workload's name as their type.
@@ -337,7 +343,7 @@ extension Findings {
             }
             return Fact(title, texts.joined(separator: ", "))
         }
-        if workload.options.contains(.consistencyModels) {
+        if workload.supportedOptions.contains(.consistencyModels) {
             let models = options.consistencyModels.map(\.name).joined(separator: ", ")
             let order = options.keyOrder == .ofTransactions ? "" : ", \(options.keyOrder) keys"
             facts.append(Fact("judged by", models + (source.map { " (\($0))" } ?? "") + order))

@@ -14,11 +14,11 @@ struct TestSeries {
     }
 
     /// The timer lateness above which nodes are disturbed.
-    static let tolerance = Duration.milliseconds(5)
+    static let maxTimerLateness = Duration.milliseconds(5)
     private static let maxConcurrency = 64
 
     let plan: TestPlan
-    let runs: TestPool
+    let pool: TestPool
     /// The finished runs, by ascending seeds.
     private(set) var outcomes: [TestPool.Outcome] = []
     private(set) var load = MachineLoad()
@@ -43,15 +43,15 @@ struct TestSeries {
         count: Int, endsWithFailure: Bool, while shouldContinue: @escaping @Sendable () -> Bool
     ) {
         var (size, next) = (2, 0)
-        while next < count, runs.obstacle == nil, shouldContinue() {
+        while next < count, pool.obstacle == nil, shouldContinue() {
             let group = next..<min(count, next + size)
             let plans = group.map(plan(at:))
-            let (finished, lateness) = runs.run(plans) { [runs] in
-                shouldContinue() && !(endsWithFailure && runs.counts.failed > 0)
+            let (finished, lateness) = pool.run(plans) { [pool] in
+                shouldContinue() && !(endsWithFailure && pool.counts.failed > 0)
             }
             outcomes += finished.compactMap(\.self)
             next = group.upperBound
-            if !runs.usesVirtualTime(in: plan) {
+            if !pool.usesVirtualTime(in: plan) {
                 load.concurrency = max(load.concurrency, group.count)
             }
             load.lateness = max(load.lateness, lateness)
@@ -59,9 +59,9 @@ struct TestSeries {
             if outcomes.allSatisfy({ !$0.hasStarted }) { break }
             if endsWithFailure && outcomes.contains(where: { $0.failure != nil }) { break }
             // In virtual time, a group's runs queue for the CPUs, so large groups waste the least.
-            let largest = runs.usesVirtualTime(in: plan) ? Self.maxConcurrency : group.count * 2
+            let largest = pool.usesVirtualTime(in: plan) ? Self.maxConcurrency : group.count * 2
             size =
-                lateness > Self.tolerance
+                lateness > Self.maxTimerLateness
                 ? max(1, size / 2) : min(Self.maxConcurrency, largest)
         }
     }

@@ -19,8 +19,8 @@ extension Fact {
         else { return nil }
         self.init(
             "caution",
-            "the latency of \(latency.spaced.unbroken) is a multiple of the batch interval of "
-                + "\(interval.spaced.unbroken), so batches arrive just as the timers tick: real "
+            "the latency of \(latency.spaced.nonBreaking) is a multiple of the batch interval of "
+                + "\(interval.spaced.nonBreaking), so batches arrive just as the timers tick: real "
                 + "nodes may wait up to an interval longer at each hop")
     }
 
@@ -28,10 +28,10 @@ extension Fact {
     /// did.
     init?(forcedHealingIn report: RunReport) {
         guard let (instant, count) = report.forcedHealing else { return nil }
-        let time = "at \(instant.sinceStart.inSeconds.plain) s".unbroken
+        let time = "at \(instant.sinceStart.inSeconds.compactText) s".nonBreaking
         self.init(
             "caution",
-            "\(count.grouped("value")) reached all nodes only after the run had ended the faults, "
+            "\(count.groupedWithNoun("value")) reached all nodes only after the run had ended the faults, "
                 + time)
     }
 
@@ -41,7 +41,7 @@ extension Fact {
         guard count > 0 else { return nil }
         self.init(
             "caution",
-            "in \(count) of \(outcomes.count.grouped("run")), values reached all nodes only after "
+            "in \(count) of \(outcomes.count.groupedWithNoun("run")), values reached all nodes only after "
                 + "the run had ended the faults")
     }
 
@@ -51,15 +51,16 @@ extension Fact {
         guard scenario.protocolFile != nil, metrics?.entries.isEmpty == false,
             let limit = PlannedRun(scenario).forcedEndOfFaults
         else { return nil }
-        let end = (scenario.script?.end?.sinceStart ?? limit + scenario.recovery).inSeconds.plain
+        let end = (scenario.script?.end?.sinceStart ?? limit + scenario.recovery).inSeconds
+            .compactText
         let reading =
             scenario.recovery == .zero
             ? "nodes that were down until then do not count"
             : "the recorded numbers and marks were read at \(end) s"
-        let option = "'--do end@\(end)s'".unbroken
+        let option = "'--do end@\(end)s'".nonBreaking
         self.init(
             "caution",
-            "all faults had ended by the time limit of \(limit.inSeconds.plain) s, and \(reading): "
+            "all faults had ended by the time limit of \(limit.inSeconds.compactText) s, and \(reading): "
                 + "to keep the faults, end the run with \(option) in place of a time limit")
     }
 
@@ -91,5 +92,5 @@ extension Fact {
     /// The advice for a split brain.
     static let rejoinAdvice = Fact(
         "advice",
-        "memberlist never contacts a dead node again: add " + "'--rejoin-interval 30s'".unbroken)
+        "memberlist never contacts a dead node again: add " + "'--rejoin-interval 30s'".nonBreaking)
 }

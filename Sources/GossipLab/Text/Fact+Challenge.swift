@@ -3,11 +3,13 @@ import Formats
 
 extension Fact {
     /// Creates the line with a challenge's verdict.
-    init(_ result: ChallengeResult) { self.init("challenge \(result.name)", result.text) }
+    init(_ result: ChallengeResult) {
+        self.init("challenge \(result.name)", result.verdictTextWithRunCount)
+    }
 
     /// Creates the command that tests the nodes of `scenario` both with and without partitions; nil
     /// unless `result` lacks one of those runs.
-    init?(completing result: ChallengeResult?, of scenario: Scenario, preset: String?) {
+    init?(testCommandCompleting result: ChallengeResult?, of scenario: Scenario, preset: String?) {
         guard let result, result.proviso != nil || result.overallVerdict.gaps == [.faults] else {
             return nil
         }
@@ -26,10 +28,14 @@ extension Fact {
     }
 
     /// Returns a line for each result of several designs, grouped by challenge.
-    static func all(comparing designs: [(name: String, results: [ChallengeResult])]) -> [Fact] {
+    static func challengeVerdicts(comparing designs: [(name: String, results: [ChallengeResult])])
+        -> [Fact]
+    {
         BroadcastChallenge.all.flatMap { challenge in
             let texts = designs.flatMap { name, results in
-                results.filter { $0.name == challenge.name }.map { "\(name): \($0.text)" }
+                results.filter { $0.name == challenge.name }.map {
+                    "\(name): \($0.verdictTextWithRunCount)"
+                }
             }
             return texts.enumerated().map { Fact($0 == 0 ? "challenge \(challenge.name)" : "", $1) }
         }

@@ -25,7 +25,7 @@ extension Fact {
 
         let rank = { (kind: Kind) in kind.name == KindCounts.push ? "" : kind.name }
         let texts = kinds.sorted { rank($0) < rank($1) }.map { kind in
-            "\(kind.name) \(kind.messages.fixedOrBound(0)) (\(kind.bytes.byteText))".unbroken
+            "\(kind.name) \(kind.messages.fixedOrBound(0)) (\(kind.bytes.byteText))".nonBreaking
         }
         self.init(name, texts.joined(separator: ", ") + Self.meanRemark(runCount: runs.count))
     }

@@ -33,7 +33,7 @@ extension Fact {
         let stoppedCount = outcomes.count(where: \.hasStoppedValues)
         self.init(
             "PARTIAL",
-            "\(count) of \(outcomes.count.grouped("run")) "
+            "\(count) of \(outcomes.count.groupedWithNoun("run")) "
                 + first.earlyEndText(after: hasOneEnd ? end.sinceStart : nil)
                 + ": such a run is neither valid nor invalid"
                 + (stoppedCount > 0
@@ -55,15 +55,15 @@ extension Scenario {
     }
 
     /// Prints a warning for each command that had no effect in any of the `outcomes`.
-    static func announceUnusedCommands(in outcomes: [RunOutcome]) {
-        announce(
-            unused: outcomes.first?.unusedCommands.filter { command in
+    static func warnAboutUnusedCommands(in outcomes: [RunOutcome]) {
+        warnAboutUnusedCommands(
+            listedIn: outcomes.first?.unusedCommands.filter { command in
                 outcomes.allSatisfy { $0.unusedCommands.contains(command) }
             } ?? [])
     }
 
     /// Prints a warning for each of the `commands`, whose messages were never sent.
-    static func announce(unused commands: [MessageCommand]) {
-        announce(commands.map { "'\($0.line)' had no effect: no such message was sent" })
+    static func warnAboutUnusedCommands(listedIn commands: [MessageCommand]) {
+        printWarnings(commands.map { "'\($0.line)' had no effect: no such message was sent" })
     }
 }

@@ -32,7 +32,7 @@ extension Fact {
             }
             guard sum > 0 else { return nil }
             let mean = (sum / Double(runs.count)).fixedOrBound(isPerOperation ? 2 : 0)
-            return "\(mean) \(outcome.rawValue)".unbroken
+            return "\(mean) \(outcome.rawValue)".nonBreaking
         }
         guard !parts.isEmpty else { return nil }
 

@@ -19,11 +19,11 @@ struct Fact {
 
     /// Returns the end of a text whose numbers are means, with a leading space; empty for one run.
     static func meanRemark(runCount: Int) -> String {
-        runCount > 1 ? " " + "(mean of \(runCount.grouped("run")))".unbroken : ""
+        runCount > 1 ? " " + "(mean of \(runCount.groupedWithNoun("run")))".nonBreaking : ""
     }
 
     /// Returns the fact with `names` in place of `n0`, `n1` ….
-    func naming(_ names: NodeNames) -> Fact { Fact(names.naming(name), names.naming(text)) }
+    func withNodeNames(_ names: NodeNames) -> Fact { Fact(names.naming(name), names.naming(text)) }
 
     /// The fact in one line of any length, so that a file's name cannot pose as another fact.
     var line: String { (name.padded(to: Self.nameWidth) + " " + text).onOneLine }
@@ -51,11 +51,11 @@ struct Fact {
 
 extension String {
     /// The text with spaces at which the lines of a `Fact` are not broken.
-    var unbroken: String { replacing(" ", with: Fact.nonBreakingSpace) }
+    var nonBreaking: String { replacing(" ", with: Fact.nonBreakingSpace) }
 
     /// The text with unbroken parts between its commas, unless they are long.
     var brokenAtCommas: String {
-        split(separator: ", ").map { $0.count < 60 ? String($0).unbroken : String($0) }.joined(
+        split(separator: ", ").map { $0.count < 60 ? String($0).nonBreaking : String($0) }.joined(
             separator: ", ")
     }
 }
@@ -83,19 +83,19 @@ extension MeanEstimate {
 
 extension TimeSpan {
     /// The span as text, in a suitable unit: `7.6 ms`, `31 ms`, `4312 ms`, `12.3 s`.
-    var brief: String {
+    var adaptiveUnitText: String {
         if microseconds >= 10_000_000 { return inSeconds.fixed(1) + Fact.nonBreakingSpace + "s" }
         let hasDigit = microseconds < 10_000 && microseconds % 1_000 > 0
         return inMilliseconds.fixed(hasDigit ? 1 : 0) + Fact.nonBreakingSpace + "ms"
     }
 
     /// The span in seconds with one decimal: `0.3 s`.
-    var inTenths: String { "\(inSeconds.fixed(1)) s" }
+    var secondsText: String { "\(inSeconds.fixed(1)) s" }
 
     /// Returns the range up to `last`: `251 to 259 ms`, `100 ms to 12.3 s`, or one span if both
     /// look the same.
-    func brief(to last: TimeSpan) -> String {
-        let (first, last) = (brief, last.brief)
+    func rangeText(to last: TimeSpan) -> String {
+        let (first, last) = (adaptiveUnitText, last.adaptiveUnitText)
         if first == last { return last }
         let unit = last.drop { $0.isNumber || $0 == "." }
         return (first.hasSuffix(unit) ? String(first.dropLast(unit.count)) : first) + " to " + last

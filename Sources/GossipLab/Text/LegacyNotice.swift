@@ -10,7 +10,7 @@ struct LegacyNotice {
 
     /// Creates the notice on `scenarios`. `command` returns the shell command for a scenario.
     init(on scenarios: [Scenario], command: (Scenario) -> String = \.command) {
-        let used = scenarios.map { PlannedRun($0).legacyModels }
+        let used = scenarios.map { PlannedRun($0).flawedLegacyModels }
         warnings = LegacyModel.all.filter(used.joined().contains).map {
             Fact("old model", "\($0.title): \($0.flaw ?? "")")
         }
@@ -27,5 +27,5 @@ struct LegacyNotice {
     }
 
     /// Prints the notice on standard error, for output that is no report.
-    func announce() { Scenario.announce(facts.map { "\($0.name): \($0.text)" }) }
+    func printWarnings() { Scenario.printWarnings(facts.map { "\($0.name): \($0.text)" }) }
 }

@@ -4,14 +4,14 @@ import Formats
 /// The lines of a file that is replayed, and errors about them.
 struct NumberedLines: ~Copyable {
     /// The advice for files that cannot be replayed.
-    static let advice =
+    static let wrongFileAdvice =
         "give a file that 'gossip-lab trace', 'gossip-lab run --format json', a sweep into an .ndjson "
         + "file or an export of gossip-tui into a .json file wrote"
 
     /// The file's name, `-` for standard input.
     let path: String
     /// The number of the last line that was read, 0 before the first.
-    var number: Int { reader.number }
+    var lineNumber: Int { reader.lineNumber }
     private var reader: LineReader
 
     /// Opens the file at `path`.
@@ -26,9 +26,9 @@ struct NumberedLines: ~Copyable {
 
     /// Returns the next line, or the start of one that is longer than `longest` bytes; nil at the
     /// end.
-    mutating func next(longest: Int) throws(InputFailure) -> LineReader.Line? {
+    mutating func next(maxLength longest: Int) throws(InputFailure) -> LineReader.Line? {
         do {
-            return try reader.next(longest: longest)
+            return try reader.next(maxLength: longest)
         } catch {
             throw Self.unreadable(path, error)
         }
@@ -36,18 +36,19 @@ struct NumberedLines: ~Copyable {
 
     /// Returns the next line; nil at the end. Throws if it is too long for any of our formats.
     mutating func next() throws(InputFailure) -> LineReader.Line? {
-        let line = try next(longest: LineReader.maxLineLength)
+        let line = try next(maxLength: LineReader.maxLineLength)
         guard line?.end != .tooLong else {
             throw failure(
-                "it has more than \(LineReader.maxLineLength >> 20) MiB", advice: Self.advice)
+                "it has more than \(LineReader.maxLineLength >> 20) MiB",
+                advice: Self.wrongFileAdvice)
         }
         return line
     }
 
     /// Returns the first line, or the whole file if that line is only `{`.
-    mutating func first() throws(InputFailure) -> LineReader.Line {
+    mutating func readFirstEntry() throws(InputFailure) -> LineReader.Line {
         guard let line = try next() else {
-            throw InputFailure("'\(path)' is empty: \(Self.advice).")
+            throw InputFailure("'\(path)' is empty: \(Self.wrongFileAdvice).")
         }
         guard line.bytes == [UInt8(ascii: "{")] else { return line }
         var (bytes, end) = (line.bytes, line.end)
@@ -60,14 +61,14 @@ struct NumberedLines: ~Copyable {
     }
 
     private static func unreadable(_ path: String, _ failure: SystemFailure) -> InputFailure {
-        InputFailure("'\(path)' cannot be read: \(failure): \(advice).")
+        InputFailure("'\(path)' cannot be read: \(failure): \(wrongFileAdvice).")
     }
 
     // MARK: Errors about a line
 
     /// Returns an error about `line`, by default the last line read.
     func failure(_ reason: String, line: Int? = nil, advice: String) -> InputFailure {
-        InputFailure("'\(path)', line \(line ?? number): \(reason): \(advice).")
+        InputFailure("'\(path)', line \(line ?? lineNumber): \(reason): \(advice).")
     }
 
     /// Throws unless `line`, the last line read, equals `expected`, which includes the line break.
@@ -81,7 +82,7 @@ struct NumberedLines: ~Copyable {
             throw failure("it is cut off", advice: advice)
         }
         throw difference(
-            line.bytes[...], expected.dropLast(), line: number, cause: cause, advice: advice)
+            line.bytes[...], expected.dropLast(), line: lineNumber, cause: cause, advice: advice)
     }
 
     /// Compares `text`, which begins in line `start` of the file, with `expected`. Throws an error

@@ -28,7 +28,7 @@ extension UInt64 {
     /// Returns `count` consecutive seeds, starting with this seed.
     ///
     /// Throws a `ValidationError` if the last seed would overflow.
-    func seeds(_ count: Int) throws -> [UInt64] {
+    func consecutiveSeeds(_ count: Int) throws -> [UInt64] {
         let highestStart = UInt64.max - UInt64(count - 1)
         guard self <= highestStart else {
             throw ValidationError(

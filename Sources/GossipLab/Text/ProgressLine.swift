@@ -22,7 +22,7 @@ final class ProgressLine: Sendable {
     }
 
     /// Lets Ctrl-C end the program at once, for a job that has nothing to finish.
-    func endsProgramOnInterrupt() { interrupt_release() }
+    func stopCatchingInterrupts() { interrupt_release() }
 
     /// True after Ctrl-C.
     static var isInterrupted: Bool { interrupt_was_requested() }
@@ -54,7 +54,8 @@ extension RunPool.Progress {
     /// `countBefore` of the `count` runs were made by an earlier command. The bar is left out if it
     /// does not fit into `columns`.
     func text(
-        count: Int, countBefore: Int = 0, columns: Int = (StandardError.columns ?? 80) - 1,
+        totalCount count: Int, storedCount countBefore: Int = 0,
+        columns: Int = (StandardError.columns ?? 80) - 1,
         isUTF8: Bool = CharacterEncoding.isUTF8
     ) -> String {
         let runCount = shares.values.reduce(Double(finishedCount), +)

@@ -47,12 +47,12 @@ extension Scenario {
     }
 
     /// Prints `warnings` on standard error.
-    static func announce(_ warnings: [String]) {
+    static func printWarnings(_ warnings: [String]) {
         for warning in warnings { StandardError.writeLine("gossip-lab: \(warning)") }
     }
 
     /// Prints the warnings about the settings of `runs`, and their topologies with the first seed.
-    static func announceWarnings(of runs: some Sequence<Scenario>) {
+    static func warnAboutSettings(of runs: some Sequence<Scenario>) {
         var seen: Set<String> = []
         for run in runs {
             let isNew = seen.insert("\(run.nodeCount) \(run.overlay.name)").inserted
@@ -65,8 +65,8 @@ extension Scenario {
 
     /// Prints the warnings about topologies, and the cost warning for the largest of `runs` that
     /// needs it.
-    static func announceCost(of runs: some Collection<Scenario>) {
-        announceWarnings(of: runs)
+    static func warnAboutSettingsAndCost(of runs: some Collection<Scenario>) {
+        warnAboutSettings(of: runs)
         let costly = runs.lazy.filter { $0.costRemark != nil }
         if let remark = costly.max(by: { $0.nodeCount < $1.nodeCount })?.costRemark {
             StandardError.writeLine("gossip-lab: \(remark)")
@@ -74,7 +74,7 @@ extension Scenario {
     }
 
     /// Prints a warning if one of `runs` ignores the topology that the user has chosen.
-    static func announceUnusedTopology(in runs: [Scenario]) {
+    static func warnAboutUnusedTopology(in runs: [Scenario]) {
         guard let remark = runs.lazy.compactMap(\.unusedTopologyRemark).first else { return }
         StandardError.writeLine("gossip-lab: \(remark)")
     }

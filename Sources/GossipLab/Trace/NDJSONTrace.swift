@@ -6,22 +6,24 @@ import Maelstrom
 /// A format in which the events of a run are written.
 protocol TraceEncoder {
     /// The text before the first event.
-    var start: String { get }
+    var header: String { get }
 
     /// Appends the lines about `entry`.
     mutating func append(_ entry: TimedEvent, to bytes: inout [UInt8])
 
     /// Returns the text after the last event of `run`, which has ended.
-    func end(of run: TracedRun) -> String
+    func footer(of run: TracedRun) -> String
 }
 
 /// A trace as lines of JSON: a head with the scenario, the events, and an end, which shows that the
 /// trace is complete. `docs/reference/traces.md` describes them.
 struct NDJSONTrace: TraceEncoder {
     /// The number of the format, which increases when a member changes its meaning.
-    static let format = 1
+    static let formatVersion = 1
     /// The traces of all versions. The log of real nodes, which cannot be made again, is none.
-    static let kinds = RunLine.starts.map { FileKind(start: #"{"trace":%,"# + $0.dropFirst()) }
+    static let kinds = RunLine.linePrefixPatterns.map {
+        FileKind(prefix: #"{"trace":%,"# + $0.dropFirst())
+    }
 
     private let scenario: Scenario
     /// The version of Python that runs the protocol file; nil for a built-in protocol.
@@ -32,12 +34,12 @@ struct NDJSONTrace: TraceEncoder {
         self.python = python ?? scenario.protocolFile?.declarations?.pythonVersion
     }
 
-    var start: String {
-        let head = [("trace", JSONValue(Self.format))] + Origin.current.members
+    var header: String {
+        let head = [("trace", JSONValue(Self.formatVersion))] + Provenance.current.jsonMembers
         let names = scenario.overlay.nodeNames.list.map(JSONValue.string)
-        let line = JSONValue.report(by: head, ["scenario": scenario.json]).with(
+        let line = JSONValue.report(by: head, ["scenario": scenario.json]).appendingMember(
             "python", python.map(JSONValue.string))
-        return "\(names.isEmpty ? line : line.with("node-names", .array(names)))\n"
+        return "\(names.isEmpty ? line : line.appendingMember("node-names", .array(names)))\n"
     }
 
     func append(_ entry: TimedEvent, to bytes: inout [UInt8]) {
@@ -45,13 +47,13 @@ struct NDJSONTrace: TraceEncoder {
         bytes.append(UInt8(ascii: "\n"))
     }
 
-    func end(of run: TracedRun) -> String {
+    func footer(of run: TracedRun) -> String {
         let end: JSONValue = [
             "at-us": JSONValue(run.now.microseconds), "event": "end",
             "event-count": JSONValue(run.eventCount),
             "digest": .string(run.digest.digestText),
         ]
-        return "\(end.with("recorded", run.recordedCurves?.json))\n"
+        return "\(end.appendingMember("recorded", run.recordedCurves?.json))\n"
     }
 }
 

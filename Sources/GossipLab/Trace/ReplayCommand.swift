@@ -36,7 +36,7 @@ struct ReplayCommand: ParsableCommand {
         try checkFilesDiffer(inputs: [file])
         guard !Folder.exists(file) else {
             throw ValidationError(
-                "'\(file)' is no file from 'gossip-lab trace': it is a directory. If it has a run of 'gossip-lab test', 'gossip-tui --replay \(file.shellWord)' plays it, and 'gossip-lab report \(file.shellWord)' prints its results."
+                "'\(file)' is no file from 'gossip-lab trace': it is a directory. If it has a run of 'gossip-lab test', 'gossip-tui --replay \(file.shellQuoted)' plays it, and 'gossip-lab report \(file.shellQuoted)' prints its results."
             )
         }
     }
@@ -49,23 +49,25 @@ struct ReplayCommand: ParsableCommand {
     func replay() throws -> [Fact] {
         let code = try protocols.map { try ProtocolFile.typed($0) }
         var lines = try NumberedLines(path: file)
-        let first = try lines.first()
+        let first = try lines.readFirstEntry()
         let json = try? JSONValue(parsing: first.bytes[...])
         if let json, json.isTraceHead {
             return try replay(TraceFile(first, followedBy: lines), code)
         }
         // A session on one line is a run among others.
         if let json, json.value(at: "commands") != nil, first.bytes.contains(UInt8(ascii: "\n")) {
-            return try replay(Session(json, replaying: first, of: lines, code: code))
+            return try replay(Session(json, replaying: first, of: lines, protocolFiles: code))
         }
-        return try replay(RunFile(first, followedBy: lines, code: code))
+        return try replay(RunFile(first, followedBy: lines, protocolFiles: code))
     }
 
     private func replay(_ file: consuming TraceFile, _ code: [ProtocolFile]) throws -> [Fact] {
         let line = ProgressLine()
         defer { line.clear() }
         do {
-            let verified = try file.verify(code: code) { progress in line.update { progress.text } }
+            let verified = try file.verify(protocolFiles: code) { progress in
+                line.update { progress.text }
+            }
             guard let verified else { throw ExitCode.interrupted }
             return [
                 Fact("scenario", file.scenario.summary),
@@ -87,11 +89,12 @@ struct ReplayCommand: ParsableCommand {
         }
         guard let (runCount, last) = verified else { throw ExitCode.interrupted }
         let digest = Fact(
-            "digest", (file.foreignOrigin?.engine ?? .current).text(ofDigest: last.outcome.digest))
+            "digest",
+            (file.incomparableOrigin?.engine ?? .current).text(ofDigest: last.outcome.digest))
         let notice = LegacyNotice(on: file.scenariosWithOldModels).facts
         if runCount > 1 {
             return [Fact("runs", "\(runCount), all as in the file")]
-                + (file.foreignOrigin == nil ? [] : [digest]) + notice
+                + (file.incomparableOrigin == nil ? [] : [digest]) + notice
         }
         return [
             Fact("scenario", last.scenario.summary), Fact("runs", "1, as in the file"), digest,
@@ -101,9 +104,9 @@ struct ReplayCommand: ParsableCommand {
     private func replay(_ session: Session) -> [Fact] {
         [
             Fact("scenario", session.scenario.summary),
-            Fact("session", "\(session.entries.count.of("command")), as in the file"),
+            Fact("session", "\(session.entries.count.withNoun("command")), as in the file"),
             Fact("digest", session.digest.map(session.engine.text) ?? "not known"),
-        ] + LegacyNotice(on: [try? session.replayed()].compactMap(\.self)).facts
+        ] + LegacyNotice(on: [try? session.replayScenario()].compactMap(\.self)).facts
     }
 }
 
@@ -114,13 +117,13 @@ extension Session {
     /// export.
     init(
         _ json: JSONValue, replaying text: LineReader.Line, of file: borrowing NumberedLines,
-        code: [ProtocolFile] = []
+        protocolFiles code: [ProtocolFile] = []
     ) throws(InputFailure) {
         let advice = "export the session again with gossip-tui"
-        let origin: Origin
+        let origin: Provenance
         do {
-            origin = try Origin(of: json)
-            try self.init(json) { try $0.withCode(from: code) }
+            origin = try Provenance(of: json)
+            try self.init(json) { try $0.withProtocolCode(from: code) }
         } catch let failure as InputFailure {
             throw failure
         } catch {
@@ -131,17 +134,18 @@ extension Session {
         let run = history.run
         var again = Session(
             scenario: scenario, entries: entries, end: run.moment, digest: run.digest)
-        again.typed = typed
-        again.hasFinalFaults = hasFinalFaults
+        again.scriptAsTyped = scriptAsTyped
+        again.hasPermanentFaults = hasPermanentFaults
         again.comparisonFacts = comparisonFacts
         var results = RunResults(run.finalReport)
-        if let replayed = try? replayed() {
+        if let replayed = try? replayScenario() {
             results.addDetails(
-                of: replayed, groups: json.value(at: "groups") != nil,
-                membership: json.value(at: "membership") != nil)
+                of: replayed, includesGroups: json.value(at: "groups") != nil,
+                includesMembership: json.value(at: "membership") != nil)
         }
-        let report = origin.form(of: results.json(in: challenge, as: again), like: text.text)
-        let difference = origin.difference(in: scenario, commands: entries.map(\.liveCommand))
+        let report = origin.comparableJSON(
+            from: results.json(in: challenge, as: again), like: text.text)
+        let difference = origin.mismatchCause(in: scenario, commands: entries.map(\.liveCommand))
         try file.check(
             text.text, from: 1, is: report.prettyDescription,
             cause: difference?.cause,

@@ -28,14 +28,14 @@ struct RunFile: ~Copyable {
     /// The protocol files that the user has given.
     private let code: [ProtocolFile]
     /// The origin of the first run whose digests cannot be compared; nil if there is none.
-    private(set) var foreignOrigin: Origin?
+    private(set) var incomparableOrigin: Provenance?
     /// The scenarios with flawed earlier models so far, one for each set of models.
     private(set) var scenariosWithOldModels: [Scenario] = []
 
     /// Creates the reports of a file that begins with the line `first`.
     init(
         _ first: LineReader.Line, followedBy lines: consuming NumberedLines,
-        code: [ProtocolFile] = []
+        protocolFiles code: [ProtocolFile] = []
     ) {
         self.code = code
         self.first = first
@@ -60,11 +60,11 @@ struct RunFile: ~Copyable {
             }
             for (entry, text) in zip(entries, texts) {
                 let format = entry.isPretty ? "json" : "ndjson"
-                let command = entry.run.scenario.command(beside: ["--format", format])
+                let command = entry.run.scenario.command(extraOptions: ["--format", format])
                 let origin = entry.run.origin
-                let difference = origin.difference(in: entry.scenario)
+                let difference = origin.mismatchCause(in: entry.scenario)
                 if !origin.engine.hasSameDigests(as: .current) {
-                    foreignOrigin = foreignOrigin ?? origin
+                    incomparableOrigin = incomparableOrigin ?? origin
                 }
                 noteModels(of: entry.scenario)
                 try lines.check(
@@ -80,8 +80,10 @@ struct RunFile: ~Copyable {
     }
 
     private mutating func noteModels(of scenario: Scenario) {
-        let models = PlannedRun(scenario).legacyModels
-        let isKnown = scenariosWithOldModels.contains { PlannedRun($0).legacyModels == models }
+        let models = PlannedRun(scenario).flawedLegacyModels
+        let isKnown = scenariosWithOldModels.contains {
+            PlannedRun($0).flawedLegacyModels == models
+        }
         if !models.isEmpty, !isKnown { scenariosWithOldModels.append(scenario) }
     }
 
@@ -100,28 +102,28 @@ struct RunFile: ~Copyable {
         guard let line = try first == nil ? lines.next() : first.take() else { return nil }
         let text = line.text
         let isPretty = line.bytes.contains(UInt8(ascii: "\n"))
-        let number = isPretty ? 1 : lines.number
+        let number = isPretty ? 1 : lines.lineNumber
         let run: RunLine
         do {
             run = try RunLine(parsing: text, with: scenarios)
         } catch {
             if line.end == .endOfFile || text == "{" {
-                throw lines.failure("it is cut off", advice: NumberedLines.advice)
+                throw lines.failure("it is cut off", advice: NumberedLines.wrongFileAdvice)
             }
-            let file = lines.path == "-" ? "FILE" : lines.path.shellWord
-            let option = code.first.map { " --protocol \($0.path.shellWord)" } ?? ""
+            let file = lines.path == "-" ? "FILE" : lines.path.shellQuoted
+            let option = code.first.map { " --protocol \($0.path.shellQuoted)" } ?? ""
             let advice =
                 switch error {
                 case .partial: "give a file with whole runs"
                 case .series(let count):
                     "repeat them with 'gossip-lab run --scenario \(file)\(option) --runs \(count) "
                         + "--format json', and compare the digests"
-                default: NumberedLines.advice
+                default: NumberedLines.wrongFileAdvice
                 }
             throw lines.failure("\(error)", line: number, advice: advice)
         }
-        var scenario = try run.scenario.withCode(from: code)
-        if run.session?.hasFinalFaults == false { scenario.script?.faultsPermanentAfter = nil }
+        var scenario = try run.scenario.withProtocolCode(from: code)
+        if run.session?.hasPermanentFaults == false { scenario.script?.faultsPermanentAfter = nil }
         return Entry(run: run, scenario: scenario, line: number, isPretty: isPretty)
     }
 
@@ -141,11 +143,12 @@ struct RunFile: ~Copyable {
             let report = new.report
             var results = RunResults(report)
             results.addDetails(
-                of: report.scenario, groups: run.hasGroups, membership: run.hasMembership)
+                of: report.scenario, includesGroups: run.hasGroups,
+                includesMembership: run.hasMembership)
             let ofSweep = try? run.job?.line(measuring: report) { true }
             let whole =
                 ofSweep ?? results.json(in: run.challenge, as: run.session?.recorded(by: report))
-            let json = run.origin.form(of: whole, like: run.text)
+            let json = run.origin.comparableJSON(from: whole, like: run.text)
             let text = entries[index].isPretty ? json.prettyDescription : json.description
             texts.withLock { $0.append(text) }
         }

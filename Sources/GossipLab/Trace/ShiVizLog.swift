@@ -33,14 +33,14 @@ struct ShiVizLog: TraceEncoder {
         held = Array(repeating: ValueSet(), count: scenario.nodeCount)
     }
 
-    var start: String { Self.start }
+    var header: String { Self.header }
 
     /// The first two lines, which tell ShiViz how to read the others.
-    static let start = #"(?<host>\S+) (?<clock>{.*})\n(?<event>.*)"# + "\n\n"
+    static let header = #"(?<host>\S+) (?<clock>{.*})\n(?<event>.*)"# + "\n\n"
 
     /// Other programs, such as GoVector, write the same start, but not our time before each event.
-    static let kind = FileKind(start: start) { text in
-        let events = Substring(text.utf8.dropFirst(start.utf8.count))
+    static let kind = FileKind(prefix: header) { text in
+        let events = Substring(text.utf8.dropFirst(header.utf8.count))
         let first = #/\S+ \{.*\}\n[0-9]+\.[0-9]{3} s  /#.matchingSemantics(.unicodeScalar)
         return events.isEmpty || events.prefixMatch(of: first) != nil
     }
@@ -50,11 +50,11 @@ struct ShiVizLog: TraceEncoder {
         for (node, text) in take(entry.event) {
             bytes += "\(hosts[node.index]) ".utf8
             clocks.write(node, hosts: hosts, into: &bytes)
-            bytes += "\n\(time) s  \(names.naming(text).onOneLine.visible)\n".utf8
+            bytes += "\n\(time) s  \(names.naming(text).onOneLine.terminalEscaped)\n".utf8
         }
     }
 
-    func end(of run: TracedRun) -> String { "" }
+    func footer(of run: TracedRun) -> String { "" }
 
     /// Updates clocks and values for `event`. Returns a text for each node at which it is an event.
     private mutating func take(_ event: RunEvent) -> [(node: NodeID, text: String)] {
@@ -133,7 +133,7 @@ extension Message.Content {
 
 extension Int {
     /// The number of values as text, such as `1 value`.
-    fileprivate var valuesText: String { self == 0 ? "no values" : of("value") }
+    fileprivate var valuesText: String { self == 0 ? "no values" : withNoun("value") }
 }
 
 /// The vector clocks of the nodes (Fidge and Mattern), and of the messages in flight.

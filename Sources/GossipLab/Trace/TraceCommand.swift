@@ -67,8 +67,8 @@ struct TraceCommand: ParsableCommand {
     }
 
     func run() throws {
-        request.announce()
-        LegacyNotice(on: [scenario]).announce()
+        request.printWarnings()
+        LegacyNotice(on: [scenario]).printWarnings()
         switch format {
         case .ndjson: try write(scenario, as: NDJSONTrace(scenario))
         case .shiviz: try write(scenario, as: ShiVizLog(scenario))
@@ -94,7 +94,7 @@ struct TraceCommand: ParsableCommand {
             try file.take()?.finish()
         } catch let failure as SystemFailure {
             let advice =
-                failure.isInterference
+                failure.isExternalChange
                 ? "repeat the command" : "make room, or name a file elsewhere"
             throw InputFailure(
                 "'--output \(output ?? "")' cannot be written: \(failure): \(advice).")
@@ -110,7 +110,7 @@ struct TraceCommand: ParsableCommand {
         defer { line.clear() }
         // Only for a terminal, because `replay` compares the bytes of a file.
         let isShown = output == nil && StandardOutput.isTerminal
-        var block = Array((isShown ? encoder.start.withUnicodeEscapes : encoder.start).utf8)
+        var block = Array((isShown ? encoder.header.withUnicodeEscapes : encoder.header).utf8)
         while let entries = run.nextPiece() {
             for entry in entries {
                 encoder.append(entry, to: &block)
@@ -123,12 +123,12 @@ struct TraceCommand: ParsableCommand {
                 throw ExitCode.interrupted
             }
         }
-        try write(block + encoder.end(of: run).utf8)
+        try write(block + encoder.footer(of: run).utf8)
 
         line.clear()
-        request.announceResult(run.scriptResult, digest: run.digest)
+        request.printResultWarnings(run.scriptResult, digest: run.digest)
         if run.scriptResult.endsEarly {
-            Scenario.announce(["the run \(scenario.earlyEndText(after: run.now.sinceStart))"])
+            Scenario.printWarnings(["the run \(scenario.earlyEndText(after: run.now.sinceStart))"])
         }
     }
 }

@@ -16,7 +16,7 @@ struct TraceFile: ~Copyable {
 
     let scenario: Scenario
     /// The program that wrote the trace.
-    let origin: Origin
+    let origin: Provenance
     /// The advice for a wrong file, with the command that writes it again.
     private let advice: String
     private var lines: NumberedLines
@@ -30,8 +30,8 @@ struct TraceFile: ~Copyable {
     /// A correction leaves most runs of its protocol unchanged. Such a trace is therefore verified
     /// in a pass of its own, unless it comes from a pipe.
     var canBeRepeated: Bool {
-        guard origin.difference == nil, scenario.protocolFile == nil else { return false }
-        guard origin.release.correction(of: PlannedRun(scenario)) != nil else { return true }
+        guard origin.engineMismatchCause == nil, scenario.protocolFile == nil else { return false }
+        guard origin.release.correctionNotice(for: PlannedRun(scenario)) != nil else { return true }
 
         let path = lines.path
         guard path != "-", !TextFile.mayBlock(path: path) else { return false }
@@ -41,7 +41,7 @@ struct TraceFile: ~Copyable {
     /// Compares a trace with a new run, and throws if they differ. Returns false after Ctrl-C.
     private static func verifyFile(at path: String) throws -> Bool {
         var lines = try NumberedLines(path: path)
-        let first = try lines.first()
+        let first = try lines.readFirstEntry()
         var file = try TraceFile(first, followedBy: lines)
         return try file.verify(while: { _ in !ProgressLine.isInterrupted }) != nil
     }
@@ -52,30 +52,31 @@ struct TraceFile: ~Copyable {
     ) throws(InputFailure) {
         let (scenario, origin, python) = try Self.content(of: first, in: lines)
         let command = scenario.command(
-            "trace", beside: lines.path == "-" ? [] : ["--output", lines.path])
+            "trace", extraOptions: lines.path == "-" ? [] : ["--output", lines.path])
         let advice = "write the trace again with '\(command)'"
-        let start = Array(NDJSONTrace(scenario, python: python).start.utf8)
+        let start = Array(NDJSONTrace(scenario, python: python).header.utf8)
         try lines.check(
-            first, is: origin.form(of: start, like: first, except: origin.ignoredKeys),
+            first, is: origin.comparableLine(from: start, like: first, except: origin.ignoredKeys),
             advice: advice)
         self.init(lines, of: scenario, origin: origin, python: python, advice: advice)
     }
 
     private init(
-        _ lines: consuming NumberedLines, of scenario: Scenario, origin: Origin, python: String?,
+        _ lines: consuming NumberedLines, of scenario: Scenario, origin: Provenance,
+        python: String?,
         advice: String
     ) {
         self.scenario = scenario
         self.origin = origin
-        self.advice = origin.difference?.advice ?? advice
+        self.advice = origin.engineMismatchCause?.advice ?? advice
         self.lines = lines
         self.python = python
-        difference = origin.difference(in: scenario)
+        difference = origin.mismatchCause(in: scenario)
     }
 
     private static func content(
         of head: LineReader.Line, in lines: borrowing NumberedLines
-    ) throws(InputFailure) -> (Scenario, Origin, python: String?) {
+    ) throws(InputFailure) -> (Scenario, Provenance, python: String?) {
         guard let head = try? JSONValue(parsing: head.bytes[...]), head.isTraceHead else {
             throw lines.failure(
                 "it is not the first line of a trace",
@@ -84,19 +85,19 @@ struct TraceFile: ~Copyable {
         guard !TestRecord.Reader.canRead(head) else {
             throw lines.failure(
                 "it is the log of real nodes, which never run twice in the same way",
-                advice: "'gossip-lab report \(lines.path.shellWord)' shows its results")
+                advice: "'gossip-lab report \(lines.path.shellQuoted)' shows its results")
         }
         let format = head.value(at: "trace")
-        guard format == JSONValue(NDJSONTrace.format) else {
+        guard format == JSONValue(NDJSONTrace.formatVersion) else {
             throw lines.failure(
                 "it is of trace format \(format?.description ?? "null"), and gossip-lab "
-                    + "\(Release.version) knows format \(NDJSONTrace.format)",
+                    + "\(Release.version) knows format \(NDJSONTrace.formatVersion)",
                 advice: "replay it with the gossip-lab that wrote it")
         }
         let python: String? =
             if case .string(let version)? = head.value(at: "python") { version } else { nil }
         do {
-            return (try Scenario(storedIn: head), try Origin(of: head), python)
+            return (try Scenario(storedIn: head), try Provenance(of: head), python)
         } catch {
             throw lines.failure("\(error)", advice: Self.advice)
         }
@@ -109,11 +110,11 @@ struct TraceFile: ~Copyable {
     /// `gossip-lab trace` writes it, or if the file ends early. In a file of another version, only
     /// the members that both versions have are compared.
     mutating func verify(
-        code: [ProtocolFile] = [],
+        protocolFiles code: [ProtocolFile] = [],
         while shouldContinue: (RunProgress) -> Bool = { _ in true },
         _ take: (TimedEvent) -> Void = { _ in }
     ) throws(InputFailure) -> (eventCount: Int, digest: UInt64)? {
-        let loaded = try scenario.withCode(from: code)
+        let loaded = try scenario.withProtocolCode(from: code)
         if let python, let present = loaded.protocolFile?.declarations?.pythonVersion {
             if python != present {
                 difference = (
@@ -141,8 +142,8 @@ struct TraceFile: ~Copyable {
             }
             guard shouldContinue(run.progress) else { return nil }
         }
-        try checkNext(is: Array(encoder.end(of: run).utf8), except: origin.ignoredKeys)
-        if try lines.next(longest: 0) != nil {
+        try checkNext(is: Array(encoder.footer(of: run).utf8), except: origin.ignoredKeys)
+        if try lines.next(maxLength: 0) != nil {
             throw lines.failure(
                 "it comes after the end of the trace",
                 advice: "delete it and what follows, or \(advice)")
@@ -155,17 +156,20 @@ struct TraceFile: ~Copyable {
         is expected: [UInt8], except exceptions: Set<String> = []
     ) throws(InputFailure) {
         let isOurs = origin == .current
-        guard let line = try isOurs ? lines.next(longest: expected.count) : lines.next() else {
+        guard let line = try isOurs ? lines.next(maxLength: expected.count) : lines.next() else {
             throw missingEnd(advice)
         }
-        let form = isOurs ? expected : origin.form(of: expected, like: line, except: exceptions)
+        let form =
+            isOurs
+            ? expected : origin.comparableLine(from: expected, like: line, except: exceptions)
         try lines.check(
             line, is: form, cause: difference?.cause, advice: difference?.advice ?? advice)
     }
 
     private func missingEnd(_ advice: String) -> InputFailure {
         InputFailure(
-            "'\(lines.path)' ends after line \(lines.number), and its trace does not: \(advice).")
+            "'\(lines.path)' ends after line \(lines.lineNumber), and its trace does not: \(advice)."
+        )
     }
 
     /// Passes the events to `take` as they are in the file, without a new run.
@@ -176,13 +180,13 @@ struct TraceFile: ~Copyable {
         while shouldContinue: (Int) -> Bool, _ take: (TimedEvent) -> Void
     ) throws(InputFailure) {
         var reader = TraceReader(
-            names: (0..<scenario.nodeCount).map { "\(NodeID($0))" }, scenario: scenario)
-        while shouldContinue(lines.number) {
+            nodeNames: (0..<scenario.nodeCount).map { "\(NodeID($0))" }, scenario: scenario)
+        while shouldContinue(lines.lineNumber) {
             guard let line = try lines.next() else { throw missingEnd(Self.advice) }
             do {
                 let json = try JSONValue(parsing: line.bytes[...])
                 if json.value(at: "event") == "end" { return }
-                if let entry = try reader.entry(json) { take(entry) }
+                if let entry = try reader.readEvent(json) { take(entry) }
             } catch {
                 throw lines.failure("\(error)", advice: Self.advice)
             }

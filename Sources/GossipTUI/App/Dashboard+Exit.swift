@@ -15,7 +15,7 @@ extension Dashboard {
     static func announcingDelay(of steps: () -> [String]) -> [String] {
         let end = DispatchSemaphore(value: 0)
         defer { end.signal() }
-        DispatchQueue(label: "delay").submit {
+        DispatchQueue(label: "delay").asyncWithSignalStack {
             guard end.wait(timeout: .now() + .seconds(1)) == .timedOut else { return }
             StandardError.writeLine(
                 "gossip-tui: finishing the last step to keep the session; Ctrl-C quits now")

@@ -32,7 +32,7 @@ enum UnoptimizedBuild {
     /// the program has ended by then. Returns at once.
     static func adviseIfSlowToStart() {
         guard let advice, isatty(STDERR_FILENO) == 1 else { return }
-        DispatchQueue(label: "advice").submit {
+        DispatchQueue(label: "advice").asyncWithSignalStack {
             guard screenHasOpened.wait(timeout: .now() + slowStart) == .timedOut else { return }
             StandardError.writeLine("gossip-tui: \(advice)")
         }

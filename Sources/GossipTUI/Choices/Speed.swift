@@ -70,7 +70,7 @@ struct Speed: Hashable {
     mutating func goSlower() { self = Self.all.last { $0.thousandths < thousandths } ?? self }
 
     /// The multiple as shown: `x0.25`, `x1`, `x100`.
-    var label: String { "x" + (Double(thousandths) / 1_000).plain }
+    var label: String { "x" + (Double(thousandths) / 1_000).compactText }
 }
 
 extension Speed {

@@ -32,7 +32,7 @@ enum StepUnit: Hashable {
     init(text: String) throws {
         if let unit = Self.all.first(where: { $0.name == text }) {
             self = unit
-        } else if let span = TimeSpan(typed: text[...]), span > .zero {
+        } else if let span = TimeSpan(parsing: text[...]), span > .zero {
             self = .time(span)
         } else {
             throw ValidationError(

@@ -107,7 +107,7 @@ extension Configuration {
         case let name where name.hasPrefix("keys."): try bind(line)
         case let name:
             let advice =
-                name.nearest(among: Self.settingNames).map { "did you mean '\($0)'?" }
+                name.closestMatch(among: Self.settingNames).map { "did you mean '\($0)'?" }
                 ?? "there are \(Self.settingNames.joined(separator: ", ")) and the table [keys]"
             throw line.error(
                 "there is no '\(name.truncatedForError)' in a configuration: \(advice)")
@@ -125,7 +125,7 @@ extension Configuration {
         if let choice = Choice(rawValue: text) { return choice }
 
         let all = Choice.allCases.map(\.rawValue)
-        let suggestion = text.nearest(among: all).map { "; did you mean \"\($0)\"?" } ?? ""
+        let suggestion = text.closestMatch(among: all).map { "; did you mean \"\($0)\"?" } ?? ""
         throw ValidationError(
             "it must be one of \(all.map { "\"\($0)\"" }.joined(separator: ", "))\(suggestion)")
     }
@@ -138,7 +138,7 @@ extension Configuration {
         guard let action = keys.mainScreen.first(where: { $0.name == name })?.action else {
             let all = keys.mainScreen.compactMap(\.name)
             let advice =
-                name.nearest(among: all).map { "did you mean '\($0)'?" }
+                name.closestMatch(among: all).map { "did you mean '\($0)'?" }
                 ?? "there are \(all.joined(separator: ", "))"
             throw line.error("there is no action '\(name.truncatedForError)': \(advice)")
         }
@@ -159,7 +159,7 @@ extension Configuration {
         guard let key = Key(name: text) else {
             let names = Key.named.map(\.name)
             let advice =
-                text.nearest(among: names).map { "did you mean \"\($0)\"?" }
+                text.closestMatch(among: names).map { "did you mean \"\($0)\"?" }
                 ?? "it must be a single character, \(names.joined(separator: ", ")), or Ctrl- and "
                 + "a letter"
             throw line.error(

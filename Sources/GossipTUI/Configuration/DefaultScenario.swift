@@ -18,7 +18,7 @@ struct DefaultScenario: Hashable {
 
     /// The built-in opening scenario: one value at a time, slow enough to follow, and without a
     /// time limit.
-    static let standard = DefaultScenario(scenario: .playground, speed: .opening)
+    static let standard = DefaultScenario(scenario: .interactiveDefault, speed: .opening)
 
     private init(scenario: Scenario, speed: Speed) {
         self.scenario = scenario

@@ -17,7 +17,7 @@ struct Asciicast {
     /// The start of our own recordings, in which `%` stands for a number. It tells them from the
     /// user's other files, which a new recording must not overwrite.
     static let fileKind = FileKind(
-        start: #"{"version":2,"width":%,"height":%,"title":"GossipTUI"}"#)
+        prefix: #"{"version":2,"width":%,"height":%,"title":"GossipTUI"}"#)
 
     /// The escape sequences that hide the cursor, reset the colours and clear the screen.
     private static let clearScreen = "\u{1b}[?25l\u{1b}[0m\u{1b}[2J"

@@ -17,7 +17,7 @@ struct CurveTable {
 
     /// The first lines of our own tables. They tell those tables from the user's other files, which
     /// an export must not overwrite.
-    static let fileKinds = [header, raceHeader].map { FileKind(start: $0.csvRow + "\n") }
+    static let fileKinds = [header, raceHeader].map { FileKind(prefix: $0.csvRow + "\n") }
 
     /// The file without its last line break.
     let text: String
@@ -37,7 +37,9 @@ struct CurveTable {
                 // All curves share the same instants, but a curve may lack a value at some of them.
                 for (instant, value) in zip(recorded.instants, curve.values) {
                     guard let value else { continue }
-                    let cells = [instant.sinceStart.inSeconds.plain, curve.name, value.plain]
+                    let cells = [
+                        instant.sinceStart.inSeconds.compactText, curve.name, value.compactText,
+                    ]
                     rows.append(cells + nameColumn)
                 }
             }

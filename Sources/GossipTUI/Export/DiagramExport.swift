@@ -72,7 +72,8 @@ struct DiagramExport {
         // If both files were written, the count is that of the picture, which has all messages.
         let wroteOnlyShortenedFile = isShortened && paths.count == 1
         let count = wroteOnlyShortenedFile ? mermaidCount : diagram.records.count
-        let written = "wrote \(paths.joined(separator: " and ")) with \(count.grouped("message"))"
+        let written =
+            "wrote \(paths.joined(separator: " and ")) with \(count.groupedWithNoun("message"))"
         guard isShortened else { return written }
 
         let limit = SequenceDiagram.maxMermaidLength.grouped
@@ -83,14 +84,14 @@ struct DiagramExport {
     // MARK: Recognizing earlier exports
 
     /// The pattern of exported pictures.
-    static let svgFileKind = FileKind(start: SequenceDiagram.svgStart)
+    static let svgFileKind = FileKind(prefix: SequenceDiagram.svgStart)
     /// The pattern of exported Mermaid files: two fixed lines, followed only by lines of the forms
     /// that we write. `#58;` is Mermaid's escape for a colon.
     ///
     ///     sequenceDiagram
     ///         title Messages#58; value 12
     ///         participant p0 as n0
-    static let mermaidFileKind = FileKind(start: "sequenceDiagram\n    title Messages#58; ") {
+    static let mermaidFileKind = FileKind(prefix: "sequenceDiagram\n    title Messages#58; ") {
         text in
         let participant = #/ {4}participant p\d+ as /#
         let timedNote = #/ {4}Note over p0(,p\d+)?: \d/#

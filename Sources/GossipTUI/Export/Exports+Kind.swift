@@ -30,7 +30,7 @@ extension Exports {
 
         /// The two patterns of a session file: with the line `"engine"`, and without it.
         private static let sessionPatterns = ["  \"engine\": %,\n", ""].map { engineLine in
-            FileKind(start: "{\n  \"version\": \"%\",\n\(engineLine)  \"scenario\": {\n") { text in
+            FileKind(prefix: "{\n  \"version\": \"%\",\n\(engineLine)  \"scenario\": {\n") { text in
                 // The JSON report of a run begins in the same way, but has no commands.
                 text.contains("\n  \"commands\": [")
             }
@@ -38,7 +38,7 @@ extension Exports {
 
         /// The pattern of a screen, whose first line ends with the clock, such as `0:12.50`, or
         /// with the number of a value, such as `value 3`.
-        private static let screenPattern = FileKind(start: " GossipTUI  ") {
+        private static let screenPattern = FileKind(prefix: " GossipTUI  ") {
             $0.prefixMatch(of: /.*  ([0-9:]+\.[0-9]{2}|value [0-9]+) *\n/) != nil
         }
 

@@ -105,10 +105,10 @@ struct Exports {
     /// race, a warning that the session file has only the first cluster.
     private func closingRemark(sessionPath path: String) -> String {
         if let contender { return "the session has \(contender) only" }
-        if let store { return "--replay \(store.shellWord) shows the run again" }
+        if let store { return "--replay \(store.shellQuoted) shows the run again" }
 
         let protocolOption = session.scenario.protocolFile.map {
-            " --protocol \($0.path.shellWord)"
+            " --protocol \($0.path.shellQuoted)"
         }
         return "--scenario \(path)\(protocolOption ?? "") opens it again"
     }

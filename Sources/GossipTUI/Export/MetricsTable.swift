@@ -43,13 +43,13 @@ struct MetricsTable {
     /// (`first`, `later`, `newest`) therefore alternate with groups of metrics.
     private static var header: [String] {
         // The names of the options are the same in every scenario.
-        let options = Scenario().columns
+        let options = Scenario().csvColumns
         let names: [[String]] = [
             timeColumns,
             options.first.map(\.name),
-            metrics.map(\.key),
+            metrics.map(\.exportKey),
             options.later.map(\.name),
-            Metric.deliveryColumns.map(\.key),
+            Metric.deliveryColumns.map(\.exportKey),
             options.newest.map(\.name),
         ]
         return Array(names.joined())
@@ -57,10 +57,12 @@ struct MetricsTable {
 
     private static func row(of stretch: WatchedRun.Stretch) -> [String] {
         let startAndEnd = [stretch.statistics.since, stretch.end]
-        let options = stretch.scenario.columns
-        let metricCell = { (metric: Metric) in metric.value(in: stretch.statistics)?.plain ?? "" }
+        let options = stretch.scenario.csvColumns
+        let metricCell = { (metric: Metric) in
+            metric.value(in: stretch.statistics)?.compactText ?? ""
+        }
         let cells: [[String]] = [
-            startAndEnd.map { $0.sinceStart.inSeconds.plain },
+            startAndEnd.map { $0.sinceStart.inSeconds.compactText },
             options.first.map(\.value.text),
             metrics.map(metricCell),
             options.later.map(\.value.text),
@@ -83,7 +85,7 @@ struct MetricsTable {
     /// table to which the user has added a column does not match.
     static let fileKinds = [timeColumns, [contenderColumn] + timeColumns].map { leadingColumns in
         let start = (leadingColumns + ["node-count", "topology", "rate"]).csvRow + ","
-        return FileKind(start: start) { hasOnlyKnownColumns($0) }
+        return FileKind(prefix: start) { hasOnlyKnownColumns($0) }
     }
 
     private static func hasOnlyKnownColumns(_ text: String) -> Bool {

@@ -21,7 +21,7 @@ struct ScreenSVG {
     /// The start of our own pictures, in which `%` stands for a number. It tells them from the
     /// user's other files, which an export must not overwrite.
     static let fileKind = FileKind(
-        start: """
+        prefix: """
             <svg xmlns="http://www.w3.org/2000/svg" viewBox="-10 -10 % %" width="%" height="%" \
             fill="#d8dade" stroke-width="17" shape-rendering="crispEdges"
             """)

@@ -46,7 +46,7 @@ struct TopologyExport {
             return Exports.Receipt(notice: "'\(path)' cannot be written: \(error)")
         }
         return Exports.Receipt(
-            notice: "wrote \(path); --topology \(path.shellWord) opens it again", files: [path])
+            notice: "wrote \(path); --topology \(path.shellQuoted) opens it again", files: [path])
     }
 
     /// Writes `text` to a file that appears at `path` only when it is complete.

@@ -30,7 +30,7 @@ extension ChapterState {
     /// The clusters to show; in a puzzle, the cluster of the current attempt.
     var scenes: [Chapter.Scene] {
         guard let attempts else { return chapter.scenes }
-        return [attempts.current.scene]
+        return [attempts.current.sceneToShow]
     }
 
     /// The speed that the chapter sets. Otherwise, a speed at which its run takes a few seconds,

@@ -26,20 +26,23 @@ extension ChapterState {
     /// refuted it by beating the sample solution.
     var proof: String? {
         guard let puzzle else { return nil }
-        let isRefuted = attempts?.best?.beats(result?.sample, in: puzzle) ?? false
+        let isRefuted = attempts?.best?.beats(result?.solutionGrade, in: puzzle) ?? false
         return isRefuted ? nil : puzzle.proof
     }
 
     /// The grades that are already known, so that the same moves need not be run again. They
     /// include `result.start`, the grade of the puzzle without any move.
     var knownGrades: [Grade] {
-        let grades: [Grade?] = [attempts?.current, attempts?.best, result?.start, result?.sample]
+        let grades: [Grade?] = [
+            attempts?.current, attempts?.best, result?.untouchedGrade, result?.solutionGrade,
+        ]
         return grades.compactMap(\.self) + (attempts?.earlier ?? [])
     }
 
     /// True if the attempt solves the puzzle with the best known score, or a better one.
     var hasBestScore: Bool {
-        guard let puzzle, let grade = attempts?.current, grade.isSolved, let sample = result?.sample
+        guard let puzzle, let grade = attempts?.current, grade.isSolved,
+            let sample = result?.solutionGrade
         else { return false }
         return !sample.beats(grade, in: puzzle)
     }

@@ -16,12 +16,12 @@ struct LessonCatalog: Hashable {
 
     /// The step at which the user resumes the lessons. Before any step was opened in this session,
     /// that is the chapter of the first course at which the user left off.
-    var stepToResume: LessonStep { lastOpenedStep ?? step(in: Lesson.first, chapter: nil) }
+    var stepToResume: LessonStep { lastOpenedStep ?? step(in: Lesson.defaultCourse, chapter: nil) }
 
     /// Returns the step for the chapter at `index`. If `index` is nil, that is the chapter at which
     /// the user left off, according to `progress`.
     func step(in lesson: Lesson, chapter index: Int?) -> LessonStep {
-        LessonStep(lesson, index: index ?? progress.resumption(of: lesson))
+        LessonStep(lesson, index: index ?? progress.chapterIndexToResume(in: lesson))
     }
 
     /// Remembers `step` as the `stepToResume`. A lesson from a file moves to the top of the list.

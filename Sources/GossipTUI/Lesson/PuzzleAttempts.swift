@@ -34,10 +34,12 @@ struct PuzzleAttempts: Hashable {
         at chapter: Chapter, _ result: ChapterResult, from given: Attempt?,
         _ record: LearnerProgress.Record, known: [Grade], within budget: WorkBudget
     ) {
-        guard let gradeWithoutMoves = result.start else { return nil }
-        let known = known + [gradeWithoutMoves, result.sample].compactMap(\.self)
+        guard let gradeWithoutMoves = result.untouchedGrade else { return nil }
+        let known = known + [gradeWithoutMoves, result.solutionGrade].compactMap(\.self)
 
-        let grades = Self.grades(ofAttempt: given?.line ?? record.attempt, best: record.best) {
+        let grades = Self.grades(
+            ofAttempt: given?.movesText ?? record.latestAttempt, best: record.bestSolution
+        ) {
             Grade.of($0, in: chapter, known: known, within: budget)
         }
 
@@ -79,7 +81,7 @@ extension Grade {
         within budget: WorkBudget = WorkBudget()
     ) -> Grade? {
         guard let moves, let puzzle = chapter.puzzle else { return nil }
-        if let grade = known.first(where: { $0.attempt.line == moves }) { return grade }
+        if let grade = known.first(where: { $0.attempt.movesText == moves }) { return grade }
         return try? Grade(puzzle.attempt(moves, within: budget), in: chapter, within: budget)
     }
 }

@@ -14,7 +14,7 @@ extension GossipTUI: DocumentedCommand {
                 "gossip-tui heap",
                 "gossip-tui plumtree --node-count 49 --loss 5%",
                 "gossip-tui race grid heap",
-            ], options: ShortHelp.scenarioOptions + ["challenge"], takesScenario: true,
+            ], options: ShortHelp.commonScenarioOptions + ["challenge"], takesScenario: true,
             defaults: [
                 "rate": "one value at a time", "rest": "250ms; none with --rate",
                 "time-limit": "none",
@@ -40,7 +40,8 @@ extension WatchRaceCommand: DocumentedCommand {
                 "gossip-tui race grid heap",
                 "gossip-tui race push pull push-pull --node-count 100",
                 "gossip-tui race grid '--topology tree4 --batch-interval 50ms'",
-            ], options: ShortHelp.scenarioOptions + ["speed", "projector"], takesScenario: true,
+            ], options: ShortHelp.commonScenarioOptions + ["speed", "projector"],
+            takesScenario: true,
             summaries: [
                 "projector":
                     "Show the score in large letters, in \(ScreenOptions.projectorWindowRequirement).",

@@ -29,7 +29,7 @@ extension GossipTUI {
     /// Returns the run at the end of `session`. A session that was exported before anything had
     /// happened has no recording, and ends at time 0.
     private func simulateToEnd(_ session: Session) -> ClusterRun {
-        session.isRecorded ? ClusterRun(session) : ClusterRun(session.scenario)
+        session.hasActivity ? ClusterRun(session) : ClusterRun(session.scenario)
     }
 
     private enum DigestCheck {
@@ -43,7 +43,9 @@ extension GossipTUI {
     /// differ and the version cannot be the cause.
     private func checkDigest(of session: Session, against run: ClusterRun) throws -> DigestCheck {
         let replayedDigest = run.session.digest
-        guard let copy = try sessionOptions.substitute(for: session, endingWith: replayedDigest)
+        guard
+            let copy = try sessionOptions.fallbackSession(
+                for: session, replayDigest: replayedDigest)
         else { return .accepted }
         return .otherVersion(copyWithoutDigest: copy)
     }
@@ -72,7 +74,7 @@ extension GossipTUI {
         // Playback repeats the commands in the run's history. To put them there, simulate up to the
         // last command; the run is rewound below.
         let withoutEnd = Session(scenario: session.scenario, entries: session.entries)
-        var run = session.isRecorded ? ClusterRun(withoutEnd) : ClusterRun(session.scenario)
+        var run = session.hasActivity ? ClusterRun(withoutEnd) : ClusterRun(session.scenario)
 
         let speed = playbackSpeed(for: session)
         let end = session.end?.instant
@@ -93,7 +95,7 @@ extension GossipTUI {
     /// named scenario) is watched in real time, with or without a recording.
     private func playbackSpeed(for session: Session) -> Speed {
         let slowMotion = Speed.opening
-        return session.isRecorded && !options.presetWasGiven ? slowMotion : .realTime
+        return session.hasActivity && !options.presetWasGiven ? slowMotion : .realTime
     }
 
     // MARK: Steps of both ways to open
@@ -101,7 +103,7 @@ extension GossipTUI {
     /// Returns the time that `--print` shows by default. It is nil for a recorded session, which is
     /// shown as far as it has been simulated.
     private func defaultPrintTime(of session: Session) -> Instant? {
-        session.isRecorded ? nil : PrintOptions.defaultPrintTime
+        session.hasActivity ? nil : PrintOptions.defaultPrintTime
     }
 
     /// Prints the session's warnings (`notes`) and its `run`. Returns false without `--print`.

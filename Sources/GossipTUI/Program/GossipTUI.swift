@@ -99,7 +99,7 @@ struct GossipTUI: ParsableCommand {
         }
 
         // Turn the words into the options that they stand for: `heap` into `--topology heap`.
-        options = try sessionOptions.movingWords(to: options)
+        options = try sessionOptions.moveBareWords(to: options)
         let describesRun = sessionOptions.areGiven || !options.given.isEmpty
         if let replay, describesRun {
             throw ValidationError(

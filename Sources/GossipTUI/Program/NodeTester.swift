@@ -8,7 +8,7 @@ import Files
 /// conforming type to `runGossipTUI`, and any other gets `MissingTester`.
 package protocol NodeTester: ParsableArguments {
     /// Remarks for the user about given options that have no effect.
-    var notes: [String] { get }
+    var warnings: [String] { get }
 
     /// Throws a `ValidationError` if the options describe no test.
     func check() throws
@@ -34,7 +34,7 @@ struct MissingTester: NodeTester {
         InputFailure("this build has no tester: use 'scripts/run' or 'swift run gossip-tui'.")
     }
 
-    var notes: [String] { [] }
+    var warnings: [String] { [] }
 
     func check() throws {}
 

@@ -72,12 +72,14 @@ struct PlayLessonCommand: FirstWordCommand {
 
     /// Returns the lesson, and the index of the chapter if one is named.
     private func findLessonAndChapter() throws -> (lesson: Lesson, index: Int?) {
-        guard let lesson else { return (Lesson.first, nil) }
+        guard let lesson else { return (Lesson.defaultCourse, nil) }
 
         do {
             return try Lesson.find(lesson, chapter: chapter)
         } catch let invalid as InvalidLesson {
-            for error in invalid.errors { StandardError.writeLine(error.text(in: invalid.file)) }
+            for error in invalid.errors {
+                StandardError.writeLine(error.diagnostic(in: invalid.file))
+            }
             throw ExitCode.usageError
         } catch let error as ValidationError {
             // End the message with a full stop, unless it is a question.

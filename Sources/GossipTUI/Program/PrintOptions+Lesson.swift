@@ -53,7 +53,7 @@ extension PrintOptions {
                 player.wait(seconds: Self.finalPauseSeconds, record)
             })
 
-        try StandardOutput.writeData(text)
+        try StandardOutput.writeRawLine(text)
         return true
     }
 }

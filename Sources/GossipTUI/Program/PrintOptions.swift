@@ -107,7 +107,7 @@ struct PrintOptions: ParsableArguments {
 
     /// Writes `text` to standard output, and then throws any `failure` of a protocol in Python.
     func write(_ text: String, thenReport failure: ProtocolFailure?) throws {
-        try StandardOutput.writeData(text)
+        try StandardOutput.writeRawLine(text)
         if let failure { throw InputFailure("\(failure)") }
     }
 

@@ -40,7 +40,7 @@ struct WatchRaceCommand: FirstWordCommand {
         help: ArgumentHelp(
             "A topology, a protocol, a preset, a file, or options in quotes. Other options apply to all.",
             valueName: "contenders"),
-        completion: .list(BareWord.names))
+        completion: .list(BareWord.allNames))
     var arguments: [String] = []
 
     /// The contenders from the arguments. `validate` keeps them for `run`, because a file may be
@@ -52,7 +52,7 @@ struct WatchRaceCommand: FirstWordCommand {
             throw ValidationError("a race has no view '\(view)': choose map, spread or statistics.")
         }
         contenders = try Contenders(
-            arguments, of: "gossip-tui race", allowsNoTimeLimit: true
+            arguments, program: "gossip-tui race", allowsNoTimeLimit: true
         )
     }
 

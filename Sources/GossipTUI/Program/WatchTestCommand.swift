@@ -41,7 +41,7 @@ struct WatchTestCommand<Tester: NodeTester>: FirstWordCommand {
         let nodes = try options.start(storingIn: store, inRealTime: realTime)
         try screen.openDashboard(on: ClusterRun(nodes), speed: .realTime, configuration) { model in
             model.state.run.clock.stopsAtMistake = stopAtMistake
-            model.announceWarnings(options.notes)
+            model.announceWarnings(options.warnings)
         }
     }
 }

@@ -4,7 +4,7 @@ import Formats
 /// The cluster with which the program opened, and to which the command `:reset` returns. If the
 /// program opened with a race or a lesson instead, `:reset` uses the defaults below.
 struct OpeningCluster: Hashable {
-    @Indirect var scenario = Scenario.playground.withoutAntiEntropy
+    @Indirect var scenario = Scenario.interactiveDefault.withoutAntiEntropy
     var speed = Speed.opening
     /// True if the cluster starts without anti-entropy, the periodic exchange that repairs lost
     /// values, and its first fault switches anti-entropy on.

@@ -43,7 +43,7 @@ package struct Outcome: Hashable, Sendable {
             } else {
                 .unmeasured
             }
-        self.init("\(result.name) \(verdict.word.uppercased())", reason, status)
+        self.init("\(result.name) \(verdict.label.uppercased())", reason, status)
     }
 
     /// Creates the result so far of a simulated run. An unfinished run reports its progress rather
@@ -86,10 +86,10 @@ extension ChallengeLimits.Excess {
         let measurement =
             switch metric {
             case .messagesPerOperation: "\(value.withOneDecimal) msgs/op"
-            case maximumLatency: "max \(value.whole) ms"
-            default: "median \(value.whole) ms"
+            case maximumLatency: "max \(value.withNoDecimals) ms"
+            default: "median \(value.withNoDecimals) ms"
             }
-        return "\(measurement), limit \(limit.whole)"
+        return "\(measurement), limit \(limit.withNoDecimals)"
     }
 }
 

@@ -15,7 +15,7 @@ package final class WorkBudget: Sendable {
 
     /// The factor by which a run's other work may exceed the limit on its events. It is generous,
     /// so that only runs of minutes are refused for such work.
-    let allowance: Int
+    let otherWorkFactor: Int
     private let limit: Int
     /// The budget of the lesson; nil if this is one.
     private let lesson: WorkBudget?
@@ -24,14 +24,14 @@ package final class WorkBudget: Sendable {
 
     /// Creates the budget of a lesson.
     package init(chapterLimit: Int = WorkBudget.chapterLimit, allowance: Int = 20) {
-        self.allowance = allowance
+        self.otherWorkFactor = allowance
         limit = chapterLimit * Self.chaptersPerLesson
         lesson = nil
     }
 
     private init(partOf lesson: WorkBudget) {
         limit = lesson.limit / Self.chaptersPerLesson
-        allowance = lesson.allowance
+        otherWorkFactor = lesson.otherWorkFactor
         self.lesson = lesson
     }
 
@@ -65,7 +65,7 @@ package final class WorkBudget: Sendable {
     }
 
     /// Throws like `spend` if `work`, which is yet to come, would exceed the limit.
-    func expect(_ work: Int) throws { try spend(spent + work > limit ? work : 0) }
+    func checkCanAfford(_ work: Int) throws { try spend(spent + work > limit ? work : 0) }
 
     /// Calls `body` with the budget of a chapter, and adds its work to that of the lesson.
     func withChapterBudget<Value>(_ body: (WorkBudget) throws -> Value) rethrows -> Value {

@@ -17,7 +17,7 @@ package struct Course: Sendable {
     package let name: String
     private let index: Int32
 
-    package static let all = BuiltInNames.courses.enumerated().map { index, name in
+    package static let all = BuiltInNames.courseNames.enumerated().map { index, name in
         Course(name: name, index: Int32(index))
     }
 
@@ -41,10 +41,12 @@ package struct Course: Sendable {
 
 extension Lesson {
     /// The course that opens by default, and whose chapters have numbers of their own.
-    package static var first: Lesson { Course.all[0].lesson }
+    package static var defaultCourse: Lesson { Course.all[0].lesson }
 
     /// The words for completion: the chapters of the first course, and the courses.
-    package static var completions: [String] { first.chapters.map(\.name) + Course.all.map(\.name) }
+    package static var completions: [String] {
+        defaultCourse.chapters.map(\.name) + Course.all.map(\.name)
+    }
 
     /// Returns the course or the file called `name`; nil if it is neither.
     ///
@@ -62,27 +64,29 @@ extension Lesson {
     ///
     /// Throws a `ValidationError` that says what exists, or the errors of `init(path:)`.
     package static func find(_ word: String, chapter: String? = nil) throws -> (Lesson, Int?) {
-        if chapter == nil, let index = try? first.index(of: word) { return (first, index) }
+        if chapter == nil, let index = try? defaultCourse.index(of: word) {
+            return (defaultCourse, index)
+        }
         if let lesson = try named(word) { return (lesson, try chapter.map(lesson.index)) }
-        guard chapter == nil else { throw absence(of: word) }
+        guard chapter == nil else { throw notFoundError(for: word) }
         for course in Course.all where Int(word) == nil {
             if let index = try? course.lesson.index(of: word) { return (course.lesson, index) }
         }
         let names = Course.all.map(\.name)
-        if word.nearest(among: names) != nil { throw absence(of: word) }
+        if word.closestMatch(among: names) != nil { throw notFoundError(for: word) }
         do {
-            return (first, try first.index(of: word))
+            return (defaultCourse, try defaultCourse.index(of: word))
         } catch {
             throw ValidationError("\(error); courses are \(names.joined(separator: ", "))")
         }
     }
 
     /// Returns the error for a word that names no lesson.
-    package static func absence(of word: String) -> ValidationError {
+    package static func notFoundError(for word: String) -> ValidationError {
         let names = Course.all.map(\.name)
         return ValidationError(
             "there is no course or file '\(word.shortened(to: 40))'"
-                + word.suggestion(
+                + word.didYouMeanSuffix(
                     among: names, or: ": courses are \(names.joined(separator: ", "))"))
     }
 }

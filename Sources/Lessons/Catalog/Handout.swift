@@ -113,8 +113,9 @@ package struct Handout {
             let isHint =
                 !chapter.furtherReadingOrHint.isEmpty
                 && section.contains(chapter.furtherReadingOrHint.line)
-                && (chapter.puzzle != nil || heading.text.lowercased().has("hint"))
-            let lastChoice = blocks.last { $0.isTask && section.contains($0.line) }?.lines.last
+                && (chapter.puzzle != nil || heading.text.lowercased().containsBytes("hint"))
+            let lastChoice = blocks.last { $0.isTask && section.contains($0.line) }?.lineNumbers
+                .last
             let start = lastChoice.map { $0 + 1 } ?? (isHint ? next : heading.line)
             // Other chapters may use the definition of a link.
             for number in start..<next where lines[number]?.trimmed.linkDefinitionLabel == nil {
@@ -123,7 +124,9 @@ package struct Handout {
         }
         for number in chapter.line..<end {
             let tags = #/\s*(<details[^>]*>)?\s*(<summary>.*</summary>)?\s*(</details>)?\s*/#
-            guard let line = lines[number], line.has("<"), line.utf8.count < 200 else { continue }
+            guard let line = lines[number], line.containsBytes("<"), line.utf8.count < 200 else {
+                continue
+            }
             if line.wholeMatch(of: tags) != nil { lines[number] = "" }
         }
     }
@@ -139,12 +142,12 @@ package struct Handout {
             || sources.joined().contains(where: "*_`<[".contains)
         for (task, (choice, source)) in zip(tasks, zip(choices, sources)) {
             let marker = lines[task.line]?.prefix { $0 != "[" } ?? "- "
-            let plain = choice.text.text(readings).escaping {
+            let plain = choice.text.singleLineText(readings).escaping {
                 "\\*_`{$<[".unicodeScalars.contains($0) ? "\\\($0)" : nil
             }
-            remove(task.lines)
+            remove(task.lineNumbers)
             lines[task.line] = "\(marker)[ ] \(hasMarkup ? plain : source)"
-            guard Self.verdicts.contains(where: plain.lowercased().has) else { continue }
+            guard Self.verdicts.contains(where: plain.lowercased().containsBytes) else { continue }
             warnings.append("The choice in line \(task.line) may show whether it is right.")
         }
     }
@@ -165,7 +168,7 @@ package struct Handout {
     private mutating func warnOfAnswerKeys() {
         let nouns: Set = ["answer", "answers", "solution", "solutions"]
         for (number, line) in lines.enumerated() {
-            guard let line, !line.has("\n"), line.has(":") else { continue }
+            guard let line, !line.containsBytes("\n"), line.containsBytes(":") else { continue }
             let words = line.prefix(200).prefix { $0 != ":" && $0 != "(" }.lowercased().split {
                 !$0.isLetter && !$0.isNumber
             }.map { String($0) }
@@ -177,7 +180,7 @@ package struct Handout {
     /// Reads the copy again. Throws unless it has the runs of `lesson`, and none of its answers.
     private mutating func verify(against lesson: Lesson) throws(LessonError) {
         let files = lesson.path.map { FileScope.folder($0.pathParts.folder) } ?? .nowhere
-        let copy = try LessonError.at(1) {
+        let copy = try LessonError.attributingToLine(1) {
             try Lesson(text, name: "the copy for students", files: files)
         }
         for (index, chapter) in lesson.chapters.enumerated() {
@@ -192,7 +195,7 @@ package struct Handout {
                     "the answer cannot be removed from this chapter: write it in plain Markdown")
             }
             guard let moves = chapter.puzzle?.solution,
-                let line = lines.firstIndex(where: { $0?.has(moves) == true })
+                let line = lines.firstIndex(where: { $0?.containsBytes(moves) == true })
             else { continue }
             warnings.append(
                 "The text that stays from line \(line) has the solution of \(chapter.name).")

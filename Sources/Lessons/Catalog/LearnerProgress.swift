@@ -17,8 +17,8 @@ package struct LearnerProgress: Hashable, Sendable {
         /// True once the chapter's question was answered correctly.
         package var isCorrect = false
         /// The moves of the latest attempt at a puzzle, and of the best solution.
-        package var attempt: String?
-        package var best: String?
+        package var latestAttempt: String?
+        package var bestSolution: String?
     }
 
     private var records: [Record] = []
@@ -38,7 +38,7 @@ package struct LearnerProgress: Hashable, Sendable {
 
     /// Returns the index of the chapter at which to resume: the most recent one, or if that is
     /// done, the next that is not. A completed lesson begins again.
-    package func resumption(of lesson: Lesson) -> Int {
+    package func chapterIndexToResume(in lesson: Lesson) -> Int {
         let name = records.last { $0.lesson == lesson.id }?.chapter
         let latest = lesson.chapters.firstIndex { $0.name == name } ?? 0
         let order = Array(latest..<lesson.chapters.count) + Array(0..<latest)
@@ -88,15 +88,15 @@ extension LearnerProgress.Record {
         guard let lesson = text("lesson"), let chapter = text("chapter") else { return nil }
         self.init(
             lesson: lesson, chapter: chapter, isDone: json.value(at: "done") == true,
-            isCorrect: json.value(at: "correct") == true, attempt: text("attempt"),
-            best: text("best"))
+            isCorrect: json.value(at: "correct") == true, latestAttempt: text("attempt"),
+            bestSolution: text("best"))
     }
 
     fileprivate var line: String {
         let json: JSONValue = [
             "format": 1, "lesson": .string(lesson), "chapter": .string(chapter),
-            "done": .bool(isDone), "attempt": attempt.map(JSONValue.string) ?? .null,
-            "best": best.map(JSONValue.string) ?? .null, "correct": .bool(isCorrect),
+            "done": .bool(isDone), "attempt": latestAttempt.map(JSONValue.string) ?? .null,
+            "best": bestSolution.map(JSONValue.string) ?? .null, "correct": .bool(isCorrect),
         ]
         return json.description
     }

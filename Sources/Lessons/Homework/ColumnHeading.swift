@@ -32,7 +32,9 @@ struct ColumnHeading {
     }
 
     /// True for an e-mail address.
-    var isAddress: Bool { consists(of: ["email", "mail", "correo", "courriel"], and: Self.ofIDs) }
+    var isEmailAddress: Bool {
+        consists(of: ["email", "mail", "correo", "courriel"], and: Self.ofIDs)
+    }
 
     /// True for a login or a student number.
     var isID: Bool { consists(of: Self.ids, and: Self.ofIDs) }
@@ -58,7 +60,7 @@ struct ColumnHeading {
     }
 
     /// True for a column that the teacher fills: the feedback, or the right answer.
-    var isTeachers: Bool {
+    var isFilledByTeacher: Bool {
         words.first == "feedback" || words.last == "feedback"
             || ["right", "correct", "sample", "model", "richtige"].contains(words.first)
                 && words.dropFirst().first.map(Self.solutions.contains) == true

@@ -43,7 +43,7 @@ struct MailMessage {
         let part = Part(lines)
         (line, sender) = (lines.startIndex + 1, Self.decodingWords(in: part["from"]))
         let subject = Self.decodingWords(in: part["subject"])
-        if subject.has(SolutionScanner.option) { text = subject + "\n\n" }
+        if subject.containsBytes(SolutionScanner.solutionOption) { text = subject + "\n\n" }
         read(part, depth: 0)
     }
 
@@ -66,7 +66,7 @@ struct MailMessage {
             default: Array(body.utf8)
             }
         let own = String(decoding: bytes.decodedFromWindows1252, as: UTF8.self)
-        guard !own.isDocument else { return unreadTypes.append(type) }
+        guard !own.isBinaryOrRichText else { return unreadTypes.append(type) }
         text += (type == "text/html" ? own.withoutHTML : own) + "\n\n"
     }
 

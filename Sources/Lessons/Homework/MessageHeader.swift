@@ -12,7 +12,7 @@ struct MessageHeader {
     /// The sender; empty for a notice of the chat program.
     private(set) var sender = ""
     private(set) var address = ""
-    private(set) var isOfMail = false
+    private(set) var isEmail = false
     /// The text of the message in the same line.
     private(set) var text = ""
 
@@ -20,17 +20,18 @@ struct MessageHeader {
     init?(_ line: String, before next: String) {
         let start = line.prefix(120)
         if let label = ["From: ", "From:\t", "Von: ", "De: ", "De : "].first(where: line.hasPrefix),
-            !line.has(SolutionScanner.option), label.first == "F" || line.has("@")
+            !line.containsBytes(SolutionScanner.solutionOption),
+            label.first == "F" || line.containsBytes("@")
         {
             (sender, address) = String(start.dropFirst(label.count)).nameAndAddress
-            isOfMail = true
+            isEmail = true
         } else if let time = Self.time(in: start), time.lowerBound == line.startIndex {
             guard read(line[time.upperBound...].drop { " -\t".contains($0) }) else { return nil }
         } else if let time = Self.time(in: start), time.upperBound == line.endIndex {
-            sender = String(line[..<time.lowerBound]).withoutPunctuation
-            guard sender.mayBeName else { return nil }
+            sender = String(line[..<time.lowerBound]).withoutQuotesAndBullets
+            guard sender.mayBeStudentName else { return nil }
         } else {
-            guard Self.isTime(next), line.mayBeName else { return nil }
+            guard Self.isTime(next), line.mayBeStudentName else { return nil }
             sender = line
         }
     }
@@ -42,7 +43,9 @@ struct MessageHeader {
             return true
         }
         let (label, own) = String(rest).labelAndText ?? (String(rest), "")
-        guard !label.has(SolutionScanner.option), !",;".contains(rest.first ?? ",") else {
+        guard !label.containsBytes(SolutionScanner.solutionOption),
+            !",;".contains(rest.first ?? ",")
+        else {
             return false
         }
         var name = label[...]
@@ -50,8 +53,8 @@ struct MessageHeader {
             name = name.dropFirst("From ".count)
             name = name[..<(name.firstRange(of: #/ [Tt]o /#)?.lowerBound ?? name.endIndex)]
         }
-        (sender, text) = (String(name).withoutPunctuation, own)
-        if label == rest, !sender.mayBeName { sender = "" }
+        (sender, text) = (String(name).withoutQuotesAndBullets, own)
+        if label == rest, !sender.mayBeStudentName { sender = "" }
         return true
     }
 
@@ -100,7 +103,7 @@ extension String {
     private var withoutStars: String { drop { $0 == "*" }.trimmed }
 
     /// The text without quotes, and without bullets, dashes and prompts at its ends.
-    var withoutPunctuation: String {
+    var withoutQuotesAndBullets: String {
         let isSign = { (scalar: Unicode.Scalar) in
             " \t-:,*•~>%❯→\u{200E}".unicodeScalars.contains(scalar)
         }
@@ -110,10 +113,11 @@ extension String {
     }
 
     /// True unless the text looks like a sentence or a title.
-    var mayBeName: Bool {
+    var mayBeStudentName: Bool {
         let words = prefix(200).split { $0.isWhitespace || $0 == "," }
         guard let first = words.first, words.count <= 6, !contains(where: "!?".contains),
-            !has(SolutionScanner.option), contains(where: { $0.isLetter || $0.isNumber })
+            !containsBytes(SolutionScanner.solutionOption),
+            contains(where: { $0.isLetter || $0.isNumber })
         else { return false }
         return !Self.openings.contains(first.lowercased())
             && !words.contains(where: Self.commonWords.contains) && !ColumnHeading(self).isTitle

@@ -5,14 +5,14 @@ import Text
 struct SolutionScanner {
     /// A solution, with the text before its command and after it.
     struct Match {
-        let before: String
+        let textBefore: String
         let solution: Submission.Solution
-        let after: String
+        let textAfter: String
         /// True if no quote marks the end of the moves.
         var isUnquoted = true
     }
 
-    static let option = "--solution"
+    static let solutionOption = "--solution"
 
     private let chapters: [Chapter]
     private let lessonName: String
@@ -23,7 +23,7 @@ struct SolutionScanner {
     init(for lesson: Lesson) {
         chapters = lesson.chapters.filter { $0.puzzle != nil }
         (lessonName, lessonTitle) = (lesson.name.pathParts.name, lesson.title)
-        let changes = chapters.flatMap { $0.puzzle?.changes ?? [] }
+        let changes = chapters.flatMap { $0.puzzle?.allowedChanges ?? [] }
         verbs = Set(changes.flatMap(\.verbs))
     }
 
@@ -32,11 +32,11 @@ struct SolutionScanner {
     /// Returns the solution of each command in `text`. A solution that names no puzzle belongs to
     /// the puzzle that `heading` names, or to the only one.
     func commands(in text: String, below heading: String = "") -> [Match] {
-        guard text.has("solution") else { return [] }
+        guard text.containsBytes("solution") else { return [] }
         // A `Character` would hide a quote before a combining mark.
-        var rest = text.withoutTypography.onOneLine.unicodeScalars[...]
+        var rest = text.withASCIIPunctuation.onOneLine.unicodeScalars[...]
         var found: [Match] = []
-        while let option = rest.firstRange(of: Self.option.unicodeScalars) {
+        while let option = rest.firstRange(of: Self.solutionOption.unicodeScalars) {
             let (before, word) = start(of: Substring(rest[..<option.lowerBound]).trimmed)
             rest = rest[option.upperBound...].drop { $0 == " " || $0 == "=" }
             // CSV doubles a double quote.
@@ -50,9 +50,10 @@ struct SolutionScanner {
             if let end { rest = rest[end...].dropFirst(quote?.count ?? 0) }
             found.append(
                 Match(
-                    before: before,
-                    solution: .init(puzzle: word ?? puzzle(below: heading), moves: moves),
-                    after: moves == nil ? "" : String(rest.prefix(400)), isUnquoted: quote == nil))
+                    textBefore: before,
+                    solution: .init(puzzleName: word ?? puzzle(below: heading), moves: moves),
+                    textAfter: moves == nil ? "" : String(rest.prefix(400)),
+                    isUnquoted: quote == nil))
         }
         return found
     }
@@ -76,7 +77,8 @@ struct SolutionScanner {
 
     /// Returns the end of the cell, or the start of the next command.
     private func endOfUnquotedMoves(in text: Substring.UnicodeScalarView) -> String.Index {
-        let limit = text.firstRange(of: Self.option.unicodeScalars)?.lowerBound ?? text.endIndex
+        let limit =
+            text.firstRange(of: Self.solutionOption.unicodeScalars)?.lowerBound ?? text.endIndex
         let own = text[..<limit].prefix { $0 != "\t" && $0 != "`" && $0 != "|" }
         // Names of nodes have two quotes, and the end of a cell has one.
         let isInCell = !own.count(where: { $0 == "\"" }).isMultiple(of: 2)
@@ -105,7 +107,7 @@ struct SolutionScanner {
     /// Returns the solution in a text that has only moves, right or wrong; nil for other text.
     func bareSolution(in text: String, below heading: String = "") -> Submission.Solution? {
         guard beginsWithMove(text) || isAttempt(text) else { return nil }
-        return Submission.Solution(puzzle: puzzle(below: heading), moves: Self.moves(in: text))
+        return Submission.Solution(puzzleName: puzzle(below: heading), moves: Self.moves(in: text))
     }
 
     /// Returns the solution in a sentence, such as "my answer is link n0 n6": the text from its
@@ -125,7 +127,7 @@ struct SolutionScanner {
 
     /// Returns `text` in one line, without the markers of a list and the quotes around it.
     private static func moves(in text: String) -> String {
-        let lines = text.lines.map(\.withoutTypography.trimmed.withoutListMarker).filter {
+        let lines = text.lines.map(\.withASCIIPunctuation.trimmed.withoutListMarker).filter {
             !$0.isEmpty
         }
         let moves = lines.joined(separator: ", ").filter { $0 != "`" }
@@ -136,7 +138,7 @@ struct SolutionScanner {
     // MARK: Puzzles
 
     /// Returns the name of the puzzle whose name or title is `text`; nil if there is none.
-    func puzzle(called text: String) -> String? {
+    func puzzleName(matching text: String) -> String? {
         let text = text.lowercased()
         return chapters.first { $0.names.contains(text) || $0.title.lowercased() == text }?.name
     }

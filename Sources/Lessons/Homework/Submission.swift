@@ -2,7 +2,7 @@
 package struct Submission: Hashable, Sendable {
     package struct Solution: Hashable, Sendable {
         /// The word for the puzzle; empty if the solution names none, and the lesson has several.
-        package let puzzle: String
+        package let puzzleName: String
         /// The moves; nil if their quote is not closed, so that some may be missing.
         package let moves: String?
     }
@@ -16,14 +16,14 @@ package struct Submission: Hashable, Sendable {
     /// Nil for a line or a row that has no solution.
     package var solution: Solution?
     /// The text that the student wrote in place of a solution.
-    package var text = ""
+    package var textInsteadOfSolution = ""
     /// True for a title or a remark, whose text is in `student`.
     package var isRemark = false
     /// The file within a folder of submissions; empty if all are in one file.
     package var file = ""
     /// The reason why a file or an attachment, which may have a solution, was not read.
-    package var failure: String?
+    package var readFailure: String?
 
     /// The line, with its file if it has one: `12` or `ada.txt:1`.
-    package var place: String { file.isEmpty ? "\(line)" : "\(file):\(line)" }
+    package var sourceLocation: String { file.isEmpty ? "\(line)" : "\(file):\(line)" }
 }

@@ -41,14 +41,14 @@ extension SubmissionFile {
                 failures.append("\(name.excerpt) is no regular file")
             } else if Folder.exists(path) {
                 queue += Self.entries(of: path).map { "\(name)/\($0)" }
-            } else if let text = try? TextFile(path: path).text, !text.isDocument {
-                guard !text.has("```gossip") else {
-                    warnings.append("\(name.visible) is a lesson, and is not graded.")
+            } else if let text = try? TextFile(path: path).text, !text.isBinaryOrRichText {
+                guard !text.containsBytes("```gossip") else {
+                    warnings.append("\(name.terminalEscaped) is a lesson, and is not graded.")
                     continue
                 }
                 let own = Self(text, of: author, scanner: scanner)
-                warnings += own.warnings.map { "\(name.visible): \($0)" }
-                rows += own.submissions.map { $0.placed(in: name.visible) }
+                warnings += own.warnings.map { "\(name.terminalEscaped): \($0)" }
+                rows += own.submissions.map { $0.placed(in: name.terminalEscaped) }
             } else {
                 failures.append("\(name.pathParts.name.excerpt) is not plain text")
             }
@@ -59,15 +59,16 @@ extension SubmissionFile {
         let others = rows.filter { !isEmpty($0) }
         submissions += others
         if others.isEmpty {
-            author = rows.first ?? author.placed(in: entry.visible)
-            author.failure = failures.first
+            author = rows.first ?? author.placed(in: entry.terminalEscaped)
+            author.readFailure = failures.first
             if !rows.isEmpty || !failures.isEmpty || Folder.exists("\(root)/\(entry)") {
                 submissions.append(author)
             }
         }
         if !failures.isEmpty {
             warnings.append(
-                "Not read in \(entry.visible): \(failures.listed(atMost: 3, separator: "; ")).")
+                "Not read in \(entry.terminalEscaped): \(failures.listed(atMost: 3, separator: "; "))."
+            )
         }
     }
 
@@ -76,11 +77,11 @@ extension SubmissionFile {
         if let mails = Self(mails: text, scanner: scanner) {
             self = mails
         } else if let table = SubmissionTable(text, scanner: scanner, isRequired: false),
-            let file = try? table.file(with: Columns()), !file.isNameGuessed
+            let file = try? table.makeSubmissionFile(with: Columns()), !file.isNameGuessed
         {
             self = file
         } else {
-            self = SubmissionList(text.withoutHTML, scanner: scanner, author: author).file
+            self = SubmissionListParser(text.withoutHTML, scanner: scanner, author: author).file
             // One name within the file is the author's, however the file is called.
             let named = submissions.filter { $0.solution != nil && !$0.student.isEmpty }
             let names = Set(named.map(\.student)).subtracting([author.student])
@@ -88,7 +89,7 @@ extension SubmissionFile {
             for index in submissions.indices where submissions[index].student == other {
                 (submissions[index].student, submissions[index].id) = (author.student, author.id)
             }
-            warnings.removeAll { $0.has("counts for \(other.excerpt)") }
+            warnings.removeAll { $0.containsBytes("counts for \(other.excerpt)") }
             warnings.append(
                 "The solution of \(other.excerpt) counts for \(author.student.excerpt).")
         }
@@ -107,7 +108,7 @@ extension SubmissionFile {
             } else {
                 (entry[..<((isFolder ? nil : entry.lastIndex(of: ".")) ?? entry.endIndex)], "")
             }
-        return Submission(line: 1, student: String(name).visible, id: String(id))
+        return Submission(line: 1, student: String(name).terminalEscaped, id: String(id))
     }
 }
 

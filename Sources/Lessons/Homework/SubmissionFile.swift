@@ -12,20 +12,20 @@ import Text
 package struct SubmissionFile: Sendable {
     /// The columns that the teacher has chosen, each by its heading or its number.
     package struct Columns: Sendable {
-        let names: [String]
-        let id: String?
+        let nameColumns: [String]
+        let idColumn: String?
 
         package init(names: [String] = [], id: String? = nil) {
-            (self.names, self.id) = (names, id)
+            (self.nameColumns, self.idColumn) = (names, id)
         }
 
-        var isEmpty: Bool { names.isEmpty && id == nil }
+        var isEmpty: Bool { nameColumns.isEmpty && idColumn == nil }
     }
 
     /// Only blank lines, comments, headers and the other lines of a message are left out.
     package internal(set) var submissions: [Submission] = []
     /// A sentence that names the columns that were read; nil unless the file is a table.
-    package internal(set) var columns: String?
+    package internal(set) var columnSummary: String?
     /// True if no heading says which column has the names.
     package internal(set) var isNameGuessed = false
     /// Sentences about lines that could also be read in another way.
@@ -51,7 +51,7 @@ package struct SubmissionFile: Sendable {
     ///
     /// Throws a `ValidationError` if the text has another format, or lacks a chosen column.
     init(_ text: String, for lesson: Lesson, columns: Columns = Columns()) throws {
-        guard !text.isDocument else {
+        guard !text.isBinaryOrRichText else {
             throw ValidationError("it is a document or a picture: save it as CSV, or as plain text")
         }
         guard (try? JSONValue(parsing: Array(text.utf8)[...])) == nil else {
@@ -62,9 +62,9 @@ package struct SubmissionFile: Sendable {
             self = mails
         } else if let table = SubmissionTable(text, scanner: scanner, isRequired: !columns.isEmpty)
         {
-            self = try table.file(with: columns)
+            self = try table.makeSubmissionFile(with: columns)
         } else if columns.isEmpty {
-            self = SubmissionList(text, scanner: scanner).file
+            self = SubmissionListParser(text, scanner: scanner).file
         } else {
             throw ValidationError("it is no table with solutions, so it has no columns to choose")
         }
@@ -77,13 +77,14 @@ package struct SubmissionFile: Sendable {
         let lines = text.lines
         let messages = MailMessage.all(in: lines)
         guard let first = messages.first else { return nil }
-        let preface = SubmissionList(
+        let preface = SubmissionListParser(
             lines[..<(first.line - 1)].joined(separator: "\n"), scanner: scanner)
         self = preface.file.submissions.contains { $0.solution != nil } ? preface.file : Self()
         for message in messages {
             let (name, address) = message.sender.nameAndAddress
-            let author = Submission(line: message.line, student: name.visible, id: address.visible)
-            var own = SubmissionList(
+            let author = Submission(
+                line: message.line, student: name.terminalEscaped, id: address.terminalEscaped)
+            var own = SubmissionListParser(
                 message.text, scanner: scanner, author: author, line: message.line
             ).file
             if let type = message.unreadTypes.first {
@@ -92,7 +93,7 @@ package struct SubmissionFile: Sendable {
                 if let index = own.submissions.firstIndex(where: {
                     $0.solution == nil && $0.id == author.id
                 }) {
-                    own.submissions[index].failure = "the message has \(failure)"
+                    own.submissions[index].readFailure = "the message has \(failure)"
                 }
             }
             submissions += own.submissions
@@ -112,7 +113,7 @@ package struct SubmissionFile: Sendable {
 extension String {
 
     /// True for the contents of a binary file, a PDF or rich text.
-    var isDocument: Bool {
+    var isBinaryOrRichText: Bool {
         ["%PDF", "{\\rtf", "PK\u{3}"].contains { utf8.starts(with: $0.utf8) }
             || utf8.prefix(16).contains(0)
     }

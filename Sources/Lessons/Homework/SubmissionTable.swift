@@ -29,7 +29,7 @@ struct SubmissionTable {
         // The semicolon of an entity separates no cells.
         let entities = [("&gt;", ">"), ("&#39;", "'"), ("&#x27;", "'"), ("&apos;", "'")]
         let text = entities.reduce(text) { $0.replacingBytes(of: $1.0, with: $1.1) }
-        let tables = TableRow.readings(ofCSV: text).compactMap { rows in
+        let tables = TableRow.candidateParses(ofCSV: text).compactMap { rows in
             let rows = rows.map { Row(line: $0.line, cells: $0.fields) }
             return Self(rows, scanner: scanner, isRequired: isRequired)
         }
@@ -61,7 +61,7 @@ struct SubmissionTable {
             row.cells.count > 1 && (isKnown || isRequired || row.cells.count >= header.cells.count)
                 && (isKnown
                     || !row.cells.contains {
-                        scanner.commands(in: $0).first?.before.labelAndText != nil
+                        scanner.commands(in: $0).first?.textBefore.labelAndText != nil
                     })
         }
         guard 2 * tabular > answers.count else { return nil }
@@ -73,7 +73,7 @@ struct SubmissionTable {
     /// the solutions.
     private static func score(of row: Row) -> Int {
         let headings = row.cells.prefix(100).map(ColumnHeading.init)
-        let count = headings.count { $0.isName || $0.isAddress || $0.isID }
+        let count = headings.count { $0.isName || $0.isEmailAddress || $0.isID }
         return count == 0 ? 0 : 2 * count + (headings.contains(where: \.isSolution) ? 1 : 0)
     }
 
@@ -91,7 +91,7 @@ struct SubmissionTable {
         let first = rows.firstIndex { $0.cells.contains(where: scanner.hasSolution) } ?? 0
         return candidates.filter { index in
             index < first && !ColumnHeading(rows[index][0]).isTitle
-                && !rows[index].cells.contains { $0.isAddress || $0.isDateOrTime }
+                && !rows[index].cells.contains { $0.isEmailAddress || $0.isDateOrTime }
         }.max { filled($0) < filled($1) }
     }
 
@@ -119,7 +119,7 @@ struct SubmissionTable {
     /// Returns true if `cell` is a move in a column that is for other text.
     private func isMisplaced(_ cell: String, in column: Int) -> Bool {
         guard let heading = headings.dropFirst(column).first else { return false }
-        return (heading.isComment || heading.isName || heading.isAddress || heading.isID)
+        return (heading.isComment || heading.isName || heading.isEmailAddress || heading.isID)
             && scanner.beginsWithMove(cell) && scanner.isAttempt(cell)
     }
 
@@ -149,20 +149,21 @@ struct SubmissionTable {
     // MARK: Submissions
 
     /// Returns the submissions. Throws a `ValidationError` if a chosen column does not exist.
-    func file(with chosen: SubmissionFile.Columns) throws -> SubmissionFile {
+    func makeSubmissionFile(with chosen: SubmissionFile.Columns) throws -> SubmissionFile {
         var table = self
-        if let first = try SubmissionColumns(of: self, chosen: chosen).names.first {
+        if let first = try SubmissionColumns(of: self, chosen: chosen).nameColumns.first {
             table.body = body.map { rejoiningName(in: $0, column: first) }
         }
         let columns = try SubmissionColumns(of: table, chosen: chosen)
         var file = SubmissionFile()
-        (file.columns, file.isNameGuessed) = (columns.sentence, columns.isNameGuessed)
+        (file.columnSummary, file.isNameGuessed) = (columns.summary, columns.isNameGuessed)
         for row in titles where row.cells.contains(where: scanner.hasSolution) {
             file.warn(row.line, "is above the header, and is not graded")
         }
-        for column in columns.ignored
+        for column in columns.ignoredColumns
         where body.contains(where: { scanner.hasSolution($0[column]) }) {
-            file.warnings.append("Column \(title(of: column)) is the teacher's, and is not graded.")
+            file.warnings.append(
+                "Column \(displayName(ofColumn: column)) is the teacher's, and is not graded.")
         }
         for row in table.body { read(row, columns, into: &file) }
         return file
@@ -170,17 +171,20 @@ struct SubmissionTable {
 
     private func read(_ row: Row, _ columns: SubmissionColumns, into file: inout SubmissionFile) {
         // A row that was typed as in a list has its name before the command.
-        let names = columns.names.map {
-            scanner.commands(in: row[$0]).first?.before.withoutPunctuation ?? row[$0]
+        let names = columns.nameColumns.map {
+            scanner.commands(in: row[$0]).first?.textBefore.withoutQuotesAndBullets ?? row[$0]
         }
-        let student = names.filter { !$0.isPlaceholder }.joined(separator: " ").onOneLine.visible
+        let student = names.filter { !$0.isBlankCell }.joined(separator: " ").onOneLine
+            .terminalEscaped
         var own = Submission(line: row.line, student: student)
-        own.id = columns.id.map { row[$0].isPlaceholder ? "" : row[$0].onOneLine.visible } ?? ""
+        own.id =
+            columns.idColumn.map { row[$0].isBlankCell ? "" : row[$0].onOneLine.terminalEscaped }
+            ?? ""
         var (solutions, columnOfPuzzle) = ([Submission.Solution](), [String: Int]())
-        for column in row.cells.indices where !columns.ignored.contains(column) {
+        for column in row.cells.indices where !columns.ignoredColumns.contains(column) {
             let cell = row[column]
             var found = scanner.commands(in: cell, below: header[column]).map(\.solution)
-            if found.isEmpty, columns.solutions.contains(column), !cell.isPlaceholder {
+            if found.isEmpty, columns.solutionColumns.contains(column), !cell.isBlankCell {
                 found = [scanner.bareSolution(in: cell, below: header[column])].compactMap(\.self)
                 if found.isEmpty,
                     let inner = scanner.solution(inSentence: cell, below: header[column])
@@ -188,14 +192,17 @@ struct SubmissionTable {
                     found = [inner]
                     file.warn(row.line, ofSentenceWith: inner)
                 }
-                if found.isEmpty, own.text.isEmpty { own.text = cell }
+                if found.isEmpty, own.textInsteadOfSolution.isEmpty {
+                    own.textInsteadOfSolution = cell
+                }
             }
-            for puzzle in found.map(\.puzzle) where !puzzle.isEmpty {
+            for puzzle in found.map(\.puzzleName) where !puzzle.isEmpty {
                 let other = columnOfPuzzle.updateValue(column, forKey: puzzle) ?? column
                 guard other != column else { continue }
                 file.warn(
                     row.line,
-                    "has solutions of one puzzle in \(title(of: other)) and \(title(of: column))")
+                    "has solutions of one puzzle in \(displayName(ofColumn: other)) and \(displayName(ofColumn: column))"
+                )
             }
             solutions += found
         }
@@ -207,14 +214,16 @@ struct SubmissionTable {
                 ColumnHeading(student).isTitle || student.hasPrefix("#") && own.id.isEmpty
             return file.submissions.append(own)
         }
-        if !own.text.isEmpty { file.warn(row.line, "has no moves in \(own.text.excerpt)") }
+        if !own.textInsteadOfSolution.isEmpty {
+            file.warn(row.line, "has no moves in \(own.textInsteadOfSolution.excerpt)")
+        }
         file.submissions += solutions.map {
             Submission(line: row.line, student: student, id: own.id, solution: $0)
         }
     }
 
     /// Returns the heading of `column` in quotes, or else its number.
-    func title(of column: Int) -> String {
+    func displayName(ofColumn column: Int) -> String {
         header[column].isEmpty ? "\(column + 1)" : header[column].excerpt
     }
 }
@@ -229,10 +238,10 @@ extension SolutionScanner {
 /// The kinds of cells.
 extension String {
     /// True for an empty cell, or the word that an export has in its place.
-    var isPlaceholder: Bool { ["", "-", "anonymous", "n/a"].contains(lowercased()) }
+    var isBlankCell: Bool { ["", "-", "anonymous", "n/a"].contains(lowercased()) }
 
     /// True for an e-mail address.
-    var isAddress: Bool { dropFirst().contains("@") && !contains(where: \.isWhitespace) }
+    var isEmailAddress: Bool { dropFirst().contains("@") && !contains(where: \.isWhitespace) }
 
     /// True if the text has a date or a time of day in digits.
     var isDateOrTime: Bool {

@@ -35,7 +35,7 @@ struct ContainerStack {
     }
 
     /// Returns the number of containers that `line` continues, and removes their markers from it.
-    func match(_ line: inout Substring) -> Int {
+    func consumeContinuationMarkers(_ line: inout Substring) -> Int {
         containers.firstIndex { container in
             guard case .item(let item) = container else { return !Self.readQuote(&line) }
             guard line.prefix(item.width).allSatisfy(\.isWhitespace) else { return true }
@@ -59,7 +59,8 @@ struct ContainerStack {
             guard var item = Self.readItem(&rest) else { break }
             if new.isEmpty {
                 // A line of a paragraph may begin with a year and a full stop.
-                let mayInterrupt = !rest.isEmpty && (item.number ?? 1 == 1 || rest.task != nil)
+                let mayInterrupt =
+                    !rest.isEmpty && (item.number ?? 1 == 1 || rest.taskListItem != nil)
                 guard mayInterrupt || !interruptsParagraph else { break }
                 if depth < count, case .item(let previous) = containers[depth],
                     previous.delimiter == item.delimiter

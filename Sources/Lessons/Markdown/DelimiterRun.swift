@@ -5,14 +5,14 @@ struct DelimiterRun {
         let opener: DelimiterRun
         let closer: DelimiterRun
         /// The places of the marks in the output.
-        let places: [Int]
+        let outputIndices: [Int]
     }
 
     let mark: Unicode.Scalar
     /// The index of the run in the source.
     let start: Int
-    let before: Unicode.Scalar
-    let after: Unicode.Scalar
+    let precedingScalar: Unicode.Scalar
+    let followingScalar: Unicode.Scalar
     let length: Int
     /// The places in the output of the marks that are not yet paired.
     private var places: Range<Int>
@@ -20,10 +20,12 @@ struct DelimiterRun {
     private let canClose: Bool
 
     /// Creates the run in `range` of `text`, which is at `place` in the output.
-    init(_ range: Range<Int>, of text: InlineScanner, place: Int) {
+    init(_ range: Range<Int>, of text: InlineScanner, outputIndex place: Int) {
         (mark, start, length) = (text[range.lowerBound], range.lowerBound, range.count)
         let (before, after) = (text[range.lowerBound - 1], text[range.upperBound])
-        (self.before, self.after, places) = (before, after, place..<place + range.count)
+        (self.precedingScalar, self.followingScalar, places) = (
+            before, after, place..<place + range.count
+        )
         let isLeft =
             !after.isSpace && (!after.isPunctuation || before.isSpace || before.isPunctuation)
         let isRight =
@@ -56,7 +58,7 @@ struct DelimiterRun {
                 var opener = openers[index]
                 let count = min(2, opener.places.count, closer.places.count)
                 let places = Array(opener.places.suffix(count)) + closer.places.prefix(count)
-                pairs.append(Pair(opener: opener, closer: closer, places: places))
+                pairs.append(Pair(opener: opener, closer: closer, outputIndices: places))
                 opener.places = opener.places.dropLast(count)
                 closer.places = closer.places.dropFirst(count)
                 openers.replaceSubrange(index..., with: opener.places.isEmpty ? [] : [opener])

@@ -16,7 +16,7 @@ struct HTMLTag {
     var isBlock: Bool { isPlausible && Self.blocks.contains(name) }
 
     /// True if the tag only gives its content a style or a place, so that it can be left out.
-    var isHidden: Bool { isBlock || isPlausible && Self.styles.contains(name) }
+    var isPresentational: Bool { isBlock || isPlausible && Self.styles.contains(name) }
 
     /// Parses the text between `<` and `>`; nil if that is no tag.
     init?(_ text: String) {

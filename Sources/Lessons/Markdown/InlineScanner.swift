@@ -21,7 +21,7 @@ struct InlineScanner {
 
     var isAtEnd: Bool { position >= scalars.count }
 
-    var next: Unicode.Scalar? { isAtEnd ? nil : scalars[position] }
+    var currentScalar: Unicode.Scalar? { isAtEnd ? nil : scalars[position] }
 
     /// The scalar at `index`; a space beyond the ends of the text.
     subscript(index: Int) -> Unicode.Scalar {
@@ -45,7 +45,7 @@ struct InlineScanner {
 
     /// Reads `literal` if the text continues with it.
     mutating func read(_ literal: String) -> Bool {
-        guard next == literal.unicodeScalars.first,
+        guard currentScalar == literal.unicodeScalars.first,
             scalars[position...].starts(with: literal.unicodeScalars)
         else { return false }
         position += literal.unicodeScalars.count
@@ -54,13 +54,13 @@ struct InlineScanner {
 
     /// Skips an escape, a run of backticks, or else one scalar.
     mutating func skipEscapeOrBackticks() {
-        let isEscape = next == "\\" && self[position + 1].isASCIIPunctuation
-        position = next == "`" ? end(ofRunAt: position) : position + (isEscape ? 2 : 1)
+        let isEscape = currentScalar == "\\" && self[position + 1].isASCIIPunctuation
+        position = currentScalar == "`" ? end(ofRunAt: position) : position + (isEscape ? 2 : 1)
     }
 
     /// Reads a code span, and returns its content.
     mutating func readCodeSpan() -> String? {
-        guard next == "`" else { return nil }
+        guard currentScalar == "`" else { return nil }
         let start = end(ofRunAt: position)
         let length = start - position
         guard lastBackticks[length] ?? 0 > start else { return nil }
@@ -77,7 +77,7 @@ struct InlineScanner {
 
     /// Reads text between `open` and `close` that has neither of them, and returns that text.
     mutating func read(between open: Unicode.Scalar, _ close: Unicode.Scalar) -> String? {
-        guard next == open else { return nil }
+        guard currentScalar == open else { return nil }
         let stop = end(from: position + 1) { $0 != open && $0 != close }
         guard self[stop] == close else { return nil }
         defer { position = stop + 1 }
@@ -86,13 +86,13 @@ struct InlineScanner {
 
     mutating func readAngleBrackets() -> String? { read(between: "<", ">") }
 
-    /// Reads the label of a link in brackets, and returns its `linkLabel`.
-    mutating func readLabel() -> String? { read(between: "[", "]")?.linkLabel }
+    /// Reads the label of a link in brackets, and returns its `normalizedLinkLabel`.
+    mutating func readLabel() -> String? { read(between: "[", "]")?.normalizedLinkLabel }
 
     /// Reads a formula between `$`, `$$`, or `` $` `` and `` `$ ``, and returns its TeX. Prices,
     /// as in `$5 or $6`, are none.
     mutating func readMath() -> String? {
-        guard next == "$", !self[position - 1].isAlphanumeric else { return nil }
+        guard currentScalar == "$", !self[position - 1].isAlphanumeric else { return nil }
         let length = self[position + 1] == "$" ? 2 : 1
         var stop = position + length
         while stop < scalars.count, scalars[stop] != "$" { stop += scalars[stop] == "\\" ? 2 : 1 }
@@ -118,11 +118,11 @@ struct InlineScanner {
     /// Returns false, at any position, if they are malformed.
     mutating func skipLinkTarget() -> Bool {
         skipSpaces()
-        if next == "<" {
+        if currentScalar == "<" {
             guard readAngleBrackets()?.contains("\n") == false else { return false }
         } else {
             var depth = 0
-            while let scalar = next, !scalar.isSpace, scalar != ")" || depth > 0 {
+            while let scalar = currentScalar, !scalar.isSpace, scalar != ")" || depth > 0 {
                 depth += scalar == "(" ? 1 : scalar == ")" ? -1 : 0
                 guard depth <= 32 else { return false }
                 skipEscapeOrBackticks()
@@ -131,13 +131,15 @@ struct InlineScanner {
         }
         let end = position
         skipSpaces()
-        guard position > end, let open = next, "\"'(".unicodeScalars.contains(open) else {
+        guard position > end, let open = currentScalar, "\"'(".unicodeScalars.contains(open) else {
             return true
         }
         let close = open == "(" ? ")" : open
         position += 1
-        while let scalar = next, scalar != open, scalar != close { skipEscapeOrBackticks() }
-        guard next == close else { return false }
+        while let scalar = currentScalar, scalar != open, scalar != close {
+            skipEscapeOrBackticks()
+        }
+        guard currentScalar == close else { return false }
         position += 1
         skipSpaces()
         return true

@@ -12,7 +12,7 @@ struct InlineText {
     private(set) var remarks: [LessonError] = []
 
     /// The text without line breaks, for a title or a summary.
-    var title: String { text.onOneLine.trimmed.clipped.visible }
+    var title: String { text.onOneLine.trimmed.clipped.terminalEscaped }
 
     private struct Bracket {
         /// The index of `[` in the source, and its place in the output.
@@ -39,9 +39,9 @@ struct InlineText {
     /// `isQuantity` is given, which decides for braces that need not be a placeholder.
     init(_ text: String, in block: MarkdownBlock, isQuantity: ((String) -> Bool)? = nil) {
         let isPlain = !text.utf8.contains { Self.markupBytes[Int($0)] }
-        (source, labels) = (InlineScanner(isPlain ? "" : text), block.labels)
+        (source, labels) = (InlineScanner(isPlain ? "" : text), block.definedLinkLabels)
         self.isQuantity = isQuantity
-        while let scalar = source.next { read(scalar) }
+        while let scalar = source.currentScalar { read(scalar) }
         removeEmphasis(from: 0)
         self.text = (isPlain ? text : String(scalars: output.compactMap(\.self))).precomposed
         if let remark = self.text.remarkOnCombiningMark { note(remark, at: 0) }
@@ -49,7 +49,7 @@ struct InlineText {
         for note in notes.sorted(by: { $0.index < $1.index }) {
             row += source.scalars[index..<note.index].count { $0 == "\n" }
             index = note.index
-            let line = block.lines[min(row, block.lines.count - 1)]
+            let line = block.lineNumbers[min(row, block.lineNumbers.count - 1)]
             remarks.append(LessonError(line: line, note.message))
         }
     }
@@ -176,7 +176,7 @@ struct InlineText {
         if isAddress, !content.contains(where: \.isWhitespace) { return content }
         guard let tag = HTMLTag(content) else { return nil }
         if tag.name == "br" { return "\n" }
-        if tag.isHidden { return tag.isBlock ? " " : "" }
+        if tag.isPresentational { return tag.isBlock ? " " : "" }
         if !tag.isClosing, tag.name == "sub" || tag.name == "sup",
             case let from = source.position,
             case let end = source.end(from: from, while: { !"<{&".unicodeScalars.contains($0) })
@@ -184,7 +184,7 @@ struct InlineText {
             source.position = end
             if source.read("</\(tag.name)>") {
                 let script = String(scalars: source.scalars[from..<end]).onOneLine
-                return TeXConverter.script(script, isRaised: tag.name == "sup")
+                return TeXConverter.formatScript(script, isSuperscript: tag.name == "sup")
             }
         }
         if !tag.isClosing {
@@ -200,7 +200,7 @@ struct InlineText {
     private mutating func readDelimiterRun() -> String {
         let start = source.position
         source.position = source.end(ofRunAt: start)
-        runs.append(DelimiterRun(start..<source.position, of: source, place: output.count))
+        runs.append(DelimiterRun(start..<source.position, of: source, outputIndex: output.count))
         return String(scalars: source[start...])
     }
 
@@ -210,8 +210,9 @@ struct InlineText {
         for pair in DelimiterRun.pairs(in: runs[first...]) {
             let (opener, closer) = (pair.opener, pair.closer)
             let isProduct = [opener, closer].allSatisfy { run in
-                run.length == 1 && (run.before.isAlphanumeric || run.before == ")")
-                    && (run.after.isAlphanumeric || run.after == "(")
+                run.length == 1
+                    && (run.precedingScalar.isAlphanumeric || run.precedingScalar == ")")
+                    && (run.followingScalar.isAlphanumeric || run.followingScalar == "(")
             }
             if opener.mark == "~" {
                 note("text cannot be struck through, so its tildes are shown", at: opener.start)
@@ -220,7 +221,7 @@ struct InlineText {
                     "GitHub shows the text between two stars in italics, without them: write \\*, "
                         + "or put spaces around a product's star", at: opener.start)
             } else {
-                for place in pair.places { output[place] = nil }
+                for place in pair.outputIndices { output[place] = nil }
             }
         }
         runs.removeSubrange(first...)

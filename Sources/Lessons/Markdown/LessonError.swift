@@ -8,7 +8,9 @@ package struct LessonError: Error, Hashable, Sendable {
     init(line: Int, _ message: String) { (self.line, self.message) = (line, message.clipped) }
 
     /// Returns the result of `body`. Any error becomes a mistake in `line`, unless it has a line.
-    static func at<Value>(_ line: Int, _ body: () throws -> Value) throws(LessonError) -> Value {
+    static func attributingToLine<Value>(_ line: Int, _ body: () throws -> Value)
+        throws(LessonError) -> Value
+    {
         do {
             return try body()
         } catch {
@@ -18,10 +20,12 @@ package struct LessonError: Error, Hashable, Sendable {
     }
 
     /// Returns the mistake as compilers print it: `mine.md:12: …`.
-    package func text(in file: String) -> String { "\(file):\(line): \(message)" }
+    package func diagnostic(in file: String) -> String { "\(file):\(line): \(message)" }
 
     /// Like `text(in:)`, for a remark.
-    package func text(asRemarkIn file: String) -> String { "\(file):\(line): remark: \(message)" }
+    package func diagnostic(asRemarkIn file: String) -> String {
+        "\(file):\(line): remark: \(message)"
+    }
 }
 
 /// The mistakes that keep a lesson from being read.
@@ -30,5 +34,7 @@ package struct InvalidLesson: Error, CustomStringConvertible {
     /// At least one mistake, in the order of the lines.
     package let errors: [LessonError]
 
-    package var description: String { errors.map { $0.text(in: file) }.joined(separator: "\n") }
+    package var description: String {
+        errors.map { $0.diagnostic(in: file) }.joined(separator: "\n")
+    }
 }

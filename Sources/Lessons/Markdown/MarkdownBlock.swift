@@ -19,15 +19,15 @@ struct MarkdownBlock {
     /// The text with its line breaks; for a code block, the name of its language.
     var text: String
     /// The number in the file of each line of `text`, from 1.
-    var lines: [Int]
+    var lineNumbers: [Int]
     /// The bullets, numbers and bars of quotes before the first line, and before further lines.
-    var marker = ""
-    var indent = ""
-    /// The labels that the file defines for links and footnotes, each as its `linkLabel`.
-    var labels: Set<String> = []
+    var firstLinePrefix = ""
+    var continuationPrefix = ""
+    /// The labels that the file defines for links and footnotes, each as its `normalizedLinkLabel`.
+    var definedLinkLabels: Set<String> = []
 
     /// The number of the first line.
-    var line: Int { lines[0] }
+    var line: Int { lineNumbers[0] }
 
     var headingLevel: Int? { if case .heading(let level) = kind { level } else { nil } }
 

@@ -45,7 +45,9 @@ struct MarkdownDocument {
         }
         while index < source.count { try readLine() }
         for index in blocks.indices {
-            (blocks[index].text, blocks[index].labels) = (blocks[index].text.trimmed, labels)
+            (blocks[index].text, blocks[index].definedLinkLabels) = (
+                blocks[index].text.trimmed, labels
+            )
         }
         resolveUnderlines()
     }
@@ -57,7 +59,9 @@ struct MarkdownDocument {
     private mutating func add(_ kind: MarkdownBlock.Kind, _ text: String, in line: Int) {
         let (marker, indent) = containers.takePrefixes()
         blocks.append(
-            MarkdownBlock(kind: kind, text: text, lines: [line], marker: marker, indent: indent))
+            MarkdownBlock(
+                kind: kind, text: text, lineNumbers: [line], firstLinePrefix: marker,
+                continuationPrefix: indent))
         open = nil
     }
 
@@ -67,9 +71,9 @@ struct MarkdownDocument {
         let number = index + 1
         var rest = source[index][...]
         index += 1
-        let depth = containers.match(&rest)
+        let depth = containers.consumeContinuationMarkers(&rest)
         let isDirect = depth == containers.count
-        if open == .paragraph, isDirect, let level = rest.underlineLevel,
+        if open == .paragraph, isDirect, let level = rest.setextHeadingLevel,
             blocks.last?.kind == .paragraph
         {
             if containers.count == 0 { underlines[blocks.count - 1] = level }
@@ -84,7 +88,7 @@ struct MarkdownDocument {
         let content = line.trimmed
         if open == .paragraph, fence == nil, continuesParagraph(content) {
             blocks[blocks.count - 1].text += "\n" + line.drop(while: \.isWhitespace)
-            return blocks[blocks.count - 1].lines.append(number)
+            return blocks[blocks.count - 1].lineNumbers.append(number)
         }
         if !isNested { containers.close(from: depth) }
         if isIndented, !content.isEmpty, !content.hasPrefix("<"), open != .table {
@@ -111,10 +115,10 @@ struct MarkdownDocument {
         let isMarked = containers.isInQuote || isItem
         if let level = content.headingLevel {
             add(isMarked ? .paragraph : .heading(level: level), content.headingText, in: number)
-        } else if isItem, !containers.isInQuote, let (isChecked, text) = content.task {
+        } else if isItem, !containers.isInQuote, let (isChecked, text) = content.taskListItem {
             _ = containers.takePrefixes()
             blocks.append(
-                MarkdownBlock(kind: .task(isChecked: isChecked), text: text, lines: [number]))
+                MarkdownBlock(kind: .task(isChecked: isChecked), text: text, lineNumbers: [number]))
             open = .paragraph
         } else if readRow(content, in: number) {
             open = .table
@@ -123,7 +127,7 @@ struct MarkdownDocument {
                 remark("a line of these signs alone is not shown", in: number)
             }
             open = nil
-        } else if content.isOnlyFoldLabel,
+        } else if content.isOnlySummaryElement,
             index == source.count || !continuesParagraph(source[index].trimmed)
                 || ContainerStack.beginsContainer(source[index][...])
         {
@@ -143,7 +147,7 @@ struct MarkdownDocument {
         if containers.isInQuote, case let word = line.trimmed.lowercased(), alerts.contains(word) {
             text = word.dropFirst(2).prefix(1).uppercased() + word.dropFirst(3).dropLast() + ":"
         } else if let label = line.footnoteLabel {
-            labels.insert(label.linkLabel)
+            labels.insert(label.normalizedLinkLabel)
             text = "[\(label)]" + line.dropFirst(label.count + 3)
             remark("a footnote is shown where it is defined, not below its reference", in: number)
         }
@@ -157,8 +161,8 @@ struct MarkdownDocument {
     private func alignments(below line: String) -> [MarkdownBlock.Alignment]? {
         guard index < source.count, line.utf8.contains(UInt8(ascii: "|")) else { return nil }
         let rule = source[index].drop { $0 == ">" || $0.isWhitespace }.prefix { $0 != "<" }
-        guard let alignments = rule.trimmed.alignments else { return nil }
-        return line.hasPrefix("|") || alignments.count == line.cells.count ? alignments : nil
+        guard let alignments = rule.trimmed.delimiterRowAlignments else { return nil }
+        return line.hasPrefix("|") || alignments.count == line.tableCells.count ? alignments : nil
     }
 
     /// Reads `line` if it is a row of a table; returns false if it is not.
@@ -169,7 +173,7 @@ struct MarkdownDocument {
         }
         let alignments = alignments(below: line)
         guard alignments != nil || line.isTableRow else { return false }
-        if alignments?.count != line.cells.count {
+        if alignments?.count != line.tableCells.count {
             remark(
                 "GitHub shows a table only with a rule below its header, such as |---|---|, that "
                     + "has as many columns", in: number)
@@ -192,7 +196,7 @@ struct MarkdownDocument {
         while index < source.count {
             var rest = source[index][...]
             index += 1
-            _ = containers.match(&rest)
+            _ = containers.consumeContinuationMarkers(&rest)
             guard case let content = rest.trimmed, content.hasPrefix(start) else {
                 code.append(String(rest.dropFirst(min(indentation, rest.indentation))))
                 continue
@@ -215,7 +219,7 @@ struct MarkdownDocument {
         else { return line }
         let further = source[index...end].map { text -> String in
             var rest = text[...]
-            _ = containers.match(&rest)
+            _ = containers.consumeContinuationMarkers(&rest)
             return String(rest)
         }
         index = end + 1

@@ -5,7 +5,7 @@ extension String {
     /// The text with a precomposed letter in place of each letter with combining marks, if Unicode
     /// has one.
     var precomposed: String {
-        guard unicodeScalars.contains(where: { $0.columns == 0 }) else { return self }
+        guard unicodeScalars.contains(where: { $0.displayWidth == 0 }) else { return self }
         let letters = map { letter -> Character in
             // Characters are equal if they are canonically equivalent.
             guard (2...4).contains(letter.unicodeScalars.count),
@@ -19,7 +19,7 @@ extension String {
     /// The remark on the first combining mark; nil if there is none.
     var remarkOnCombiningMark: String? {
         let mark = unicodeScalars.first {
-            $0.columns == 0 && $0.properties.generalCategory != .format
+            $0.displayWidth == 0 && $0.properties.generalCategory != .format
                 && !$0.properties.isVariationSelector
         }
         return mark.map {

@@ -3,7 +3,7 @@ import Text
 extension StringProtocol {
     /// The text with ASCII in place of the quotes, dashes and spaces that word processors and mail
     /// programs put into a command.
-    package var withoutTypography: String {
+    package var withASCIIPunctuation: String {
         var result = String.UnicodeScalarView()
         for scalar in unicodeScalars {
             switch scalar {
@@ -34,10 +34,10 @@ extension StringProtocol {
 
 extension String {
     /// Returns true if the text contains the bytes of `part`.
-    package func has(_ part: String) -> Bool { utf8.firstRange(of: part.utf8) != nil }
+    package func containsBytes(_ part: String) -> Bool { utf8.firstRange(of: part.utf8) != nil }
 
     /// The start of the text in quotes, for a message.
-    package var excerpt: String { "'\(onOneLine.clipped.visible.shortened(to: 40))'" }
+    package var excerpt: String { "'\(onOneLine.clipped.terminalEscaped.shortened(to: 40))'" }
 
     /// The start of the text if it is longer than any screen can show.
     package var clipped: String {

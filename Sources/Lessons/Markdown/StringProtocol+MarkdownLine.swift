@@ -14,7 +14,7 @@ extension StringProtocol where SubSequence == Substring {
     }
 
     /// The level of the heading that the untrimmed line underlines: 1 for `===`, 2 for `---`.
-    var underlineLevel: Int? {
+    var setextHeadingLevel: Int? {
         let signs = trimmed
         guard let mark = signs.first, "=-".contains(mark), signs.allSatisfy({ $0 == mark }) else {
             return nil
@@ -44,7 +44,7 @@ extension StringProtocol where SubSequence == Substring {
     }
 
     /// The box and the text of a task, for the content of an item; nil if it has no box.
-    var task: (isChecked: Bool, text: String)? {
+    var taskListItem: (isChecked: Bool, text: String)? {
         ["[ ]", "[]", "[x]", "[X]"].first { hasPrefix($0) }.map {
             ($0.lowercased() == "[x]", dropFirst($0.count).trimmed)
         }
@@ -56,7 +56,7 @@ extension StringProtocol where SubSequence == Substring {
     var isTableRow: Bool { hasPrefix("| ") && hasSuffix("|") }
 
     /// The cells of a row. `\|` is a bar within a cell, also in code.
-    var cells: [String] {
+    var tableCells: [String] {
         var cells = [""]
         for scalar in unicodeScalars.dropFirst(hasPrefix("|") ? 1 : 0) {
             if scalar == "|" {
@@ -72,15 +72,15 @@ extension StringProtocol where SubSequence == Substring {
     }
 
     /// The alignments in the rule below a table's header; nil for other lines.
-    var alignments: [MarkdownBlock.Alignment]? {
+    var delimiterRowAlignments: [MarkdownBlock.Alignment]? {
         guard contains("|"), allSatisfy({ "-:|= ".contains($0) }) else { return nil }
-        return cells.map { !$0.hasSuffix(":") ? .left : $0.hasPrefix(":") ? .center : .right }
+        return tableCells.map { !$0.hasSuffix(":") ? .left : $0.hasPrefix(":") ? .center : .right }
     }
 
     // MARK: Definitions
 
     /// The form of a label in which it is compared: in lower case, and with single spaces.
-    var linkLabel: String {
+    var normalizedLinkLabel: String {
         lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
 
@@ -91,7 +91,7 @@ extension StringProtocol where SubSequence == Substring {
         return label.count > 1 && self[label.endIndex...].hasPrefix("]:") ? label : nil
     }
 
-    /// The `linkLabel` that a line such as `[swim]: https://…` defines.
+    /// The `normalizedLinkLabel` that a line such as `[swim]: https://…` defines.
     var linkDefinitionLabel: String? {
         guard hasPrefix("["), !hasPrefix("[^") else { return nil }
         var text = InlineScanner(self)
@@ -114,14 +114,14 @@ extension StringProtocol where SubSequence == Substring {
     var isOnlyTags: Bool { hasPrefix("<") && hasOnlyTags(ignoringSummary: false) }
 
     /// True if the only text of the line is a `<summary>`.
-    var isOnlyFoldLabel: Bool { beginsWithBlockTag && hasOnlyTags(ignoringSummary: true) }
+    var isOnlySummaryElement: Bool { beginsWithBlockTag && hasOnlyTags(ignoringSummary: true) }
 
     private func hasOnlyTags(ignoringSummary: Bool) -> Bool {
         var (text, isIgnored) = (InlineScanner(self), false)
-        while let scalar = text.next {
+        while let scalar = text.currentScalar {
             let start = text.position
             let tag = text.readAngleBrackets().flatMap(HTMLTag.init)
-            if let tag, tag.isHidden || tag.name == "br" {
+            if let tag, tag.isPresentational || tag.name == "br" {
                 if tag.name == "summary" { isIgnored = ignoringSummary && !tag.isClosing }
                 continue
             }

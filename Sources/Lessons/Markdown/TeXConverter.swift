@@ -20,7 +20,7 @@ struct TeXConverter {
     }
 
     /// Returns `text` as an exponent or an index: in small characters if there are such.
-    static func script(_ text: String, isRaised: Bool) -> String {
+    static func formatScript(_ text: String, isSuperscript isRaised: Bool) -> String {
         let small = text.filter { $0 != " " }.map { (isRaised ? raised : lowered)[$0] }
         guard small.contains(nil) else { return String(small.compactMap(\.self)) }
         let isWord = text.count == 1 || !isRaised && text.allSatisfy(\.isLetter)
@@ -51,7 +51,7 @@ struct TeXConverter {
 
     /// Reads a character, a group or a command. `previous` is the end of the output so far.
     private mutating func item(after previous: [Unicode.Scalar], depth: Int) -> String {
-        guard let scalar = source.next else { return "" }
+        guard let scalar = source.currentScalar else { return "" }
         source.position += 1
         guard depth < Self.maxDepth else {
             fail("its nesting")
@@ -60,7 +60,7 @@ struct TeXConverter {
         switch scalar {
         case "{": return list(depth: depth + 1)
         case "^", "_":
-            let script = Self.script(argument(depth: depth), isRaised: scalar == "^")
+            let script = Self.formatScript(argument(depth: depth), isSuperscript: scalar == "^")
             // Without a space, `x_i y` would look like one index.
             let isOpen = script.unicodeScalars.first == scalar && script.last != ")"
             return script + (isOpen && isBeforeOperand(skippingSpaces: false) ? " " : "")
@@ -109,7 +109,7 @@ struct TeXConverter {
         switch name {
         case "frac", "dfrac", "tfrac": return fraction(after: previous, depth: depth)
         case "binom": return "C(\(argument(depth: depth)), \(argument(depth: depth)))"
-        case "sqrt" where source.next != "[":
+        case "sqrt" where source.currentScalar != "[":
             let root = "√" + Self.operand(argument(depth: depth))
             return root + (isBeforeOperand(skippingSpaces: false) ? " " : "")
         case "text", "textrm", "textit", "textbf", "texttt", "mbox", "mathrm", "mathit", "mathbf",
@@ -124,7 +124,7 @@ struct TeXConverter {
         default:
             fail("'\\\(name.prefix(30))'")
             var text = "\\" + name
-            while source.next == "{" { text += "{\(argument(depth: depth))}" }
+            while source.currentScalar == "{" { text += "{\(argument(depth: depth))}" }
             return text
         }
     }

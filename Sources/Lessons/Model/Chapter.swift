@@ -60,7 +60,7 @@ package struct Chapter: Hashable, Sendable {
         package let text: Prose
         package let choices: [Choice]
         /// The index of the choice that the author marked as right; nil in a handout.
-        package let answer: Int?
+        package let correctChoiceIndex: Int?
         package let instant: Instant
 
         /// The metrics that decide between the choices.

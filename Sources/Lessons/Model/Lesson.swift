@@ -32,7 +32,7 @@ package struct Lesson: Hashable, Sendable {
             return index
         }
         let names = chapters.map(\.name)
-        let suggestion = word.nearest(among: names).map { "; perhaps '\($0)'?" } ?? ":"
+        let suggestion = word.closestMatch(among: names).map { "; perhaps '\($0)'?" } ?? ":"
         throw ValidationError(
             "there is no chapter '\(text.shortened(to: 40))'\(suggestion) chapters are 1 to "
                 + "\(names.count), or \(names.joined(separator: ", "))")
@@ -42,6 +42,6 @@ package struct Lesson: Hashable, Sendable {
     package func arguments(for attempt: Attempt, at chapter: Chapter) -> [String] {
         // An absolute path means nothing to the receiver.
         let file = name.hasPrefix("/") ? String(name.split(separator: "/").last ?? "") : name
-        return ["lesson", file, chapter.name, "--solution", attempt.line]
+        return ["lesson", file, chapter.name, "--solution", attempt.movesText]
     }
 }

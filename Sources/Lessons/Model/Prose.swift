@@ -18,13 +18,13 @@ package struct Prose: Hashable, Sendable {
     }
 
     /// The place of a text on a screen of 80x24.
-    struct Room: Hashable {
+    struct TextAreaSize: Hashable {
         var columns = Chapter.textColumns
         var rows = Chapter.textRows
     }
 
     private var blocks: [Block] = []
-    private(set) var room = Room()
+    private(set) var availableSize = TextAreaSize()
     /// The first line in the lesson; 0 if the text is empty.
     private(set) var line = 0
     /// The parts of the source that are not shown as on GitHub.
@@ -64,13 +64,13 @@ package struct Prose: Hashable, Sendable {
 
     /// Returns at least the lines that a screen has room for. The time does not grow with the rest
     /// of the text.
-    package func layout(width: Int, _ readings: Readings) -> [Line] {
+    package func visibleLines(width: Int, _ readings: Readings) -> [Line] {
         Self.layout(opening, width: width, readings)
     }
 
     /// Returns the text in one line, as far as a screen has room for it.
-    package func text(_ readings: Readings) -> String {
-        layout(width: .max, readings).map(\.text).joined(separator: " ")
+    package func singleLineText(_ readings: Readings) -> String {
+        visibleLines(width: .max, readings).map(\.text).joined(separator: " ")
     }
 
     /// The start of the text: more rows and characters than any screen shows.
@@ -126,7 +126,7 @@ package struct Prose: Hashable, Sendable {
     private static func layout(paragraph text: String, marker: String, indent: String, width: Int)
         -> [Line]
     {
-        let wrapped = text.wrapped(to: width - marker.columns)
+        let wrapped = text.wrapped(to: width - marker.displayWidth)
         var lines = wrapped.enumerated().map { ($0 == 0 ? marker : indent) + $1 }
         // Rows are scarce, so further lines are indented only if that takes no additional row.
         if !marker.isEmpty, case let glued = marker.replacing(" ", with: "\u{A0}"),
@@ -145,14 +145,14 @@ package struct Prose: Hashable, Sendable {
         var widths = [Int](repeating: 0, count: rows.map(\.count).max() ?? 0)
         for row in rows {
             for (column, cell) in row.enumerated() {
-                widths[column] = max(widths[column], cell.columns)
+                widths[column] = max(widths[column], cell.displayWidth)
             }
         }
         return rows.enumerated().map { index, row -> Line in
             var (line, room) = ("", widestTable)
             for (column, (cell, width)) in zip(row, widths).enumerated() {
                 let alignment = column < alignments.count ? alignments[column] : .left
-                let gap = alignment == .left ? 0 : min(width, room) - cell.columns
+                let gap = alignment == .left ? 0 : min(width, room) - cell.displayWidth
                 line += ("".padded(to: alignment == .center ? gap / 2 : gap) + cell)
                     .padded(to: min(width + 3, room))
                 room -= width + 3
@@ -169,17 +169,17 @@ package struct Prose: Hashable, Sendable {
             case .placeholder(let quantity):
                 quantity.metric.text(of: readings[quantity]).replacing(" ", with: space)
             }
-        }.joined().visible
+        }.joined().terminalEscaped
     }
 }
 
 extension Prose {
     /// Creates the text of `source`, in a chapter whose clusters have the names `scenes`.
     /// Hard line breaks become spaces if `room` has too few rows for them.
-    init(_ source: some Collection<MarkdownBlock>, scenes: [String], in room: Room)
+    init(_ source: some Collection<MarkdownBlock>, scenes: [String], in room: TextAreaSize)
         throws(LessonError)
     {
-        self.room = room
+        self.availableSize = room
         try read(source, scenes)
         guard let breakLine, lines(width: room.columns, [:]).count > room.rows else { return }
         (blocks, remarks, joinsLines) = ([], [], true)
@@ -225,9 +225,11 @@ extension Prose {
         let lines = (joinsLines ? text.onOneLine : text)[...].split(atScalars: { $0 == "\n" })
         if lines.count > 1 { breakLine = breakLine ?? block.line }
         for (index, line) in lines.enumerated() {
-            let parts = try LessonError.at(block.line) { try Self.parts(of: line, scenes) }
-            let marker = index == 0 ? block.marker : block.indent
-            blocks.append(.paragraph(parts, marker: marker, indent: block.indent))
+            let parts = try LessonError.attributingToLine(block.line) {
+                try Self.parts(of: line, scenes)
+            }
+            let marker = index == 0 ? block.firstLinePrefix : block.continuationPrefix
+            blocks.append(.paragraph(parts, marker: marker, indent: block.continuationPrefix))
         }
     }
 
@@ -235,8 +237,8 @@ extension Prose {
     private mutating func add(
         row block: MarkdownBlock, _ alignments: [MarkdownBlock.Alignment]?, _ scenes: [String]
     ) throws(LessonError) {
-        let cells = block.text.cells.map { inline($0, of: block, scenes).onOneLine }
-        let row = try LessonError.at(block.line) {
+        let cells = block.text.tableCells.map { inline($0, of: block, scenes).onOneLine }
+        let row = try LessonError.attributingToLine(block.line) {
             try cells.map { try Self.parts(of: $0[...], scenes) }
         }
         var table = (rows: [[[Part]]](), alignments: alignments ?? [])
@@ -258,7 +260,7 @@ extension Prose {
         -> String
     {
         let inline = InlineText(source, in: block) {
-            Quantity.canParse($0.withoutTypography, scenes: scenes)
+            Quantity.canParse($0.withASCIIPunctuation, sceneNames: scenes)
         }
         remarks += inline.remarks
         return inline.text
@@ -281,7 +283,8 @@ extension Prose {
                 throw ValidationError("the placeholder has no end: add }, or write \\{ for a brace")
             }
             do {
-                return .placeholder(try Quantity(parsing: piece.withoutTypography, scenes: scenes))
+                return .placeholder(
+                    try Quantity(parsing: piece.withASCIIPunctuation, sceneNames: scenes))
             } catch  where followsTeX(pieces[index - 1]) {
                 throw ValidationError(
                     "'{\(piece.prefix(30))}' is no metric: put a formula between $ signs")

@@ -8,7 +8,7 @@ extension Puzzle {
     private static let maxMoveCount = 300
 
     /// The attempt without any move.
-    package var untouched: Attempt { canonical(start.scenario, crashes: [], drops: []) }
+    package var emptyAttempt: Attempt { canonical(initialScene.scenario, crashes: [], drops: []) }
 
     /// Returns the attempt in `line`: commands as after `:`, separated by commas.
     ///
@@ -51,7 +51,7 @@ extension Puzzle {
             }
             if let origin = origins.first(where: crashes.contains) {
                 throw ValidationError(
-                    scenario.naming("\(origin) gets the value: crash other nodes"))
+                    scenario.substitutingNames("\(origin) gets the value: crash other nodes"))
             }
             try Self.check(moveCount: crashes.count + moves.count { !$0.command.isCrash })
             return canonical(scenario, crashes: Array(crashes), drops: drops)
@@ -60,12 +60,13 @@ extension Puzzle {
 
     /// Returns the text of each move. A comma, a semicolon or the time 0 ends a move.
     private static func moves(in line: String) throws -> [String] {
-        let text = line.withoutTypography.replacing("--", with: "")
+        let text = line.withASCIIPunctuation.replacing("--", with: "")
             .split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        let words = CommandWord.split(String(text.dropLast(text.last == "." ? 1 : 0)), signs: ",;")
+        let words = CommandWord.split(
+            String(text.dropLast(text.last == "." ? 1 : 0)), punctuation: ",;")
         var moves: [String] = []
         for part in words.split(whereSeparator: { $0.text == "," || $0.text == ";" }) {
-            for timed in try TimedText.series(part.text) where !timed.command.isEmpty {
+            for timed in try TimedCommandText.parseSeries(part.text) where !timed.command.isEmpty {
                 if let time = timed.time, time.start > .zero || time.end != nil {
                     throw ValidationError(
                         "every move takes effect at the start: leave out the time '\(time.text)'")
@@ -91,27 +92,28 @@ extension Puzzle {
 
     /// The nodes that the commands give a value.
     var origins: [NodeID] {
-        hasAnyOrigin
+        triesEveryOrigin
             ? []
-            : start.cues.compactMap {
+            : initialScene.cues.compactMap {
                 if case .broadcast(let node) = $0.command { node } else { nil }
             }
     }
 
     private func scenario(with arguments: [String]) throws -> Scenario {
-        guard !arguments.isEmpty else { return start.scenario }
+        guard !arguments.isEmpty else { return initialScene.scenario }
         try checkAllows(arguments, in: nil)
         let given = try GivenSettings(arguments: arguments)
         guard !given.contains(Setting.protocolFile.name) else {
             throw ValidationError("a protocol must be built in here, such as flood or hub")
         }
-        let scenario = try given.scenario(base: start.scenario)
+        let scenario = try given.scenario(base: initialScene.scenario)
         // Only the chosen protocol says which setting 'fanout' is.
         try checkAllows(arguments, in: scenario)
 
         let overlay = scenario.overlay
         guard
-            overlay == start.scenario.overlay || overlay.edits.isEmpty && overlay.givenGraph == nil
+            overlay == initialScene.scenario.overlay
+                || overlay.edits.isEmpty && overlay.givenGraph == nil
         else { throw ValidationError("a topology must be a plain name here, such as heap") }
         return scenario
     }
@@ -119,10 +121,12 @@ extension Puzzle {
     /// Throws a `ValidationError` if an option stands for no setting that the puzzle allows.
     private func checkAllows(_ arguments: [String], in scenario: Scenario?) throws {
         for option in arguments.compactMap(Setting.init(option:)) {
-            let names = Setting.names(for: option.name, in: scenario)
-            guard !names.contains(where: { changes.contains(.setting($0)) }) else { continue }
+            let names = Setting.canonicalNames(for: option.name, in: scenario)
+            guard !names.contains(where: { allowedChanges.contains(.setting($0)) }) else {
+                continue
+            }
             let name = names.count == 1 ? names[0] : option.name
-            throw ValidationError("\(restriction), not \(Setting.usualName(of: name))")
+            throw ValidationError("\(disallowedMoveMessage), not \(Setting.usualName(of: name))")
         }
     }
 
@@ -133,9 +137,10 @@ extension Puzzle {
             "link": .links, "unlink": .links, "drop": .drops, "kill": .crashes,
         ]
         let words = CommandWord.split(move).map(\.text)
-        guard let kind = words.first.flatMap({ kinds[$0] }), changes.contains(kind) else {
+        guard let kind = words.first.flatMap({ kinds[$0] }), allowedChanges.contains(kind) else {
             if let command = try? Command(move), command.arguments != nil { return command }
-            throw ValidationError("'\(move.shortened(to: 40))' is not allowed: \(restriction)")
+            throw ValidationError(
+                "'\(move.shortened(to: 40))' is not allowed: \(disallowedMoveMessage)")
         }
         guard !words.dropFirst().contains(where: kinds.keys.contains) else {
             throw ValidationError("separate the moves in '\(move.shortened(to: 40))' with commas")
@@ -155,7 +160,8 @@ extension Puzzle {
                 destination)
         else { return }
         throw ValidationError(
-            scenario.naming("\(source) has no link to \(destination): choose a neighbour"))
+            scenario.substitutingNames(
+                "\(source) has no link to \(destination): choose a neighbour"))
     }
 
     // MARK: Changes on the screen
@@ -166,13 +172,13 @@ extension Puzzle {
     package func attempt(_ current: Attempt, changedTo scenario: Scenario) throws -> Attempt {
         let isSameBase = scenario.overlay.base == current.scenario.overlay.base
         guard scenario.nodeCount == current.scenario.nodeCount,
-            isSameBase || changes.contains(.setting("topology"))
+            isSameBase || allowedChanges.contains(.setting("topology"))
         else {
-            throw ValidationError(restriction)
+            throw ValidationError(disallowedMoveMessage)
         }
         let wanted = canonical(scenario, crashes: current.crashes, drops: current.drops)
-        let next = try attempt(wanted.line)
-        guard next != current else { throw ValidationError(restriction) }
+        let next = try attempt(wanted.movesText)
+        guard next != current else { throw ValidationError(disallowedMoveMessage) }
         return next
     }
 
@@ -186,8 +192,8 @@ extension Puzzle {
         case .change(let change):
             change.apply(to: &scenario)
             return try attempt(current, changedTo: scenario)
-        case .strike(.cut(let link)) where changes.contains(.links):
-            let line = scenario.unambiguous("unlink \(link)")
+        case .strike(.cut(let link)) where allowedChanges.contains(.links):
+            let line = scenario.disambiguatingNodeNames("unlink \(link)")
             return try attempt(current, applying: LiveCommand(line: line, over: scenario))
         case .restart(let node): return try attempt(current, applying: .kill(node))
         default:
@@ -207,7 +213,7 @@ extension Puzzle {
         let links = added.map { "link \($0)" } + removed.map { "unlink \($0)" }
         let commands = crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message)
         let others =
-            links.map(scenario.unambiguous).map { Self.named($0, in: scenario) }
+            links.map(scenario.disambiguatingNodeNames).map { Self.named($0, in: scenario) }
             + commands.map { Self.text(of: $0, over: scenario) }
         let counts = MoveCounts(
             addedLinks: added.count, removedLinks: removed.count, drops: drops.count,
@@ -231,8 +237,8 @@ extension Puzzle {
         }
         let resolver = NodeResolver(scenario)
         func nodes(in move: String) -> [[NodeID]?] {
-            CommandWord.split(move, signs: CommandWord.nodeSigns).dropFirst()
-                .map { try? resolver.ends(of: NodeReference($0.text)) }
+            CommandWord.split(move, punctuation: CommandWord.nodeSeparators).dropFirst()
+                .map { try? resolver.endpoints(of: NodeReference($0.text)) }
         }
         // Released versions read no names with these characters in a solution.
         let isPlain = !named.contains(where: "',;@".contains)
@@ -243,12 +249,12 @@ extension Puzzle {
     /// settings bring with them.
     private func settingMoves(to scenario: Scenario) -> [String] {
         var plain = scenario
-        let isSameBase = scenario.overlay.base == start.scenario.overlay.base
-        plain.overlay = isSameBase ? start.scenario.overlay : scenario.overlay.base
+        let isSameBase = scenario.overlay.base == initialScene.scenario.overlay.base
+        plain.overlay = isSameBase ? initialScene.scenario.overlay : scenario.overlay.base
 
         var moves = settingMoves(to: plain, after: [])
         // 'protocol push' stands for settings that the puzzle may not allow one by one.
-        if let name = plain.textbookGossipName, changes.contains(.setting("dissemination")),
+        if let name = plain.textbookGossipName, allowedChanges.contains(.setting("dissemination")),
             (try? self.scenario(with: Array(moves.joined())))?.broadcastProtocol
                 != plain.broadcastProtocol
         {
@@ -260,8 +266,8 @@ extension Puzzle {
     /// Returns `first`, and the options under their usual names that lead on to `scenario`.
     private func settingMoves(to scenario: Scenario, after first: [[String]]) -> [[String]] {
         var moves = first
-        var reached = (try? self.scenario(with: Array(first.joined()))) ?? start.scenario
-        for setting in Setting.all where changes.contains(.setting(setting.name)) {
+        var reached = (try? self.scenario(with: Array(first.joined()))) ?? initialScene.scenario
+        for setting in Setting.all where allowedChanges.contains(.setting(setting.name)) {
             let value = setting.value(scenario)
             guard value != setting.value(reached), value != .absent else { continue }
             moves.append(value.arguments(of: Setting.usualName(of: setting.name)))
@@ -274,7 +280,8 @@ extension Puzzle {
     private func linkChanges(to scenario: Scenario) -> (added: [String], removed: [String]) {
         let (overlay, count) = (scenario.overlay, scenario.nodeCount)
         let original =
-            overlay.base == start.scenario.overlay.base ? start.scenario.overlay : overlay.base
+            overlay.base == initialScene.scenario.overlay.base
+            ? initialScene.scenario.overlay : overlay.base
         guard overlay != original else { return ([], []) }
         let (old, new) = (original.neighbors(nodeCount: count), overlay.neighbors(nodeCount: count))
         let isUndirected = original.isUndirected && overlay.isUndirected

@@ -23,7 +23,7 @@ package struct Puzzle: Hashable, Sendable {
     }
 
     /// Faults despite which the goal must be met. Each case stands for runs of its own.
-    enum Adversity: Hashable {
+    enum FaultRequirement: Hashable {
         /// Every choice of this many nodes crashes at the start.
         case crashes(Int)
         /// Each link in turn is cut at the start.
@@ -43,12 +43,12 @@ package struct Puzzle: Hashable, Sendable {
     }
 
     /// The cluster before any move.
-    @Indirect var start: Chapter.Scene
+    @Indirect var initialScene: Chapter.Scene
     /// True if each node in turn gets the broadcasts.
-    let hasAnyOrigin: Bool
-    package let changes: [Change]
+    let triesEveryOrigin: Bool
+    package let allowedChanges: [Change]
     package let goal: [Condition]
-    var adversities: [Adversity] = []
+    var faultRequirements: [FaultRequirement] = []
     /// The number of consecutive seeds with which the goal must be met.
     var seedCount = 1
     package var score: Score?
@@ -62,17 +62,19 @@ package struct Puzzle: Hashable, Sendable {
 
     /// The commands of all faults to survive.
     var faultCues: [Chapter.Cue] {
-        adversities.flatMap {
+        faultRequirements.flatMap {
             if case .commands(_, let cues) = $0 { cues } else { [Chapter.Cue]() }
         }
     }
 
     /// True if a drag between two nodes drops a message, because it cannot change a link.
-    package var dragDropsMessage: Bool { changes.contains(.drops) && !changes.contains(.links) }
+    package var dragDropsMessage: Bool {
+        allowedChanges.contains(.drops) && !allowedChanges.contains(.links)
+    }
 
     /// The reason for refusing a move that the puzzle does not allow.
-    package var restriction: String {
-        let names = changes.map { Setting.usualName(of: $0.name) }
+    package var disallowedMoveMessage: String {
+        let names = allowedChanges.map { Setting.usualName(of: $0.name) }
         return "this puzzle lets you change only \(names.joined(separator: ", "))"
     }
 }
@@ -94,7 +96,7 @@ package struct Attempt: Hashable, Sendable {
     let counts: MoveCounts
 
     /// The moves in one line, from which the attempt can be repeated.
-    package var line: String { moves.joined(separator: ", ") }
+    package var movesText: String { moves.joined(separator: ", ") }
 
     /// The crashes and drops as commands.
     var commands: [LiveCommand] { crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message) }

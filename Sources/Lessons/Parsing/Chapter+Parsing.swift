@@ -27,7 +27,7 @@ extension Chapter {
         selectedNode = try fields["select"]?.parse(node(called:))
         self.start = try fields.instant("from") ?? .zero
         speed = try fields["speed"]?.parse(OptionText.speed)
-        checks = try fields.conditions("check", scenes: scenes.map(\.name))
+        checks = try fields.conditions("check", sceneNames: scenes.map(\.name))
         self.puzzle = puzzle
         try read(blocks[...], fields)
         if let field = fields["ask"], question == nil {
@@ -37,7 +37,7 @@ extension Chapter {
         {
             throw field.error(
                 "'from' must be earlier than the \(question == nil ? "end" : "question") at "
-                    + "\(stop.sinceStart.inSeconds.plain) s")
+                    + "\(stop.sinceStart.inSeconds.compactText) s")
         }
         if let field = fields["answer"], question == nil, puzzle == nil {
             throw field.error("the chapter has no question and no goal: remove this line")
@@ -53,7 +53,7 @@ extension Chapter {
         // A name must be easy to type, so formulas and entities count as they are written.
         let title =
             heading.text.contains(where: "$&<".contains)
-            ? heading.text.clipped.visible : heading.plain.title
+            ? heading.text.clipped.terminalEscaped : heading.plain.title
         let slug = title.lowercased().split { !$0.isLetter && !$0.isNumber }.joined(separator: "-")
         let names =
             fields["name"]?.value.lowercased().split(separator: ",").map(\.trimmed) ?? [slug]
@@ -74,7 +74,8 @@ extension Chapter {
         guard let view = View(rawValue: name.lowercased()) else {
             throw ValidationError(
                 "there is no view '\(name.shortened(to: 30))'"
-                    + name.suggestion(among: names, or: ": use \(names.joined(separator: ", "))"))
+                    + name.didYouMeanSuffix(
+                        among: names, or: ": use \(names.joined(separator: ", "))"))
         }
         guard scenes.count == 1 || view == .map || view == .spread || view.hasCurves else {
             throw ValidationError(
@@ -124,9 +125,9 @@ extension Chapter {
             "hint": \.furtherReadingOrHint,
         ]
         let names = scenes.map(\.name)
-        let room = Prose.Room(rows: puzzle == nil ? Self.textRows : Self.taskRows)
+        let room = Prose.TextAreaSize(rows: puzzle == nil ? Self.textRows : Self.taskRows)
         // A wrong choice and the right one stand above the explanation.
-        let explanationRoom = Prose.Room(rows: room.rows - (hasQuestion ? 2 : 0))
+        let explanationRoom = Prose.TextAreaSize(rows: room.rows - (hasQuestion ? 2 : 0))
         guard let heading else {
             if let task = body.first(where: \.isTask) {
                 throw LessonError(
@@ -138,7 +139,7 @@ extension Chapter {
         if let first = body.firstIndex(where: \.isTask), var last = body.lastIndex(where: \.isTask)
         {
             // An item right below the answers is an answer without its box.
-            if last + 1 < body.endIndex, body[last + 1].marker == "- ",
+            if last + 1 < body.endIndex, body[last + 1].firstLinePrefix == "- ",
                 body[last + 1].line == body[last].line + 1
             {
                 last += 1
@@ -152,9 +153,9 @@ extension Chapter {
             question = Question(
                 text: try Prose(
                     [heading] + body[..<first], scenes: names,
-                    in: Prose.Room(rows: max(1, room.rows - (first...last).count))),
+                    in: Prose.TextAreaSize(rows: max(1, room.rows - (first...last).count))),
                 choices: try choices(in: body[first...last]),
-                answer: answer, instant: try questionTime(fields))
+                correctChoiceIndex: answer, instant: try questionTime(fields))
             if last + 1 < body.endIndex {
                 explanation = try Prose(body[(last + 1)...], scenes: names, in: explanationRoom)
             }
@@ -190,7 +191,7 @@ extension Chapter {
             throw LessonError(line: blocks[blocks.startIndex].line, "a question has 2 to 5 answers")
         }
         // The number of an answer stands before it.
-        let room = Prose.Room(columns: Self.textColumns - 3, rows: 1)
+        let room = Prose.TextAreaSize(columns: Self.textColumns - 3, rows: 1)
         var choices: [Question.Choice] = []
         for var block in blocks {
             guard case .task(let isChecked) = block.kind else {
@@ -201,10 +202,11 @@ extension Chapter {
             if block.text.last == "`",
                 let start = block.text.unicodeScalars.dropLast().lastIndex(of: "`"),
                 case let code = block.text[start...].dropFirst().dropLast(),
-                code.contains(where: Condition.isSign)
+                code.contains(where: Condition.isRelationSymbol)
             {
-                conditions = try Condition.all(
-                    inLesson: String(code).onOneLine, scenes: scenes.map(\.name), line: block.line)
+                conditions = try Condition.parseAll(
+                    inLesson: String(code).onOneLine, sceneNames: scenes.map(\.name),
+                    line: block.line)
                 block.text = block.text[..<start].trimmed
             }
             guard !isChecked || !conditions.isEmpty else {

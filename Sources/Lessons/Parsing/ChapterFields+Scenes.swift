@@ -20,10 +20,10 @@ extension ChapterFields {
     }
 
     /// The command by which a puzzle gives the value to each node in turn.
-    static let anyOrigin = "broadcast any"
+    static let anyOriginCommand = "broadcast any"
 
     func scenes() throws(LessonError) -> [Chapter.Scene] {
-        let rivals = all("compare")
+        let rivals = allFields("compare")
         for (index, rival) in rivals.enumerated() {
             guard !rival.label.isEmpty,
                 !rivals[..<index].contains(where: { $0.label == rival.label })
@@ -34,18 +34,19 @@ extension ChapterFields {
                 throw rival.error("a chapter compares 2 to \(Self.maxSceneCount) clusters")
             }
         }
-        if let stray = all("do").first(where: { !([""] + rivals.map(\.label)).contains($0.label) })
-        {
+        if let stray = allFields("do").first(where: {
+            !([""] + rivals.map(\.label)).contains($0.label)
+        }) {
             throw stray.error(
                 "no cluster is called '\(stray.label)': write 'do:', or add 'compare \(stray.label):'"
             )
         }
         var scenes: [Chapter.Scene] = []
         for rival in rivals.isEmpty ? [nil] : rivals.map(Optional.some) {
-            let scenario = try scenario(from: all("scenario") + [rival].compactMap(\.self))
-            var scene = Chapter.Scene(name: rival?.label.visible ?? "", scenario: scenario)
+            let scenario = try scenario(from: allFields("scenario") + [rival].compactMap(\.self))
+            var scene = Chapter.Scene(name: rival?.label.terminalEscaped ?? "", scenario: scenario)
             var commands: [Chapter.Cue] = []
-            for field in all("do") where field.label.isEmpty || field.label == rival?.label {
+            for field in allFields("do") where field.label.isEmpty || field.label == rival?.label {
                 commands += try cues(in: field, over: scenario)
             }
             scene.cues = commands.merging([])
@@ -68,7 +69,7 @@ extension ChapterFields {
                     return try GivenSettings(arguments: Setting.arguments(for: words))
                 })
         }
-        return try LessonError.at(fields.last?.line ?? 0) {
+        return try LessonError.attributingToLine(fields.last?.line ?? 0) {
             let scenario = try given.interactiveScenario(base: Self.base)
             guard scenario.nodeCount <= Self.maxNodeCount else {
                 throw ValidationError("a lesson has at most \(Self.maxNodeCount.grouped) nodes")
@@ -87,9 +88,10 @@ extension ChapterFields {
                 throw ValidationError("the command for a crash is 'kill'")
             }
             let commands = words.joined(separator: " ")
-                .replacing(Self.anyOrigin, with: scenario.unambiguous("broadcast n0"))
+                .replacing(
+                    Self.anyOriginCommand, with: scenario.disambiguatingNodeNames("broadcast n0"))
             try spendWork(ofCommands: commands, over: scenario)
-            let script = try Session.script(commands, in: scenario)
+            let script = try Session.parseScript(commands, in: scenario)
             guard script.end == nil else {
                 throw ValidationError("write the end in a line of its own, 'until: …'")
             }
@@ -113,7 +115,7 @@ extension ChapterFields {
     private func spendWork(ofCommands commands: String, over scenario: Scenario) throws {
         let words = commands.split { $0.isWhitespace || $0 == "@" || $0 == "," }.map(String.init)
         let changes = words.filter { word in
-            Overlay.isName(word) || Setting(word: word) != nil
+            Overlay.isFilelessTopology(word) || Setting(word: word) != nil
         }
         let count = scenario.nodeCount
         let editCount = words.count(where: { Scenario.editVerbs.contains($0) })
@@ -123,7 +125,7 @@ extension ChapterFields {
         let quoted = commands.replacing("@", with: " ")
         try budget.spend(Self.work(ofFilesIn: (try? quoted.shellWords()) ?? words))
         guard editCount > 0 else { return }
-        let isSwitched = changes.contains { $0 == "topology" || Overlay.isName($0) }
+        let isSwitched = changes.contains { $0 == "topology" || Overlay.isFilelessTopology($0) }
         let linkWork = isSwitched ? count * count / 10 : scenario.overlay.work(nodeCount: count)
         try budget.spend(editCount * (2 * linkWork + editCount))
     }
@@ -143,7 +145,8 @@ extension ChapterFields {
 
     private static func limited(_ instant: Instant) throws -> Instant {
         guard instant > latestEnd else { return instant }
-        throw ValidationError("a chapter lasts at most \(latestEnd.sinceStart.inSeconds.plain) s")
+        throw ValidationError(
+            "a chapter lasts at most \(latestEnd.sinceStart.inSeconds.compactText) s")
     }
 
     /// Returns the time in the field with this key; nil if there is none.
@@ -161,7 +164,8 @@ extension ChapterFields {
             return isLimited ? Self.latestEnd : max(last, try instant("ask") ?? last) + .seconds(2)
         }
         guard end > last else {
-            throw field.error("'until' must be later than \(last.sinceStart.inSeconds.plain) s")
+            throw field.error(
+                "'until' must be later than \(last.sinceStart.inSeconds.compactText) s")
         }
         if let question = self["ask"], let instant = try instant("ask"), instant >= end {
             throw question.error("'ask' must be earlier than 'until', which is \(field.value)")

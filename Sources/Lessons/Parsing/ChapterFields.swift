@@ -13,7 +13,7 @@ struct ChapterFields {
 
         /// Returns the result of `read` for the value; its errors are mistakes in this line.
         func parse<Value>(_ read: (String) throws -> Value) throws(LessonError) -> Value {
-            try LessonError.at(line) { try read(value) }
+            try LessonError.attributingToLine(line) { try read(value) }
         }
 
         func error(_ message: String) -> LessonError { LessonError(line: line, message) }
@@ -40,7 +40,7 @@ struct ChapterFields {
         self.budget = budget
         for (offset, source) in lines.enumerated() {
             let (text, line) = (
-                source.withoutTypography.replacing("\t", with: " ").trimmed, start + offset + 1
+                source.withASCIIPunctuation.replacing("\t", with: " ").trimmed, start + offset + 1
             )
             if fields.last?.value.hasSuffix("\\") == true {
                 fields[fields.count - 1].value.removeLast()
@@ -61,7 +61,7 @@ struct ChapterFields {
             guard Self.keys.contains(key) else {
                 throw field.error(
                     "there is no key '\(key.shortened(to: 30))'"
-                        + key.suggestion(
+                        + key.didYouMeanSuffix(
                             among: Self.keys,
                             or: ": a line begins with one of \(Self.keys.joined(separator: ", "))"))
             }
@@ -83,7 +83,7 @@ struct ChapterFields {
     /// The first field with this key.
     subscript(key: String) -> Field? { fields.first { $0.key == key } }
 
-    func all(_ key: String) -> [Field] { fields.filter { $0.key == key } }
+    func allFields(_ key: String) -> [Field] { fields.filter { $0.key == key } }
 
     /// Returns true if the chapter says `answer: hidden`, as those of a handout do.
     func hidesAnswer() throws(LessonError) -> Bool {
@@ -98,10 +98,11 @@ struct ChapterFields {
     }
 
     /// Returns the conditions in all fields with this key.
-    func conditions(_ key: String, scenes: [String]) throws(LessonError) -> [Condition] {
+    func conditions(_ key: String, sceneNames scenes: [String]) throws(LessonError) -> [Condition] {
         var conditions: [Condition] = []
-        for field in all(key) {
-            conditions += try Condition.all(inLesson: field.value, scenes: scenes, line: field.line)
+        for field in allFields(key) {
+            conditions += try Condition.parseAll(
+                inLesson: field.value, sceneNames: scenes, line: field.line)
         }
         return conditions
     }
@@ -109,9 +110,12 @@ struct ChapterFields {
 
 extension Condition {
     /// Parses the conditions in a line of a lesson, which may have typographic quotes and dashes.
-    static func all(inLesson text: String, scenes: [String], line: Int) throws(LessonError)
+    static func parseAll(inLesson text: String, sceneNames scenes: [String], line: Int)
+        throws(LessonError)
         -> [Condition]
     {
-        try LessonError.at(line) { try all(in: text.withoutTypography, scenes: scenes, line: line) }
+        try LessonError.attributingToLine(line) {
+            try parseAll(in: text.withASCIIPunctuation, sceneNames: scenes, line: line)
+        }
     }
 }

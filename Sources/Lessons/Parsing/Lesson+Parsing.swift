@@ -56,7 +56,7 @@ extension Lesson {
         for (start, end) in zip(starts, starts.dropFirst() + [blocks.count])
         where !budget.isExhausted {
             do {
-                let chapter = try LessonError.at(blocks[start].line) {
+                let chapter = try LessonError.attributingToLine(blocks[start].line) {
                     try FileScope.$current.withValue(files) {
                         try Chapter(
                             heading: blocks[start], Array(blocks[start + 1..<end]), budget: budget)

@@ -16,7 +16,7 @@ extension Puzzle {
         guard let first = fields["goal"] else {
             let stray = fields.fields.first {
                 ChapterFields.puzzleKeys.contains($0.key)
-                    || $0.key == "do" && $0.value.contains(ChapterFields.anyOrigin)
+                    || $0.key == "do" && $0.value.contains(ChapterFields.anyOriginCommand)
             }
             guard let stray else { return nil }
             throw stray.error("this line is for puzzles: add a line such as 'goal: max <= 400ms'")
@@ -36,36 +36,42 @@ extension Puzzle {
             changes = try Self.changes(in: fields, over: nil)
         }
         self.init(
-            start: scenes[0], hasAnyOrigin: try Self.hasAnyOrigin(fields), changes: changes,
-            goal: try fields.conditions("goal", scenes: [""]))
+            initialScene: scenes[0], triesEveryOrigin: try Self.hasAnyOrigin(fields),
+            allowedChanges: changes,
+            goal: try fields.conditions("goal", sceneNames: [""]))
         guard (1...Self.maxConditionCount).contains(goal.count) else {
             throw first.error("a goal has 1 to \(Self.maxConditionCount) conditions")
         }
         if let field = fields["solution"] {
             (solution, solutionLine) = (field.value.filter { $0 != "'" }, field.line)
         }
-        for field in fields.all("do") {
-            try check(fields.cues(in: field, over: start.scenario), in: field)
+        for field in fields.allFields("do") {
+            try check(fields.cues(in: field, over: initialScene.scenario), in: field)
         }
-        for field in fields.all("survive") { adversities.append(try adversity(field, in: fields)) }
+        for field in fields.allFields("survive") {
+            faultRequirements.append(try adversity(field, in: fields))
+        }
         seedCount = try fields["seeds"]?.parse { try OptionText.wholeNumber($0, in: 1...100) } ?? 1
         score = try Self.score(in: fields)
-        proof = fields["optimal"]?.value.clipped.visible
+        proof = fields["optimal"]?.value.clipped.terminalEscaped
         if let field = fields["optimal"], score == nil {
             throw field.error("'optimal' needs a score: add a line such as 'minimize: links'")
         }
     }
 
     private static func hasAnyOrigin(_ fields: ChapterFields) throws(LessonError) -> Bool {
-        let isAny = { (field: ChapterFields.Field) in field.value.contains(ChapterFields.anyOrigin)
+        let isAny = { (field: ChapterFields.Field) in
+            field.value.contains(ChapterFields.anyOriginCommand)
         }
-        if let field = fields.all("survive").first(where: isAny) {
-            throw field.error("'\(ChapterFields.anyOrigin)' belongs into a line 'do:'")
+        if let field = fields.allFields("survive").first(where: isAny) {
+            throw field.error("'\(ChapterFields.anyOriginCommand)' belongs into a line 'do:'")
         }
-        guard fields.all("do").contains(where: isAny) else { return false }
-        for field in fields.all("do")
-        where field.value.replacing(ChapterFields.anyOrigin, with: "").contains("broadcast") {
-            throw field.error("with '\(ChapterFields.anyOrigin)', write every broadcast that way")
+        guard fields.allFields("do").contains(where: isAny) else { return false }
+        for field in fields.allFields("do")
+        where field.value.replacing(ChapterFields.anyOriginCommand, with: "").contains("broadcast")
+        {
+            throw field.error(
+                "with '\(ChapterFields.anyOriginCommand)', write every broadcast that way")
         }
         return true
     }
@@ -73,7 +79,9 @@ extension Puzzle {
     /// Throws if a command would overwrite a move, or could be taken for one.
     private func check(_ cues: [Chapter.Cue], in field: ChapterFields.Field) throws(LessonError) {
         for case .change(let change) in cues.map(\.command) {
-            let isAllowed = change.settings.contains { changes.contains(.setting($0.setting.name)) }
+            let isAllowed = change.settings.contains {
+                allowedChanges.contains(.setting($0.setting.name))
+            }
             guard isAllowed || change.overlay != nil else { continue }
             throw field.error(
                 "a puzzle's commands cannot change the topology or the learner's settings: use "
@@ -85,7 +93,7 @@ extension Puzzle {
         throws(LessonError) -> [Change]
     {
         var all: [Change] = []
-        for field in fields.all("change") {
+        for field in fields.allFields("change") {
             let named = try field.parse { text in
                 try text.split { " ,".contains($0) }.flatMap {
                     try changes(called: String($0.trimmingPrefix("--")), over: scenario)
@@ -99,19 +107,21 @@ extension Puzzle {
     private static func changes(called name: String, over scenario: Scenario?) throws -> [Change] {
         let kinds: [Change] = [.links, .drops, .crashes]
         if let kind = kinds.first(where: { $0.name == name }) { return [kind] }
-        let settings = Setting.names(for: name, in: scenario).filter { !fixedSettings.contains($0) }
+        let settings = Setting.canonicalNames(for: name, in: scenario).filter {
+            !fixedSettings.contains($0)
+        }
         guard settings.isEmpty else { return settings.map(Change.setting) }
 
         let known = Setting.all.map(\.name).filter { !fixedSettings.contains($0) }
         throw ValidationError(
             "'\(name.shortened(to: 30))' cannot be changed in a puzzle"
-                + name.suggestion(
+                + name.didYouMeanSuffix(
                     among: kinds.map(\.name) + known.map(Setting.usualName),
                     or: ": use links, drops, crashes, or a setting such as batch-interval"))
     }
 
     private func adversity(_ field: ChapterFields.Field, in fields: ChapterFields)
-        throws(LessonError) -> Adversity
+        throws(LessonError) -> FaultRequirement
     {
         switch field.value.lowercased().replacing(" one ", with: " ") {
         case "any crash": return .crashes(1)
@@ -121,9 +131,9 @@ extension Puzzle {
             throw field.error(
                 "write 'any crash', 'any two crashes', 'any link failure', or commands as for 'do'")
         default:
-            let cues = try fields.cues(in: field, over: start.scenario)
+            let cues = try fields.cues(in: field, over: initialScene.scenario)
             try check(cues, in: field)
-            return .commands(field.value.clipped.visible, cues)
+            return .commands(field.value.clipped.terminalEscaped, cues)
         }
     }
 

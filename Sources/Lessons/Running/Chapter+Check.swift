@@ -16,7 +16,7 @@ extension Chapter {
 
     /// Returns the readings for `text`. A puzzle's explanation describes the sample solution.
     private func readings(for text: Prose, in result: ChapterResult) -> Readings {
-        text == explanation ? result.sample?.readings ?? result.readings : result.readings
+        text == explanation ? result.solutionGrade?.readings ?? result.readings : result.readings
     }
 
     private func placeholderMistakes(in result: ChapterResult) -> [LessonError] {
@@ -40,7 +40,7 @@ extension Chapter {
                 "the run has no value for '\(quantity.text)': use another metric, or a later time"
         }
         return
-            "'\(quantity.text)' is after the end at \(end.sinceStart.inSeconds.plain) s: raise 'until'"
+            "'\(quantity.text)' is after the end at \(end.sinceStart.inSeconds.compactText) s: raise 'until'"
     }
 
     private func failures(of conditions: [Condition], in readings: Readings, start: String = "")
@@ -51,8 +51,8 @@ extension Chapter {
             return LessonError(
                 line: condition.lineNumber,
                 missing.map { absence(of: $0, in: readings) }
-                    ?? "\(start)the run has \(condition.finding(in: readings)), not "
-                    + condition.requirement(in: readings))
+                    ?? "\(start)the run has \(condition.measuredText(in: readings)), not "
+                    + condition.requirementText(in: readings))
         }
     }
 
@@ -61,17 +61,19 @@ extension Chapter {
         guard start > .zero, start >= result.end else { return nil }
         return LessonError(
             line: line,
-            "the run is over at \(result.end.sinceStart.inSeconds.plain) s: give an earlier 'from'")
+            "the run is over at \(result.end.sinceStart.inSeconds.compactText) s: give an earlier 'from'"
+        )
     }
 
     private func questionMistakes(in result: ChapterResult) -> [LessonError] {
         guard let question else { return [] }
         let readings = result.readings
         var mistakes = failures(
-            of: question.answer.map { question.choices[$0].conditions } ?? [], in: readings,
+            of: question.correctChoiceIndex.map { question.choices[$0].conditions } ?? [],
+            in: readings,
             start: "the marked answer is wrong: ")
         for (index, choice) in question.choices.enumerated()
-        where index != question.answer && !choice.conditions.isEmpty
+        where index != question.correctChoiceIndex && !choice.conditions.isEmpty
             && choice.conditions.allSatisfy({ $0.holds(in: readings) })
         {
             mistakes.append(
@@ -79,7 +81,7 @@ extension Chapter {
                     line: choice.text.line,
                     "the run shows this answer: mark it with [x], or narrow its condition"))
         }
-        for index in question.choices.indices where index != question.answer {
+        for index in question.choices.indices where index != question.correctChoiceIndex {
             let unknown = question.choices[index].conditions.filter { condition in
                 condition.quantities.contains { readings[$0] == nil }
             }
@@ -89,7 +91,7 @@ extension Chapter {
             mistakes.append(
                 LessonError(
                     line: question.text.line,
-                    "the run is over at \(result.end.sinceStart.inSeconds.plain) s: give an earlier "
+                    "the run is over at \(result.end.sinceStart.inSeconds.compactText) s: give an earlier "
                         + "'ask', or a later 'until'"))
         }
         return mistakes
@@ -97,14 +99,14 @@ extension Chapter {
 
     /// Returns the mistakes of a puzzle's goal and sample solution.
     package func puzzleMistakes(in result: ChapterResult) -> [LessonError] {
-        guard let puzzle, let best = result.sample else { return [] }
+        guard let puzzle, let best = result.solutionGrade else { return [] }
         var messages: [String] = []
         if !best.isSolved { messages.append("the solution misses the goal: \(best.shortfall)") }
         if let score = puzzle.score, best.score == nil {
             messages.append(absence(of: score.quantity, in: best.readings))
         }
         var mistakes = messages.map { LessonError(line: puzzle.solutionLine, $0) }
-        if let start = result.start, start.isSolved, !best.beats(start, in: puzzle) {
+        if let start = result.untouchedGrade, start.isSolved, !best.beats(start, in: puzzle) {
             mistakes.append(
                 LessonError(
                     line: puzzle.goal[0].lineNumber,
@@ -116,20 +118,20 @@ extension Chapter {
 
     private func overflows(in result: ChapterResult) -> [LessonError] {
         var mistakes = texts.compactMap { text -> LessonError? in
-            let (columns, rows) = (text.room.columns, text.room.rows)
+            let (columns, rows) = (text.availableSize.columns, text.availableSize.rows)
             let lines = text.lines(width: columns, readings(for: text, in: result))
-            let width = lines.map(\.columns).max() ?? 0
+            let width = lines.map(\.displayWidth).max() ?? 0
             guard lines.count > rows || width > columns else { return nil }
             let size =
                 lines.count > rows
-                ? "takes \(lines.count) lines at 80x24: shorten it to \(rows.of("line")) of \(columns) characters"
+                ? "takes \(lines.count) lines at 80x24: shorten it to \(rows.withNoun("line")) of \(columns) characters"
                 : "has a line of \(width) characters: at 80x24 there is room for \(columns)"
             return LessonError(line: text.line, "this text \(size)")
         }
         if let puzzle, puzzle.proof?.wrapped(to: Self.textColumns).count ?? 0 > Self.taskRows {
             mistakes.append(LessonError(line: line, "shorten 'optimal' to \(Self.taskRows) lines"))
         }
-        if title.columns > Self.titleColumns {
+        if title.displayWidth > Self.titleColumns {
             mistakes.append(
                 LessonError(line: line, "shorten the title to \(Self.titleColumns) characters"))
         }

@@ -11,9 +11,9 @@ package struct ChapterResult: Hashable, Sendable {
     /// The time at which the last scene ended.
     package let end: Instant
     /// The grade of a puzzle's sample solution, which has the best known score; nil in a handout.
-    @Indirect package private(set) var sample: Grade?
+    @Indirect package private(set) var solutionGrade: Grade?
     /// The grade of a puzzle without any move.
-    @Indirect package private(set) var start: Grade?
+    @Indirect package private(set) var untouchedGrade: Grade?
 
     /// Runs all scenes of `chapter`; for a puzzle, the untouched cluster and the sample solution.
     package init(_ chapter: Chapter, within budget: WorkBudget = WorkBudget()) throws(LessonError) {
@@ -28,15 +28,15 @@ package struct ChapterResult: Hashable, Sendable {
                     )
                 }
             }
-            let grade = try LessonError.at(chapter.line) { try grades[0].get() }
-            let best = try LessonError.at(puzzle.solutionLine) {
+            let grade = try LessonError.attributingToLine(chapter.line) { try grades[0].get() }
+            let best = try LessonError.attributingToLine(puzzle.solutionLine) {
                 try grades.dropFirst().first?.get()
             }
-            (readings, end, start) = (grade.readings, grade.end, grade)
-            sample = best
+            (readings, end, untouchedGrade) = (grade.readings, grade.end, grade)
+            solutionGrade = best
             return
         }
-        let runs = try LessonError.at(chapter.line) {
+        let runs = try LessonError.attributingToLine(chapter.line) {
             try budget.withChapterBudget { budget in
                 try SceneRunner.run(chapter.scenes, until: chapter.end, within: budget) { index in
                     quantities.flatMap(\.operands).filter { $0.sceneIndex == index }
@@ -45,12 +45,12 @@ package struct ChapterResult: Hashable, Sendable {
         }
         readings = runs.reduce([:]) { $0.merging($1.readings) { first, _ in first } }
             .deriving(quantities)
-        (end, sample, start) = (runs.map(\.end).max() ?? .zero, nil, nil)
+        (end, solutionGrade, untouchedGrade) = (runs.map(\.end).max() ?? .zero, nil, nil)
     }
 
     /// Returns true if an answer is marked as right, and the run shows it.
     package func confirms(_ question: Chapter.Question) -> Bool {
-        guard let answer = question.answer else { return false }
+        guard let answer = question.correctChoiceIndex else { return false }
         return question.choices[answer].conditions.allSatisfy { $0.holds(in: readings) }
     }
 }

@@ -10,7 +10,7 @@ extension Grade.Finding {
         guard let value = readings[quantity] else {
             return "The \(quantity.noun) cannot be measured in this run."
         }
-        let bound = condition.relation.words + quantity.words(for: limit, beside: value)
+        let bound = condition.relation.words + quantity.valuePhrase(for: limit, distinctFrom: value)
         guard !isNeverReached else {
             return "A value never reaches some nodes."
                 + (isMet ? "" : " The time must be \(bound).")
@@ -19,20 +19,23 @@ extension Grade.Finding {
             !isMet
             ? "but must be \(bound)"
             : condition.relation == .equal ? "as required" : "and must be \(bound)"
-        return "The \(quantity.noun) is \(quantity.words(for: value, beside: limit)), \(demand)."
+        return
+            "The \(quantity.noun) is \(quantity.valuePhrase(for: value, distinctFrom: limit)), \(demand)."
     }
 
     /// The measured side in few words: `added links: 3`.
     package var summary: String {
         let quantity = condition.quantity
-        let value = quantity.words(for: readings[quantity], beside: condition.limit(in: readings))
+        let value = quantity.valuePhrase(
+            for: readings[quantity], distinctFrom: condition.limit(in: readings))
         return isNeverReached ? "some nodes are never reached" : "\(quantity.title): \(value)"
     }
 
     /// Both sides, with the names that the author wrote: `diameter 6, needs <= 4`.
     var shortfall: String {
         guard isNeverReached else { return condition.shortfall(in: readings) }
-        return "\(summary), needs \(condition.quantity.text) \(condition.requirement(in: readings))"
+        return
+            "\(summary), needs \(condition.quantity.text) \(condition.requirementText(in: readings))"
     }
 
     /// True if the quantity is the time until nodes have a value, and they never do.
@@ -46,7 +49,7 @@ extension Grade.Finding {
 extension Quantity {
     /// The title of the metric, with the time at which it is taken: `added links`.
     package var title: String {
-        metric.title + (instant.map { " at \($0.sinceStart.inSeconds.plain) s" } ?? "")
+        metric.title + (instant.map { " at \($0.sinceStart.inSeconds.compactText) s" } ?? "")
     }
 
     /// The title as the singular subject of a sentence: `number of added links`, `diameter`.
@@ -60,12 +63,12 @@ extension Quantity {
     }
 
     /// Returns `value` as it follows "is", with enough digits to tell it from `other`.
-    package func words(for value: Double?, beside other: Double? = nil) -> String {
+    package func valuePhrase(for value: Double?, distinctFrom other: Double? = nil) -> String {
         guard let value else { return "unknown" }
         guard value.isFinite else { return "infinite" }
-        let text = metric.text(of: value, beside: other)
+        let text = metric.text(of: value, distinctFrom: other)
         guard metric.unit == .bytes else { return text }
-        let size = { (bytes: Double) in Int(exactly: bytes.rounded())?.scaled("B") }
+        let size = { (bytes: Double) in Int(exactly: bytes.rounded())?.withSIPrefix("B") }
         let isAmbiguous = other != value && other.flatMap(size) == size(value)
         return (isAmbiguous ? nil : size(value)) ?? "\(text) bytes"
     }

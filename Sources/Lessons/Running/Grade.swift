@@ -31,7 +31,7 @@ package struct Grade: Hashable, Sendable {
     package let score: Double?
     /// The run to show: the worst for the first condition that a run misses, or else the slowest.
     /// Its name describes it.
-    @Indirect package private(set) var scene: Chapter.Scene
+    @Indirect package private(set) var sceneToShow: Chapter.Scene
     /// The values and the end of that run.
     package let readings: Readings
     package let end: Instant
@@ -64,7 +64,8 @@ package struct Grade: Hashable, Sendable {
         _ moves: String, at puzzle: Puzzle, until end: Instant, measuring others: [Quantity],
         within budget: WorkBudget
     ) throws {
-        let attempt = moves.isEmpty ? puzzle.untouched : try puzzle.attempt(moves, within: budget)
+        let attempt =
+            moves.isEmpty ? puzzle.emptyAttempt : try puzzle.attempt(moves, within: budget)
         try self.init(attempt, at: puzzle, until: end, measuring: others, within: budget)
     }
 
@@ -130,7 +131,7 @@ package struct Grade: Hashable, Sendable {
         }
         let failure = findings.first { !$0.isMet && $0.condition.dependsOnRun }
         let slowest = all.indices.max { all[$0][latency] ?? 0 < all[$1][latency] ?? 0 } ?? 0
-        (scene, readings, self.end) = runs[failure?.run ?? slowest]
+        (sceneToShow, readings, self.end) = runs[failure?.run ?? slowest]
         (self.attempt, runCount) = (attempt, runs.count)
     }
 

@@ -23,11 +23,11 @@ extension Puzzle {
         for offset in 0..<seedCount {
             let scenario = attempt.scenario.seeded(attempt.scenario.seed &+ UInt64(offset))
             for fault in try faults(in: scenario) {
-                let commands = moves.merging(fault.cues).merging(start.cues)
+                let commands = moves.merging(fault.cues).merging(initialScene.cues)
                 try budget.spend(commands.count + nodes.count / 10)
                 let down = Self.nodesDown(beforeBroadcastIn: commands)
                 let live = nodes.lazy.filter { !down.contains($0) }
-                let origins: [NodeID?] = hasAnyOrigin ? live.map { $0 } : [nil]
+                let origins: [NodeID?] = triesEveryOrigin ? live.map { $0 } : [nil]
                 for origin in origins {
                     try budget.spend(2 * commands.count)
                     let cues = commands.map { cue in
@@ -40,7 +40,8 @@ extension Puzzle {
                     ]
                     scenes.append(
                         Chapter.Scene(
-                            name: scenario.naming(words.compactMap(\.self).joined(separator: ", ")),
+                            name: scenario.substitutingNames(
+                                words.compactMap(\.self).joined(separator: ", ")),
                             scenario: scenario, cues: cues))
                     try Self.check(runCount: scenes.count)
                 }
@@ -49,7 +50,7 @@ extension Puzzle {
         guard !scenes.isEmpty else { throw ValidationError("leave a node to get the value") }
         if scenes.count > 1 {
             let work = attempt.scenario.overlay.work(nodeCount: nodes.count)
-            try budget.expect(scenes.count * work / budget.allowance)
+            try budget.checkCanAfford(scenes.count * work / budget.otherWorkFactor)
         }
         return scenes
     }
@@ -79,7 +80,7 @@ extension Puzzle {
     private func faults(in scenario: Scenario) throws -> [Fault] {
         var faults = [Fault()]
         let origins = NodeSet(origins)
-        for adversity in adversities {
+        for adversity in faultRequirements {
             try Self.check(runCount: faults.count)
             switch adversity {
             case .commands(let text, let cues): faults.append(Fault(words: text, cues: cues))

@@ -49,7 +49,7 @@ struct SceneRunner {
         run = MeteredRun(
             scene.scenario, measuring: quantities.map(\.metric),
             firstCommand: scene.cues.first?.instant ?? .zero, recordsMessages: namesMessages)
-        run.stepCostDivisor = budget.allowance
+        run.stepCostDivisor = budget.otherWorkFactor
         (self.budget, cues) = (budget, scene.cues[...])
     }
 
@@ -75,8 +75,8 @@ struct SceneRunner {
         }
         if let cue = cues.first {
             throw ValidationError(
-                "the run is over at \(run.now.sinceStart.inSeconds.plain) s, before the command at "
-                    + "\(cue.time.inSeconds.plain) s: give it an earlier time")
+                "the run is over at \(run.now.sinceStart.inSeconds.compactText) s, before the command at "
+                    + "\(cue.time.inSeconds.compactText) s: give it an earlier time")
         }
         try run.watchedRun?.checkHasSent(messagesOf: scene.cues.map(\.command))
         return (readings, run.now)

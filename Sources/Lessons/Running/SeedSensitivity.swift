@@ -22,12 +22,12 @@ package struct SeedSensitivity: Sendable {
         package let line: Int
         package let text: String
         /// The number of seeds with which the claim holds, or the number has a value.
-        package fileprivate(set) var holdCount = 0
+        package fileprivate(set) var passingSeedCount = 0
         /// The quantity that the claim is about, and its values with all seeds.
         package let quantity: Quantity?
-        package fileprivate(set) var range: ClosedRange<Double>?
+        package fileprivate(set) var valueRange: ClosedRange<Double>?
         /// True if the text limits the claim to the run on the screen.
-        package let isQualified: Bool
+        package let isLimitedToShownRun: Bool
     }
 
     /// The percentage of the seeds with which a claim must hold, unless it is qualified.
@@ -46,7 +46,7 @@ package struct SeedSensitivity: Sendable {
     )
 
     /// Runs `chapter` with `seedCount` seeds, on all cores.
-    package init(_ chapter: Chapter, own: ChapterResult, seedCount: Int) {
+    package init(_ chapter: Chapter, ownSeedResult own: ChapterResult, seedCount: Int) {
         let probes = Self.probes(of: chapter, own: own)
         let results = Array(0..<seedCount).concurrentMap(chunkSize: 1) { offset in
             Result { () throws(LessonError) in
@@ -68,8 +68,8 @@ package struct SeedSensitivity: Sendable {
         if let error = errors.first {
             let claim = Claim(
                 kind: .run, line: error.line, text: error.message,
-                holdCount: seedCount - errors.count, quantity: nil,
-                isQualified: Self.qualifies(chapter.texts))
+                passingSeedCount: seedCount - errors.count, quantity: nil,
+                isLimitedToShownRun: Self.qualifies(chapter.texts))
             claims.insert(claim, at: 0)
         }
         (self.seedCount, self.claims) = (seedCount, claims.sorted { $0.line < $1.line })
@@ -77,12 +77,12 @@ package struct SeedSensitivity: Sendable {
 
     /// Returns true if `claim` holds with too few seeds to stand without a qualifier.
     package func dependsOnSeed(_ claim: Claim) -> Bool {
-        claim.kind != .number && claim.holdCount * 100 < seedCount * Self.requiredPercentage
+        claim.kind != .number && claim.passingSeedCount * 100 < seedCount * Self.requiredPercentage
     }
 
     /// The claims that depend on the seed, and whose text does not say so.
     package var mistakes: [LessonError] {
-        claims.filter { dependsOnSeed($0) && !$0.isQualified }.map { claim in
+        claims.filter { dependsOnSeed($0) && !$0.isLimitedToShownRun }.map { claim in
             let (subject, advice) =
                 switch claim.kind {
                 case .run: ("the chapter runs", "'in this run' in a text")
@@ -92,7 +92,7 @@ package struct SeedSensitivity: Sendable {
                 }
             return LessonError(
                 line: claim.line,
-                "\(subject) with \(claim.holdCount) of \(seedCount.of("seed")): make that "
+                "\(subject) with \(claim.passingSeedCount) of \(seedCount.withNoun("seed")): make that "
                     + "\(Self.requiredPercentage) %, or write \(advice)")
         }
     }
@@ -103,34 +103,37 @@ package struct SeedSensitivity: Sendable {
             let claim = Claim(
                 kind: .check, line: check.lineNumber, text: check.statement,
                 quantity: check.quantity,
-                isQualified: isQualified)
+                isLimitedToShownRun: isQualified)
             return (claim, { (check.holds(in: $0.readings), $0.readings) })
         }
-        if let question = chapter.question, let answer = question.answer {
+        if let question = chapter.question, let answer = question.correctChoiceIndex {
             let choice = question.choices[answer]
             // A learner must know it before choosing.
             let claim = Claim(
-                kind: .answer, line: choice.text.line, text: choice.text.text(own.readings),
+                kind: .answer, line: choice.text.line,
+                text: choice.text.singleLineText(own.readings),
                 quantity: choice.conditions.first?.quantity,
-                isQualified: qualifies([question.text, choice.text]))
+                isLimitedToShownRun: qualifies([question.text, choice.text]))
             probes.append(
                 (claim, { (question.shownChoices(in: $0.readings) == [answer], $0.readings) }))
         }
         if let puzzle = chapter.puzzle, let solution = puzzle.solution {
             let claim = Claim(
-                kind: .solution, line: puzzle.solutionLine, text: solution.clipped.visible,
-                quantity: puzzle.score?.quantity, isQualified: isQualified)
-            probes.append((claim, { ($0.sample?.isSolved == true, $0.scoreReadings(of: puzzle)) }))
+                kind: .solution, line: puzzle.solutionLine, text: solution.clipped.terminalEscaped,
+                quantity: puzzle.score?.quantity, isLimitedToShownRun: isQualified)
+            probes.append(
+                (claim, { ($0.solutionGrade?.isSolved == true, $0.scoreReadings(of: puzzle)) }))
         }
         for text in chapter.texts {
             var known = Set<Quantity>()
             for quantity in text.quantities where known.insert(quantity).inserted {
                 let claim = Claim(
                     kind: .number, line: text.line, text: "{\(quantity.text)}", quantity: quantity,
-                    isQualified: false)
+                    isLimitedToShownRun: false)
                 let isOfSample = text.line == chapter.explanation.line
                 let judge = { @Sendable (result: ChapterResult) -> (Bool, Readings) in
-                    let readings = (isOfSample ? result.sample?.readings : nil) ?? result.readings
+                    let readings =
+                        (isOfSample ? result.solutionGrade?.readings : nil) ?? result.readings
                     return (readings[quantity] != nil, readings)
                 }
                 probes.append((claim, judge))
@@ -141,7 +144,7 @@ package struct SeedSensitivity: Sendable {
 
     private static func qualifies(_ texts: [Prose]) -> Bool {
         texts.contains { text in
-            let words = text.text([:]).lowercased()
+            let words = text.singleLineText([:]).lowercased()
             return qualifiers.contains { words.contains($0) }
         }
     }
@@ -149,9 +152,12 @@ package struct SeedSensitivity: Sendable {
 
 extension SeedSensitivity.Claim {
     fileprivate mutating func record(_ holds: Bool, _ value: Double?) {
-        if holds { holdCount += 1 }
+        if holds { passingSeedCount += 1 }
         guard let value, !value.isNaN else { return }
-        range = min(value, range?.lowerBound ?? value)...max(value, range?.upperBound ?? value)
+        valueRange =
+            min(
+                value, valueRange?.lowerBound ?? value)...max(
+                value, valueRange?.upperBound ?? value)
     }
 }
 
@@ -160,7 +166,7 @@ extension Chapter {
     fileprivate func shiftingSeed(by offset: UInt64) -> Chapter {
         var chapter = self
         for index in scenes.indices { chapter.scenes[index].scenario.seed &+= offset }
-        chapter.puzzle?.start.scenario.seed &+= offset
+        chapter.puzzle?.initialScene.scenario.seed &+= offset
         chapter.puzzle?.seedCount = 1
         return chapter
     }
@@ -179,7 +185,9 @@ extension Chapter.Question {
 extension ChapterResult {
     /// Returns the score of the sample solution as a reading.
     fileprivate func scoreReadings(of puzzle: Puzzle) -> Readings {
-        guard let quantity = puzzle.score?.quantity, let score = sample?.score else { return [:] }
+        guard let quantity = puzzle.score?.quantity, let score = solutionGrade?.score else {
+            return [:]
+        }
         return [quantity: score]
     }
 }
@@ -188,7 +196,7 @@ extension Condition {
     /// The condition without the values of a run: `max = 800 ms`.
     fileprivate var statement: String {
         // Beside a number that is nearly the same, the limit has all its digits.
-        let number = limit(in: [:]).map { quantity.metric.text(of: $0, beside: $0 + 1e-8) }
+        let number = limit(in: [:]).map { quantity.metric.text(of: $0, distinctFrom: $0 + 1e-8) }
         return "\(quantity.text) \(relation.rawValue) \(number ?? quantities.last?.text ?? "")"
     }
 }

@@ -4,7 +4,7 @@ package import Engine
 package struct MinimalRun: Hashable, Sendable {
     package let scenario: Scenario
     /// The time for which clients operate.
-    package let length: TimeSpan
+    package let operationTime: TimeSpan
     /// The abridged timeline.
     package let timelineEntries: [TimelineEntry]
     /// False if the conclusion explains more than the abridged timeline.
@@ -14,7 +14,7 @@ package struct MinimalRun: Hashable, Sendable {
     /// The verdict in capitals, such as `INVALID`; nil for a simulated run.
     package var verdictWord: String?
     /// The reason for the verdict, as a sentence.
-    package let result: String
+    package let verdictReason: String
     /// The steps that prove the result, unless the timeline already shows them.
     package var evidence: [String] = []
     /// The advice; nil if none is known.
@@ -29,13 +29,13 @@ package struct MinimalRun: Hashable, Sendable {
     /// The words after `test` that repeat the run.
     package var arguments: [String] = []
     /// The most important kind of failure.
-    package var failure = ""
+    package var failureKind = ""
     /// The number of runs with the same options and seed. `failureCount` of them failed in the same
     /// way.
     package var runCount = 1
     package var failureCount = 1
     /// False if no smaller run failed.
-    package var isShorter = true
+    package var wasShrunk = true
     /// True if the search was stopped, or reached its time limit.
     package var wasCutShort = false
     /// True if the run is valid, and fails only because it has a defect.
@@ -46,13 +46,14 @@ package struct MinimalRun: Hashable, Sendable {
     package var hypotheses: Set<String>?
 
     package init(
-        scenario: Scenario, length: TimeSpan, timelineEntries: [TimelineEntry], result: String,
+        scenario: Scenario, operationTime length: TimeSpan, timelineEntries: [TimelineEntry],
+        verdictReason result: String,
         command: String
     ) {
         self.scenario = scenario
-        self.length = length
+        self.operationTime = length
         self.timelineEntries = timelineEntries
-        self.result = result
+        self.verdictReason = result
         self.command = command
     }
 
@@ -64,7 +65,7 @@ package struct MinimalRun: Hashable, Sendable {
         if path == nil { return "fails each time with this seed" }
         let share =
             runCount == 1 ? "has failed once" : "fails in \(failureCount) of \(runCount) runs"
-        if isShorter { return share }
+        if wasShrunk { return share }
         return (wasCutShort ? "shrinking ran out of time" : "nothing shorter failed")
             + "; \(share)"
     }
@@ -77,9 +78,10 @@ extension MinimalRun {
         let lost = report.workload.lost.first ?? report.propagation.incomplete.first
         let timeline = RunTimeline(of: scenario, about: lost)
         self.init(
-            scenario: scenario, length: scenario.workload.timeLimit ?? report.duration,
-            timelineEntries: timeline.briefLines,
-            result: lost.map { "Value \($0) never reached every node." } ?? "Values were lost.",
+            scenario: scenario, operationTime: scenario.workload.timeLimit ?? report.duration,
+            timelineEntries: timeline.abridgedEntries,
+            verdictReason: lost.map { "Value \($0) never reached every node." }
+                ?? "Values were lost.",
             command: command)
         requestCount = timeline.requestCount
     }

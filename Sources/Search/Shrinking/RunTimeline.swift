@@ -21,16 +21,17 @@ package struct RunTimeline: Sendable {
     package struct Body: Sendable {
         let type: String?
         /// The message's own number, and that of the request that it answers.
-        let numbers: (own: Int?, request: Int?)
+        let messageIDs: (own: Int?, request: Int?)
         /// The message in words, as a request and as a reply.
-        let words: String
+        let requestSummary: String
         let replySummary: String
 
         package init(
-            type: String?, numbers: (own: Int?, request: Int?), words: String, replySummary: String
+            type: String?, messageIDs numbers: (own: Int?, request: Int?),
+            requestSummary words: String, replySummary: String
         ) {
-            (self.type, self.numbers) = (type, numbers)
-            (self.words, self.replySummary) = (words, replySummary)
+            (self.type, self.messageIDs) = (type, numbers)
+            (self.requestSummary, self.replySummary) = (words, replySummary)
         }
     }
 
@@ -60,7 +61,7 @@ package struct RunTimeline: Sendable {
     /// Creates the timeline of a run. `mistake` explains the result.
     package init(
         _ steps: [Step], about value: ValueID?, names: (nodes: [String], services: [String]),
-        ends: [TimelineEntry] = [], mistake: (node: String, at: Instant)? = nil
+        extraEntries ends: [TimelineEntry] = [], mistake: (node: String, at: Instant)? = nil
     ) {
         (self.steps, self.value, self.ends) = (steps, value, ends)
         (self.names, nodeCount) = (names.nodes + names.services, names.nodes.count)
@@ -70,10 +71,10 @@ package struct RunTimeline: Sendable {
             switch step.entry.event {
             case .dropped(let message, let reason): losses[message.number] = reason
             case .sent(let message):
-                if let id = step.body?.numbers.own {
+                if let id = step.body?.messageIDs.own {
                     requests[[message.source.index, id]] = message.number
                 }
-                if let id = step.body?.numbers.request, let body = step.body,
+                if let id = step.body?.messageIDs.request, let body = step.body,
                     let request = requests[[message.destination.index, id]]
                 {
                     answers[request] = body
@@ -115,15 +116,15 @@ package struct RunTimeline: Sendable {
         var lines: [TimelineEntry] = []
         for step in steps {
             guard let line = line(about: step) else { continue }
-            if let last = lines.last, last.words == line.words, last.end == line.end {
+            if let last = lines.last, last.phrase == line.phrase, last.suffix == line.suffix {
                 lines[lines.count - 1].count += 1
             } else if let last = lines.last, case .sent(let message) = step.entry.event,
-                value != nil, last.words.hasPrefix("\(name(message.source)) sends"),
-                last.end == line.end, let start = last.instant,
+                value != nil, last.phrase.hasPrefix("\(name(message.source)) sends"),
+                last.suffix == line.suffix, let start = last.instant,
                 step.entry.instant - start < .milliseconds(1)
             {
                 // A message to several nodes takes one line.
-                lines[lines.count - 1].words += " \(name(message.destination))"
+                lines[lines.count - 1].phrase += " \(name(message.destination))"
             } else {
                 lines.append(line)
             }
@@ -134,10 +135,10 @@ package struct RunTimeline: Sendable {
 
     /// The abridged timeline. It omits the final reads first, and then events far from the mistake
     /// or, if there is no known mistake, the middle.
-    package var briefLines: [TimelineEntry] {
-        if isBrief { return lines }
+    package var abridgedEntries: [TimelineEntry] {
+        if fitsUnabridged { return lines }
         let all = allLines
-        let stop = all.firstIndex { $0.words == Self.stop } ?? all.count - 1
+        let stop = all.firstIndex { $0.phrase == Self.stop } ?? all.count - 1
         let shown = value == nil ? all[...stop] : all[...]
         guard shown.count > Self.maxLines else { return shown + end }
         let more = { (count: Int) in count > 0 ? [TimelineEntry("…", "\(count) more")] : [] }
@@ -155,8 +156,8 @@ package struct RunTimeline: Sendable {
         return Array(parts.joined())
     }
 
-    /// True if `briefLines` is the full timeline.
-    package var isBrief: Bool { lines.count <= Self.maxLines }
+    /// True if `abridgedEntries` is the full timeline.
+    package var fitsUnabridged: Bool { lines.count <= Self.maxLines }
 
     /// The nodes that lack the value at the end, in a line; empty if there is none.
     private var end: [TimelineEntry] {
@@ -193,7 +194,7 @@ package struct RunTimeline: Sendable {
             let outcome = outcomes[operation.number].map { " → \($0)" } ?? ""
             // The reply to a transaction repeats the request.
             let isRepeated = step.body?.type == "txn" && outcome.contains(" ")
-            let request = isRepeated ? "txn" : step.body?.words ?? "a request"
+            let request = isRepeated ? "txn" : step.body?.requestSummary ?? "a request"
             return TimelineEntry(instant, "a client asks \(node): \(request)\(outcome)")
         case .sent(let message): return line(about: message, step.body, at: instant)
         case .cut(let links) where !links.isEmpty: return TimelineEntry(instant, text(of: links))
@@ -210,15 +211,16 @@ package struct RunTimeline: Sendable {
         -> TimelineEntry?
     {
         let (source, destination) = (name(message.source), name(message.destination))
-        let loss = losses[message.number].map { ": \($0.words)" } ?? ""
+        let loss = losses[message.number].map { ": \($0.phrase)" } ?? ""
         if let value {
             guard message.content.carries(value) else { return nil }
-            return TimelineEntry(time, "\(source) sends \(value) to \(destination)", end: loss)
+            return TimelineEntry(time, "\(source) sends \(value) to \(destination)", suffix: loss)
         }
         guard !answering.contains(message.number) else { return nil }
-        let request = body?.words ?? "a message"
+        let request = body?.requestSummary ?? "a message"
         let answer = answers[message.number].map { " → \($0.replySummary)" } ?? ""
-        return TimelineEntry(time, "\(source) asks \(destination): \(request)\(answer)", end: loss)
+        return TimelineEntry(
+            time, "\(source) asks \(destination): \(request)\(answer)", suffix: loss)
     }
 
     private func text(of links: BlockedLinks) -> String {

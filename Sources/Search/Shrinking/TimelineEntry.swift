@@ -7,22 +7,22 @@ package struct TimelineEntry: Hashable, Sendable {
     package let instant: Instant?
     /// The time as text, such as `0.125 s`, or a placeholder.
     package let time: String
-    var words: String
+    var phrase: String
     /// The end of the words, after the receivers.
-    var end = ""
+    var suffix = ""
     /// The number of consecutive occurrences.
     var count = 1
 
-    package init(_ instant: Instant, _ words: String, end: String = "") {
-        (self.instant, self.words, self.end) = (instant, words, end)
+    package init(_ instant: Instant, _ words: String, suffix end: String = "") {
+        (self.instant, self.phrase, self.suffix) = (instant, words, end)
         time = (Double(instant.microseconds / 1_000) / 1_000).fixed(3) + " s"
     }
 
-    init(_ time: String, _ words: String) { (instant, self.time, self.words) = (nil, time, words) }
+    init(_ time: String, _ words: String) { (instant, self.time, self.phrase) = (nil, time, words) }
 
     /// The words without the time.
-    package var text: String { "\(words)\(end)\(count > 1 ? ", \(count) times" : "")" }
+    package var text: String { "\(phrase)\(suffix)\(count > 1 ? ", \(count) times" : "")" }
 
     /// The line with its time in a column of its own.
-    package var whole: String { "\(time.rightAligned(to: 10))  \(text)" }
+    package var lineWithTime: String { "\(time.rightAligned(to: 10))  \(text)" }
 }

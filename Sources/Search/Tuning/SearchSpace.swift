@@ -12,11 +12,11 @@ package struct SearchSpace: Hashable, Sendable {
         }
 
         /// Returns the setting with the value `text`.
-        package func at(_ text: String) -> Value { Value(name: name, text: text) }
+        package func at(_ text: String) -> SettingChoice { SettingChoice(name: name, text: text) }
     }
 
     /// A setting with one of its values.
-    package struct Value: Hashable, Sendable {
+    package struct SettingChoice: Hashable, Sendable {
         package let name: String
         package let text: String
     }
@@ -31,13 +31,13 @@ package struct SearchSpace: Hashable, Sendable {
 
     /// True if a rejoin interval may be added when the cluster would otherwise stay partitioned.
     /// The interval is not searched like the other settings, because that would multiply the runs.
-    package var mayRejoin = false
+    package var mayAddRejoinInterval = false
 
     /// The anti-entropy intervals to try, the longest first.
-    package static let exchangeIntervals = ["30s", "10s", "5s", "2s", "1s"]
+    package static let antiEntropyIntervals = ["30s", "10s", "5s", "2s", "1s"]
 
     /// The rejoin intervals to try, the longest first.
-    static let rejoin = Axis(name: "rejoin-interval", values: ["60s", "30s", "10s", "5s"])
+    static let rejoinAxis = Axis(name: "rejoin-interval", values: ["60s", "30s", "10s", "5s"])
 
     /// All settings, the period first.
     package var axes: [Axis] { [period] + others }
@@ -66,7 +66,7 @@ package struct SearchSpace: Hashable, Sendable {
 
     /// Returns the space with new values for each axis. An axis for which `values` returns nil is
     /// removed, except for `period`, which is then unchanged.
-    package func with(_ values: (Axis) -> [String]?) -> SearchSpace {
+    package func replacingAxisValues(_ values: (Axis) -> [String]?) -> SearchSpace {
         func changed(_ axis: Axis) -> Axis? {
             values(axis).map { Axis(name: axis.name, values: $0) }
         }
@@ -78,13 +78,13 @@ package struct SearchSpace: Hashable, Sendable {
     /// Returns the space with an extra axis that has only this rejoin interval.
     func rejoining(every interval: String) -> SearchSpace {
         var space = self
-        space.others.append(Axis(name: Self.rejoin.name, values: [interval]))
-        space.mayRejoin = false
+        space.others.append(Axis(name: Self.rejoinAxis.name, values: [interval]))
+        space.mayAddRejoinInterval = false
         return space
     }
 
     /// Returns true if a search may change the setting called `name` in `scenario`.
-    package static func includes(
+    package static func isSearchable(
         _ name: String, for scenario: Scenario, isAboutFailureDetection: Bool = false
     ) -> Bool {
         let (period, others) = isAboutFailureDetection ? probes : usual(for: scenario)
@@ -92,7 +92,7 @@ package struct SearchSpace: Hashable, Sendable {
     }
 
     /// Returns the name of a setting in the simulated library's own terms.
-    package static func name(of setting: String, for scenario: Scenario) -> String {
+    package static func libraryName(of setting: String, for scenario: Scenario) -> String {
         let names = scenario.broadcastProtocol.traits.wording.librarySettingNames
         return names.isEmpty ? setting : names[setting] ?? setting.replacing("-", with: "_")
     }
@@ -117,7 +117,7 @@ package struct SearchSpace: Hashable, Sendable {
         }
         if traits.sending.mayMissNodesWithoutFaults, let exchange = spreading.antiEntropy {
             // After a cut, only anti-entropy delivers the values that gossip missed.
-            let intervals = hasFaults ? exchangeIntervals : ["\(exchange.interval)"]
+            let intervals = hasFaults ? antiEntropyIntervals : ["\(exchange.interval)"]
             others.append(Axis(name: "gossip-interval", values: intervals))
         }
         var period = spreading.rule.sendsNothing ? "gossip-interval" : "batch-interval"

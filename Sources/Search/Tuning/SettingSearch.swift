@@ -15,7 +15,7 @@ package struct SettingSearch: Sendable {
     package let seedCount: Int
     package private(set) var space: SearchSpace
     /// The settings before the search.
-    package private(set) var current: [SearchSpace.Value]
+    package private(set) var current: [SearchSpace.SettingChoice]
     /// True if the current settings win whenever they meet the goals, even at a higher cost.
     private let keepsCurrent: Bool
     /// True if the goals are about failure detection. The runs then have no workload.
@@ -23,7 +23,7 @@ package struct SettingSearch: Sendable {
     /// The numbers of shorter and longer periods to show next to the answer.
     private let neighborCounts: (faster: Int, slower: Int)
     /// Returns the scenario under each condition; nil if the settings are inconsistent.
-    private let scenarios: @Sendable ([SearchSpace.Value]) -> [Scenario]?
+    private let scenarios: @Sendable ([SearchSpace.SettingChoice]) -> [Scenario]?
 
     /// The number of choices that are run in full.
     private static let finalistCount = 4
@@ -41,10 +41,10 @@ package struct SettingSearch: Sendable {
     /// Creates a search. `scenarios` returns the scenario under each condition, or nil if the
     /// settings are inconsistent. If `isBrief` is true, the answer has only one neighbouring row.
     package init(
-        _ space: SearchSpace, current: [SearchSpace.Value], keepsCurrent: Bool = false,
+        _ space: SearchSpace, current: [SearchSpace.SettingChoice], keepsCurrent: Bool = false,
         goals: [Goal],
         cost: Quantity, seedCount: Int, isBrief: Bool = false,
-        scenarios: @escaping @Sendable ([SearchSpace.Value]) -> [Scenario]?
+        scenarios: @escaping @Sendable ([SearchSpace.SettingChoice]) -> [Scenario]?
     ) {
         (self.space, self.goals, self.cost) = (space, goals, cost)
         (self.seedCount, self.scenarios) = (seedCount, scenarios)
@@ -58,7 +58,7 @@ package struct SettingSearch: Sendable {
     /// One choice of the other settings, with the state of the search for its period.
     private struct Candidate {
         /// The values of the other settings.
-        let others: [SearchSpace.Value]
+        let others: [SearchSpace.SettingChoice]
         /// The index of the longest period that met the goals; -1 if there is none yet.
         var good = -1
         /// The index of the shortest period that missed the goals; initially past the end.
@@ -86,7 +86,7 @@ package struct SettingSearch: Sendable {
                     if nonMonotonic.contains(own.name) { return false }
                     if let own = Int(own.text), let other = Int(other.text) { return own > other }
                     let indices = [own, other].map {
-                        SearchSpace.exchangeIntervals.firstIndex(of: $0.text)
+                        SearchSpace.antiEntropyIntervals.firstIndex(of: $0.text)
                     }
                     guard let own = indices[0], let other = indices[1] else { return false }
                     return own > other
@@ -100,7 +100,7 @@ package struct SettingSearch: Sendable {
             keepsCurrent ? try decide(current, runs) : try measure([current], seedCount, runs)[0]
         if let answer = try keeping(baseline, runs) { return answer }
         if let baseline, try staysPartitioned(baseline, runs) { return try adviceWithRejoin(runs) }
-        var candidates = space.others.map { $0.values.map($0.at) }.combinations()
+        var candidates = space.others.map { $0.values.map($0.at) }.cartesianProduct()
             .map { Candidate(others: $0, bad: space.period.values.count) }
         while case let open = openIndices(in: candidates), !open.isEmpty {
             let choices = open.map { settings(of: candidates[$0], period: candidates[$0].next) }
@@ -128,19 +128,19 @@ package struct SettingSearch: Sendable {
         guard let rows else { throw CancellationError() }
         let others = ranked.filter { answer != nil && $0.others != answer?.candidate.others }
         return Advice(
-            rows: rows, best: rows.lastIndex(where: \.meetsGoals), baseline: baseline,
+            trials: rows, bestIndex: rows.lastIndex(where: \.meetsGoals), baseline: baseline,
             runCount: runs.count,
-            others: others.map { (settings(of: $0, period: $0.good), $0.goodCost) })
+            alternatives: others.map { (settings(of: $0, period: $0.good), $0.goodCost) })
     }
 
     /// Runs each choice once. A single crash says little, so failure detection gets a third of the
     /// seeds, and all of them if the verdict is close.
-    private func measureQuickly(_ choices: [[SearchSpace.Value]], _ runs: RunCache) throws
+    private func measureQuickly(_ choices: [[SearchSpace.SettingChoice]], _ runs: RunCache) throws
         -> [Trial?]
     {
         guard isAboutFailureDetection else { return try measure(choices, 1, runs, isQuick: true) }
         var trials = try measure(choices, max(2, seedCount / 3), runs)
-        let close = trials.indices.filter { trials[$0]?.isClear == false }
+        let close = trials.indices.filter { trials[$0]?.hasClearVerdict == false }
         let exact = try measure(close.map { choices[$0] }, seedCount, runs)
         for (index, trial) in zip(close, exact) { trials[index] = trial }
         return trials
@@ -197,7 +197,9 @@ package struct SettingSearch: Sendable {
             var next: [Candidate] = []
             for (var candidate, trial) in zip(open, trials) {
                 if let trial, trial.meetsGoals {
-                    (candidate.goodCost, candidate.tail) = (trial.cost, trial.tail)
+                    (candidate.goodCost, candidate.tail) = (
+                        trial.cost, trial.tailLatencyMilliseconds
+                    )
                     ranked.append(candidate)
                 } else if candidate.good > 0 {
                     candidate.good -= 1
@@ -237,15 +239,18 @@ package struct SettingSearch: Sendable {
 
     /// Runs `settings` with few seeds if they are far from the limits, and with more if the verdict
     /// is close. Returns nil if the settings are inconsistent.
-    package func trial(of settings: [SearchSpace.Value], with runs: RunCache) throws -> Trial? {
+    package func trial(of settings: [SearchSpace.SettingChoice], with runs: RunCache) throws
+        -> Trial?
+    {
         let few = isAboutFailureDetection ? seedCount : min(Self.minSeedCount, seedCount)
-        if let trial = try measure([settings], few, runs)[0], trial.isClear { return trial }
+        if let trial = try measure([settings], few, runs)[0], trial.hasClearVerdict { return trial }
         return try decide(settings, runs)
     }
 
     /// Samples sequentially: doubles the number of seeds until the confidence intervals decide the
     /// verdict. If a limit on the runs or the work comes first, the goals count as missed.
-    private func decide(_ settings: [SearchSpace.Value], _ runs: RunCache) throws -> Trial? {
+    private func decide(_ settings: [SearchSpace.SettingChoice], _ runs: RunCache) throws -> Trial?
+    {
         var count = seedCount
         while let trial = try measure([settings], count, runs)[0] {
             let work = trial.scenarios.reduce(0) { work, scenario in
@@ -271,10 +276,11 @@ package struct SettingSearch: Sendable {
         guard let index = rows.firstIndex(where: { $0.settings == current }) else { return nil }
         rows[index] = baseline
         return Advice(
-            rows: rows, best: index, baseline: baseline, keepsCurrent: true, runCount: runs.count)
+            trials: rows, bestIndex: index, baseline: baseline, keepsCurrent: true,
+            runCount: runs.count)
     }
 
-    private func settings(of candidate: Candidate, period: Int) -> [SearchSpace.Value] {
+    private func settings(of candidate: Candidate, period: Int) -> [SearchSpace.SettingChoice] {
         [space.period.at(space.period.values[period])] + candidate.others
     }
 
@@ -283,16 +289,19 @@ package struct SettingSearch: Sendable {
     /// Returns true if values stay missing and live nodes consider each other dead until the end
     /// (split brain). Faster gossip cannot repair that.
     private func staysPartitioned(_ trial: Trial, _ runs: RunCache) throws -> Bool {
-        guard space.mayRejoin, !trial.meetsGoals, trial.longestWaits.contains(.infinity) else {
+        guard space.mayAddRejoinInterval, !trial.meetsGoals,
+            trial.maxLatencyMilliseconds.contains(.infinity)
+        else {
             return false
         }
         let faulty = trial.scenarios.filter { $0.hasFaults || $0.network.loss > 0 }
         return try (0..<seedCount).contains { number in
             try runs.runs(
-                of: faulty.map { run(number, of: $0) }, measuring: [], isAboutFailureDetection: true
+                of: faulty.map { scenarioForRun(number, of: $0) }, measuring: [],
+                isAboutFailureDetection: true
             )
             .contains {
-                guard case .deaths(let report) = $0 else { return false }
+                guard case .failureDetection(let report) = $0 else { return false }
                 return report.falsePositives.contains { $0.duration == nil }
             }
         }
@@ -301,13 +310,13 @@ package struct SettingSearch: Sendable {
     /// Runs the search with the longest rejoin interval that suffices by itself, or the shortest.
     private func adviceWithRejoin(_ runs: RunCache) throws -> Advice {
         var search = self
-        for interval in SearchSpace.rejoin.values {
+        for interval in SearchSpace.rejoinAxis.values {
             search.space = space.rejoining(every: interval)
-            search.current = current + [SearchSpace.rejoin.at(interval)]
+            search.current = current + [SearchSpace.rejoinAxis.at(interval)]
             if try decide(search.current, runs)?.meetsGoals == true { break }
         }
         var advice = try search.advice(with: runs)
-        advice.baseline = try decide(current + [SearchSpace.rejoin.at("0s")], runs)
+        advice.baseline = try decide(current + [SearchSpace.rejoinAxis.at("0s")], runs)
         advice.keepsCurrent = false
         return advice
     }
@@ -316,13 +325,14 @@ package struct SettingSearch: Sendable {
 
     /// Runs each choice under each condition. An element is nil for inconsistent settings.
     private func measure(
-        _ choices: [[SearchSpace.Value]], _ seedCount: Int, _ runs: RunCache, isQuick: Bool = false
+        _ choices: [[SearchSpace.SettingChoice]], _ seedCount: Int, _ runs: RunCache,
+        isQuick: Bool = false
     ) throws -> [Trial?] {
         let clusters = choices.map(conditions)
         let all = clusters.flatMap { conditions in
             (conditions ?? []).flatMap { scenario in
                 (0..<runCount(of: scenario, seedCount)).map {
-                    run($0, of: isQuick ? quick(scenario) : scenario)
+                    scenarioForRun($0, of: isQuick ? quick(scenario) : scenario)
                 }
             }
         }
@@ -346,7 +356,7 @@ package struct SettingSearch: Sendable {
 
     /// Returns the scenario under each condition; nil if the settings are inconsistent. For failure
     /// detection, each faulty condition is also run without its faults.
-    private func conditions(with settings: [SearchSpace.Value]) -> [Scenario]? {
+    private func conditions(with settings: [SearchSpace.SettingChoice]) -> [Scenario]? {
         let given = scenarios(settings)
         return isAboutFailureDetection
             ? given?.flatMap { $0.hasFaults ? [$0.withoutFaults, $0] : [$0] } : given
@@ -359,7 +369,7 @@ package struct SettingSearch: Sendable {
 
     /// Returns run `number` of a scenario. For failure detection without other faults, a different
     /// node crashes in each run, at a different time.
-    package func run(_ number: Int, of scenario: Scenario) -> Scenario {
+    package func scenarioForRun(_ number: Int, of scenario: Scenario) -> Scenario {
         var run = scenario.seeded(scenario.seed &+ UInt64(number))
         guard isAboutFailureDetection, !scenario.hasFaults else { return run }
         let victim = NodeID(run.nodeCount - 1 - number % (run.nodeCount / 2))

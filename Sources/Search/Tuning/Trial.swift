@@ -4,15 +4,15 @@ import Synchronization
 /// A finished run.
 package enum TrialRun: Sendable {
     /// A run that measured dissemination.
-    case values(RunOutcome)
+    case dissemination(RunOutcome)
     /// A run that measured only failure detection.
-    case deaths(MembershipReport)
+    case failureDetection(MembershipReport)
 }
 
 /// A choice of settings with the results of its runs.
 package struct Trial: Sendable {
     /// The settings, the period first.
-    package let settings: [SearchSpace.Value]
+    package let settings: [SearchSpace.SettingChoice]
     /// The scenario under each condition.
     package let scenarios: [Scenario]
     /// The runs under each condition.
@@ -42,7 +42,7 @@ package struct Trial: Sendable {
     package var isUndecided: Bool { !meetsGoals && lowestStrain <= 1 }
 
     /// True if a few runs show the verdict, because it is not close.
-    var isClear: Bool { limitRatio < 0.7 || lowestStrain > 1.4 }
+    var hasClearVerdict: Bool { limitRatio < 0.7 || lowestStrain > 1.4 }
 
     /// The highest mean cost under any condition; infinity if nothing was measured.
     package var cost: Double {
@@ -52,7 +52,7 @@ package struct Trial: Sendable {
     /// The number of runs that meet all goals by themselves, under the condition with the lowest
     /// share; nil if all runs do. The goals are judged by medians and means, so some runs may miss
     /// them. The time to detection is a quantile of all runs, and does not count.
-    package var shortfall: (metCount: Int, runCount: Int)? {
+    package var runsMeetingGoals: (metCount: Int, runCount: Int)? {
         let counts = runs.map { runs in
             let metCount = runs.count { run in
                 let single = Trial(
@@ -95,7 +95,7 @@ package struct Trial: Sendable {
     package func estimate(of quantity: Quantity, under condition: Int) -> MeanEstimate {
         guard let packetsPerSecond else { return quantity.estimate(in: outcomes(under: condition)) }
         let reports = runs[condition].compactMap { run in
-            if case .deaths(let report) = run { report } else { nil }
+            if case .failureDetection(let report) = run { report } else { nil }
         }
         switch quantity.metric {
         case .falseDeaths:
@@ -111,12 +111,14 @@ package struct Trial: Sendable {
     }
 
     private func outcomes(under condition: Int) -> [RunOutcome] {
-        runs[condition].compactMap { if case .values(let outcome) = $0 { outcome } else { nil } }
+        runs[condition].compactMap {
+            if case .dissemination(let outcome) = $0 { outcome } else { nil }
+        }
     }
 
     /// The max latency of each run, or the detection time under each condition, in milliseconds. It
     /// is infinite if some node never learned the value or the crash.
-    package var longestWaits: [Double] {
+    package var maxLatencyMilliseconds: [Double] {
         runs.indices.flatMap { condition in
             packetsPerSecond == nil
                 ? outcomes(under: condition).compactMap {
@@ -125,9 +127,9 @@ package struct Trial: Sendable {
         }
     }
 
-    /// The mean of `longestWaits`, each capped at an hour.
-    var tail: Double {
-        MeanEstimate(of: longestWaits.map { min($0, Self.hour) }).mean ?? 0
+    /// The mean of `maxLatencyMilliseconds`, each capped at an hour.
+    var tailLatencyMilliseconds: Double {
+        MeanEstimate(of: maxLatencyMilliseconds.map { min($0, Self.hour) }).mean ?? 0
     }
 
     private static let hour = 3_600_000.0
@@ -169,7 +171,7 @@ package final class RunCache {
                 guard shouldContinue(startedCount.add(1, ordering: .relaxed).newValue) else {
                     return nil
                 }
-                return .deaths(Experiment(scenario).runFailureDetector())
+                return .failureDetection(Experiment(scenario).runFailureDetector())
             }.compactMap(\.self)
         } else {
             let outcomes = RunPool(scenarios: new).outcomes { progress in
@@ -178,7 +180,7 @@ package final class RunCache {
             let measured = outcomes.adding(quantities, of: new) {
                 shouldContinue(countBefore + new.count)
             }
-            found = (measured ?? []).map(TrialRun.values)
+            found = (measured ?? []).map(TrialRun.dissemination)
         }
         guard found.count == new.count else { throw CancellationError() }
         for (scenario, run) in zip(new, found) { runs[key(scenario)] = run }

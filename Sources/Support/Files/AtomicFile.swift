@@ -51,7 +51,7 @@ package struct AtomicFile: ~Copyable {
         if status.size == 0 { return }
         guard
             FileVersion(path: path).map(ownFiles.contains) == true
-                || kinds.contains(where: { $0.includes(fileAt: path, isUnfinished: isUnfinished) })
+                || kinds.contains(where: { $0.matches(fileAt: path, isUnfinished: isUnfinished) })
         else {
             throw SystemFailure("a file of another kind exists: delete it, or choose another name")
         }
@@ -83,12 +83,12 @@ package struct AtomicFile: ~Copyable {
             isTemporary = false
             throw SystemFailure("\(error); what was written is in '\(file.path)'")
         }
-        guard unsafe rename(file.path, path) == 0 else { throw SystemFailure.latest }
+        guard unsafe rename(file.path, path) == 0 else { throw SystemFailure.fromErrno }
         isTemporary = false
     }
 
     deinit {
         // By now, the name may belong to another program's file.
-        if isTemporary, file.isInPlace { unsafe unlink(file.path) }
+        if isTemporary, file.isStillAtPath { unsafe unlink(file.path) }
     }
 }

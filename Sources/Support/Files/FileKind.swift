@@ -6,7 +6,7 @@ import SystemPackage
 /// `<svg `, are also those of the user's own files.
 package struct FileKind: Sendable {
     /// Every file, whatever it contains.
-    package static let anything = FileKind(start: "")
+    package static let anything = FileKind(prefix: "")
 
     /// The number of bytes in which the start is looked for, and the number that `isIntact` gets.
     private static let (startLength, checkedLength) = (1 << 12, 16 << 20)
@@ -16,13 +16,15 @@ package struct FileKind: Sendable {
 
     /// Creates the kind of the files that begin with `start`, in which `%` stands for a number or a
     /// version. If that does not tell them from other files, `isIntact` decides by their text.
-    package init(start: String, isIntact: (@Sendable (_ text: String) -> Bool)? = nil) {
+    package init(
+        prefix start: String, matchesText isIntact: (@Sendable (_ text: String) -> Bool)? = nil
+    ) {
         (self.start, self.isIntact) = (Array(start.utf8), isIntact)
     }
 
     /// Returns true if `bytes` begin like a file of this kind. If `isUnfinished` is true, they may
     /// end anywhere.
-    package func isStart(_ bytes: [UInt8], isUnfinished: Bool = false) -> Bool {
+    package func matchesPrefix(_ bytes: [UInt8], isUnfinished: Bool = false) -> Bool {
         var rest = bytes[...]
         for expected in start {
             guard let first = rest.first else { return isUnfinished }
@@ -38,7 +40,7 @@ package struct FileKind: Sendable {
     /// Returns true if the regular file at `path` is of this kind.
     ///
     /// The bytes are not decoded: a file with a byte-order mark was saved by another program.
-    func includes(fileAt path: String, isUnfinished: Bool) -> Bool {
+    func matches(fileAt path: String, isUnfinished: Bool) -> Bool {
         guard let file = try? FileDescriptor.openFile(path, .readOnly) else { return false }
         defer { try? file.close() }
         var bytes: [UInt8] = []
@@ -48,7 +50,7 @@ package struct FileKind: Sendable {
             }
         }
         read(upTo: Self.startLength)
-        guard isStart(bytes, isUnfinished: isUnfinished) else { return false }
+        guard matchesPrefix(bytes, isUnfinished: isUnfinished) else { return false }
         guard let isIntact, !isUnfinished else { return true }
         read(upTo: Self.checkedLength)
         return isIntact(String(decoding: bytes, as: UTF8.self))

@@ -46,13 +46,15 @@ package enum Folder {
     /// already.
     package static func createNew(_ path: String) throws(SystemFailure) -> Bool {
         if unsafe mkdir(path, 0o777) == 0 { return true }
-        guard errno == EEXIST else { throw SystemFailure.latest }
+        guard errno == EEXIST else { throw SystemFailure.fromErrno }
         return false
     }
 
     /// Points the symbolic link at `path` to `target`, atomically replacing an earlier link whose
     /// target `isOwn`. Does nothing if anything else is there, or if that is impossible.
-    package static func link(_ path: String, to target: String, replacing isOwn: (String) -> Bool) {
+    package static func updateSymbolicLink(
+        _ path: String, to target: String, replacing isOwn: (String) -> Bool
+    ) {
         let new = "\(path).new"
         let isFree = [path, new].allSatisfy {
             FileIdentity.linkTarget($0).map(isOwn) ?? (Stat(path: $0) == nil)

@@ -20,7 +20,7 @@ package struct LineFile: ~Copyable, Sendable {
     private let isStream: Bool
 
     /// The number of the last line that was read, 0 before the first. Blank lines count.
-    package var number: Int { reader.number }
+    package var lineNumber: Int { reader.lineNumber }
 
     /// Opens the file at `path`; `-` is standard input. Throws if that is impossible or another
     /// program is using it.
@@ -28,7 +28,7 @@ package struct LineFile: ~Copyable, Sendable {
         reader = try Self.reader(of: path, for: use)
         isStream = TextFile.mayBlock(path: path)
         // If a machine crashes, the blocks that it had not written yet may be read as zeros.
-        reader.contents.allowsZeros = true
+        reader.transcoder.allowsZeros = true
     }
 
     private static func reader(of path: String, for use: Use) throws(SystemFailure) -> LineReader {
@@ -39,7 +39,7 @@ package struct LineFile: ~Copyable, Sendable {
         return LineReader(
             use == .reading
                 ? try LockedFile(path: path, .readOnly) : try LockedFile(appendingTo: path),
-            isExact: use == .appending)
+            preservesBytes: use == .appending)
     }
 
     /// Returns true if there is a file of any kind at `path`.

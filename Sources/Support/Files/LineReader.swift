@@ -47,11 +47,11 @@ package struct LineReader: ~Copyable, Sendable {
     private static let lineBreak = UInt8(ascii: "\n")
 
     /// The number of the last line that was read, 0 before the first. Blank lines count.
-    package private(set) var number = 0
+    package private(set) var lineNumber = 0
     /// The end of the last line that was read, which may be blank.
     var lastEnd = Line.End.lineBreak
     var file: LockedFile
-    var contents: UnicodeFile
+    var transcoder: UTF8Transcoder
     private var block: [UInt8] = []
     /// The index in `block` at which the next line begins.
     private var position = 0
@@ -64,20 +64,20 @@ package struct LineReader: ~Copyable, Sendable {
         self.init(LockedFile(path: path, descriptor: try FileDescriptor.openInput(path)))
     }
 
-    /// Creates the reader of an open file. For `isExact`, see `UnicodeFile`.
-    init(_ file: consuming LockedFile, isExact: Bool = false) {
+    /// Creates the reader of an open file. For `isExact`, see `UTF8Transcoder`.
+    init(_ file: consuming LockedFile, preservesBytes isExact: Bool = false) {
         self.file = file
-        contents = UnicodeFile(isExact: isExact)
+        transcoder = UTF8Transcoder(preservesBytes: isExact)
     }
 
     /// Returns the next line that is not blank; nil at the end. If the line has more than `longest`
     /// bytes, returns only its start, which is longer than `longest` as well.
     package mutating func next(
-        longest: Int = Self.maxLineLength
+        maxLength longest: Int = Self.maxLineLength
     ) throws(SystemFailure) -> Line? {
         while let line = try nextIncludingBlank(longest: longest) {
             let isPart = lastEnd == .tooLong || line.end == .tooLong
-            if lastEnd != .tooLong { number += 1 }
+            if lastEnd != .tooLong { lineNumber += 1 }
             lastEnd = line.end
             if isPart || !line.isBlank { return line }
         }
@@ -96,7 +96,7 @@ package struct LineReader: ~Copyable, Sendable {
             bytes += block[position...]
             position = block.count
             if bytes.count > longest { return Line(bytes: bytes, end: .tooLong) }
-            (block, position) = (try contents.next(from: file.descriptor), 0)
+            (block, position) = (try transcoder.next(from: file.descriptor), 0)
             guard !block.isEmpty else {
                 return bytes.isEmpty ? nil : Line(bytes: bytes, end: .endOfFile)
             }

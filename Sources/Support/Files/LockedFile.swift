@@ -37,7 +37,7 @@ package struct LockedFile: ~Copyable, Sendable {
                     "a program is using it: wait until it exits, or choose another file")
             }
             // The program that had the lock before may have renamed or deleted the file.
-            if isShared || file.isInPlace {
+            if isShared || file.isStillAtPath {
                 self = file
                 return
             }
@@ -63,7 +63,7 @@ package struct LockedFile: ~Copyable, Sendable {
     }
 
     /// True if `path` still leads to the file.
-    var isInPlace: Bool {
+    var isStillAtPath: Bool {
         (try? descriptor.stat().identity) == FileIdentity(path: path)
     }
 
@@ -71,16 +71,16 @@ package struct LockedFile: ~Copyable, Sendable {
     func checkUnmodified() throws(SystemFailure) {
         let status: Stat
         do {
-            status = try SystemFailure.check { [path] in try Stat(FilePath(path)) }
+            status = try SystemFailure.wrappingErrors { [path] in try Stat(FilePath(path)) }
         } catch {
             throw error.isMissing
-                ? SystemFailure(interference: "\(path) was deleted or moved") : error
+                ? SystemFailure(externalChange: "\(path) was deleted or moved") : error
         }
-        guard isInPlace else {
-            throw SystemFailure(interference: "another file replaced \(path)")
+        guard isStillAtPath else {
+            throw SystemFailure(externalChange: "another file replaced \(path)")
         }
         guard status.size == length else {
-            throw SystemFailure(interference: "another program changed \(path)")
+            throw SystemFailure(externalChange: "another program changed \(path)")
         }
     }
 
@@ -106,7 +106,7 @@ package struct LockedFile: ~Copyable, Sendable {
 
     /// Removes everything after the first `length` bytes.
     package mutating func truncate(to length: Int64) throws(SystemFailure) {
-        try SystemFailure.check { [descriptor] in try descriptor.resize(to: length) }
+        try SystemFailure.wrappingErrors { [descriptor] in try descriptor.resize(to: length) }
         self.length = length
     }
 
@@ -120,7 +120,7 @@ package struct LockedFile: ~Copyable, Sendable {
                 throw SystemFailure.latest
             }
         #else
-            guard fdatasync(descriptor.rawValue) == 0 else { throw SystemFailure.latest }
+            guard fdatasync(descriptor.rawValue) == 0 else { throw SystemFailure.fromErrno }
         #endif
         try checkUnmodified()
     }

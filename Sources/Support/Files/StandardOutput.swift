@@ -6,16 +6,16 @@ import Text
 package enum StandardOutput {
     /// Writes `text`, which is human-readable, and a line break.
     package static func writeLine(_ text: String) throws(InputFailure) {
-        try write(Array("\(text.visible)\n".utf8))
+        try write(Array("\(text.terminalEscaped)\n".utf8))
     }
 
     /// Writes the text of a JSON value, and a line break.
     package static func writeJSON(_ text: String) throws(InputFailure) {
-        try writeData(text.withUnicodeEscapes)
+        try writeRawLine(text.withUnicodeEscapes)
     }
 
     /// Writes `line`, which its own format has escaped, and a line break.
-    package static func writeData(_ line: String) throws(InputFailure) {
+    package static func writeRawLine(_ line: String) throws(InputFailure) {
         try write(Array("\(line)\n".utf8))
     }
 
@@ -45,7 +45,7 @@ package enum StandardError {
 
     /// Writes `text` and a line break without delay. Errors are ignored, because there is nowhere
     /// to report them.
-    package static func writeLine(_ text: String) { write(text.visible + "\n") }
+    package static func writeLine(_ text: String) { write(text.terminalEscaped + "\n") }
 
     /// Writes `text` without delay. Errors are ignored, as in `writeLine`.
     package static func write(_ text: String) {

@@ -17,9 +17,9 @@ package struct StatusLine: Sendable {
     package mutating func show(_ text: () -> String) {
         guard isVisible, case let now = ContinuousClock.now, now >= next else { return }
         next = now + .milliseconds(200)
-        let text = text().onOneLine.visible
+        let text = text().onOneLine.terminalEscaped
         StandardError.write("\r" + text.padded(to: width))
-        width = text.columns
+        width = text.displayWidth
     }
 
     /// Removes the line from the screen.

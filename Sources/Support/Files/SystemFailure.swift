@@ -8,7 +8,7 @@ package struct SystemFailure: Error, CustomStringConvertible {
     /// True if there is no such file.
     package private(set) var isMissing = false
     /// True if another program removed or changed the file while we were writing it.
-    package private(set) var isInterference = false
+    package private(set) var isExternalChange = false
 
     /// Creates a failure with this text.
     package init(_ description: String) {
@@ -16,9 +16,9 @@ package struct SystemFailure: Error, CustomStringConvertible {
     }
 
     /// Creates a failure with this text, which another program has caused.
-    init(interference description: String) {
+    init(externalChange description: String) {
         self.init(description)
-        isInterference = true
+        isExternalChange = true
     }
 
     /// Creates the failure of a system call.
@@ -28,7 +28,8 @@ package struct SystemFailure: Error, CustomStringConvertible {
     }
 
     /// Returns the result of a system call, or throws its failure.
-    static func check<Result>(_ call: () throws -> Result) throws(SystemFailure) -> Result {
+    static func wrappingErrors<Result>(_ call: () throws -> Result) throws(SystemFailure) -> Result
+    {
         do {
             return try call()
         } catch {
@@ -37,7 +38,7 @@ package struct SystemFailure: Error, CustomStringConvertible {
     }
 
     /// The failure of the latest system call.
-    static var latest: SystemFailure { SystemFailure(Errno(rawValue: errno)) }
+    static var fromErrno: SystemFailure { SystemFailure(Errno(rawValue: errno)) }
 }
 
 /// An error about a file, a stream or a run: a sentence that says what is wrong and how to correct
@@ -55,7 +56,7 @@ extension FileDescriptor {
     static func openFile(
         _ path: String, _ mode: AccessMode, options: OpenOptions = []
     ) throws(SystemFailure) -> FileDescriptor {
-        try SystemFailure.check {
+        try SystemFailure.wrappingErrors {
             try open(
                 FilePath(path), mode, options: options.union(.closeOnExec),
                 permissions: [.ownerReadWrite, .groupReadWrite, .otherReadWrite])
@@ -65,12 +66,12 @@ extension FileDescriptor {
     /// Opens a file for reading; `-` is standard input.
     static func openInput(_ path: String) throws(SystemFailure) -> FileDescriptor {
         guard path == "-" else { return try openFile(path, .readOnly) }
-        return try SystemFailure.check { try standardInput.duplicate() }
+        return try SystemFailure.wrappingErrors { try standardInput.duplicate() }
     }
 
     /// Returns the next bytes, at most 64 KiB; empty at the end.
     func readBlock() throws(SystemFailure) -> [UInt8] {
-        try SystemFailure.check {
+        try SystemFailure.wrappingErrors {
             try unsafe [UInt8](unsafeUninitializedCapacity: 1 << 16) { buffer, count in
                 count = try unsafe read(into: UnsafeMutableRawBufferPointer(buffer))
             }

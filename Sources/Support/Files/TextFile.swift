@@ -21,14 +21,14 @@ package struct TextFile {
 
     /// Reads the file at `path`; `-` is standard input. If it is too long, reads only its start if
     /// `isCut` is true, and otherwise throws.
-    package init(path: String, isCut: Bool = false) throws(SystemFailure) {
+    package init(path: String, truncatesIfTooLong isCut: Bool = false) throws(SystemFailure) {
         if let known = Self.streams.withLock({ $0[path] }) {
             text = known
             return
         }
         let descriptor = try FileDescriptor.openInput(path)
         defer { try? descriptor.close() }
-        var file = UnicodeFile()
+        var file = UTF8Transcoder()
         var bytes: [UInt8] = []
         while case let block = try file.next(from: descriptor), !block.isEmpty {
             bytes += block

@@ -6,7 +6,9 @@ package import Dispatch
 /// belongs to one thread. These methods provide one, so that a crash handler can always run.
 extension DispatchQueue {
     /// Like `async(group:execute:)`.
-    package func submit(group: DispatchGroup? = nil, _ work: @escaping @Sendable () -> Void) {
+    package func asyncWithSignalStack(
+        group: DispatchGroup? = nil, _ work: @escaping @Sendable () -> Void
+    ) {
         async(group: group) { withSignalStack(work) }
     }
 

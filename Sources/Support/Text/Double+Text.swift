@@ -33,7 +33,9 @@ extension Double {
     }
 
     /// The number with thousands separators and no decimals: `1,240`.
-    package var whole: String { abs(self) < 1e12 ? fixed(0, isGrouped: true) : "no number" }
+    package var withNoDecimals: String {
+        abs(self) < 1e12 ? fixed(0, isGrouped: true) : "no number"
+    }
     package var withOneDecimal: String { fixed(1, isGrouped: true) }
     package var withTwoDecimals: String { fixed(2, isGrouped: true) }
 
@@ -41,7 +43,7 @@ extension Double {
     package var percentText: String { "\((self * 100).fixed(2)) %" }
 
     /// The number without a fraction if it is whole: `100`, `2.5`.
-    package var plain: String { Int(exactly: self).map { "\($0)" } ?? "\(self)" }
+    package var compactText: String { Int(exactly: self).map { "\($0)" } ?? "\(self)" }
 
     /// The number like `plain`, with thousands separators if it is whole: `1,240`, `0.05`.
     package var grouped: String { Int(exactly: self)?.grouped ?? "\(self)" }

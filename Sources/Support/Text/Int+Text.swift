@@ -11,11 +11,11 @@ extension Int {
     }
 
     /// Returns the number with a noun: `1 value`, `3 values`.
-    package func of(_ noun: String) -> String { "\(self) \(noun)\(self == 1 ? "" : "s")" }
+    package func withNoun(_ noun: String) -> String { "\(self) \(noun)\(self == 1 ? "" : "s")" }
 
     /// Returns the number with thousands separators and a noun: `1,240 values`. `plural` is for
     /// words that need more than an `s`: `1 node lacks`, `2 nodes lack`.
-    package func grouped(_ noun: String, plural: String? = nil) -> String {
+    package func groupedWithNoun(_ noun: String, plural: String? = nil) -> String {
         "\(grouped) \(self == 1 ? noun : plural ?? noun + "s")"
     }
 

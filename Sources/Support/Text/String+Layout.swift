@@ -2,12 +2,12 @@
 extension String {
     /// Returns the text, padded at its end with `character` to at least `width`.
     package func padded(to width: Int, with character: Character = " ") -> String {
-        self + String(repeating: character, count: max(0, width - columns))
+        self + String(repeating: character, count: max(0, width - displayWidth))
     }
 
     /// Returns the text, padded at its start with spaces to at least `width`.
     package func rightAligned(to width: Int) -> String {
-        String(repeating: " ", count: max(0, width - columns)) + self
+        String(repeating: " ", count: max(0, width - displayWidth)) + self
     }
 
     /// The width of the longest run without spaces that counts as a word. Longer runs, such as JSON
@@ -16,25 +16,26 @@ extension String {
 
     /// Returns the text cut to `columns`; it ends in an ellipsis if it was longer.
     package func shortened(to columns: Int) -> String {
-        guard self.columns > columns else { return self }
+        guard self.displayWidth > columns else { return self }
         guard columns > 0 else { return "" }
-        return start(within: columns - 1) + "…"
+        return wordPrefix(fittingColumns: columns - 1) + "…"
     }
 
     /// Returns the whole words, with the space after them, that fit into `columns`. If not even
     /// the first word fits, returns its start.
-    package func start(within columns: Int) -> String {
-        let scalars = visible.unicodeScalars
+    package func wordPrefix(fittingColumns columns: Int) -> String {
+        let scalars = terminalEscaped.unicodeScalars
         var width = 0
         let start = scalars.prefix { scalar in
-            width += scalar.columns
+            width += scalar.displayWidth
             return width <= columns
         }
         guard start.endIndex < scalars.endIndex else { return String(start) }
         let wordStart = start.lastIndex(of: " ").map(start.index(after:)) ?? start.startIndex
         let word = String(scalars[wordStart...].prefix { $0 != " " })
         let isOnlyWord = scalars[..<wordStart].allSatisfy { $0 == " " }
-        return String(isOnlyWord || word.columns > Self.longestWord ? start : scalars[..<wordStart])
+        return String(
+            isOnlyWord || word.displayWidth > Self.longestWord ? start : scalars[..<wordStart])
     }
 
     /// The text without spaces at its end.
@@ -44,17 +45,17 @@ extension String {
 
     /// Returns the text in lines of at most `width` characters, broken only at `separator`; a
     /// longer piece has a line to itself. An empty text has no lines.
-    package func wrapped(to width: Int = 80, apart separator: String = " ") -> [String] {
+    package func wrapped(to width: Int = 80, separator: String = " ") -> [String] {
         var (lines, used) = ([String](), 0)
         // Searching for a character is several times faster than searching for a string.
         let pieces = separator == " " ? split { $0 == " " } : split(separator: separator)
         for piece in pieces.map({ String($0) }) {
-            if !lines.isEmpty, used + separator.count + piece.columns <= width {
+            if !lines.isEmpty, used + separator.count + piece.displayWidth <= width {
                 lines[lines.count - 1] += separator + piece
-                used += separator.columns + piece.columns
+                used += separator.displayWidth + piece.displayWidth
             } else {
                 lines.append(piece)
-                used = piece.columns
+                used = piece.displayWidth
             }
         }
         return lines

@@ -4,7 +4,7 @@ extension String {
     /// other than tabs and line breaks, and bidirectional overrides.
     ///
     /// All untrusted text, such as the names and the output of nodes, passes through here.
-    package var visible: String {
+    package var terminalEscaped: String {
         escapingControls { "\\u{\(String($0.value, radix: 16))}" }
     }
 
@@ -19,8 +19,9 @@ extension String {
     }
 
     /// The width in cells of a terminal, after `visible`.
-    package var columns: Int {
-        isPrintableASCII ? utf8.count : visible.unicodeScalars.reduce(0) { $0 + $1.columns }
+    package var displayWidth: Int {
+        isPrintableASCII
+            ? utf8.count : terminalEscaped.unicodeScalars.reduce(0) { $0 + $1.displayWidth }
     }
 
     /// True if the text is all printable ASCII.
@@ -49,7 +50,7 @@ extension Unicode.Scalar {
 
     /// The width in terminal cells: 2 for Chinese, Japanese, Korean and emoji, 0 for combining
     /// marks, otherwise 1.
-    package var columns: Int {
+    package var displayWidth: Int {
         switch value {
         // Letters, arrows, blocks and braille, which are most of what the screen shows.
         case ..<0x300, 0x2190..<0x231A, 0x2500..<0x25FD, 0x2800..<0x2900: return 1

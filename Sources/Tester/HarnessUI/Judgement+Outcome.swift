@@ -5,24 +5,24 @@ import Harness
 extension Judgement {
     /// The verdict with its reason.
     var outcome: Outcome {
-        let isKept = isValid == true && excesses.isEmpty && defect == nil
-        let text = reason + (caution.map { ". But \($0)." } ?? ".")
-        guard isValid != false else { return Outcome(word, text, .broken) }
-        return Outcome(word, text, isKept ? .kept : .unmeasured)
+        let isKept = isValid == true && exceededLimits.isEmpty && defect == nil
+        let text = reason + (busyMachineWarning.map { ". But \($0)." } ?? ".")
+        guard isValid != false else { return Outcome(verdictWord, text, .broken) }
+        return Outcome(verdictWord, text, isKept ? .kept : .unmeasured)
     }
 
     /// The outcome of a valid run in its challenge, or in all that have limits for it.
-    var challenges: [Outcome] {
+    var challengeOutcomes: [Outcome] {
         guard isValid == true else { return [] }
         return decisiveResults.map { result in
             let outcome = Outcome(result)
             // A run can pass by Maelstrom's rules without solving the task; show that caveat.
-            guard let remark, defect != nil || result.overallVerdict == .passed else {
+            guard let toleratedMistake, defect != nil || result.overallVerdict == .passed else {
                 return outcome
             }
             return defect == nil
-                ? Outcome(outcome.word, "but \(remark).", .unmeasured)
-                : Outcome(outcome.word, "\(remark).", .broken)
+                ? Outcome(outcome.word, "but \(toleratedMistake).", .unmeasured)
+                : Outcome(outcome.word, "\(toleratedMistake).", .broken)
         }
     }
 }

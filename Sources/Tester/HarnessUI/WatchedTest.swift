@@ -35,7 +35,7 @@ struct WatchedTest: RealRun {
     /// Starts the nodes of `plan`. Their results go to a folder inside `root`.
     init(_ plan: TestPlan, storingIn root: String) {
         self.plan = plan
-        recording = plan.recording
+        recording = plan.initialRecording
         live = Live(
             root: root, run: BackgroundTest(plan, storingIn: root),
             program: plan.build == nil ? FileVersion(path: plan.program) : nil)
@@ -46,13 +46,13 @@ struct WatchedTest: RealRun {
     /// Throws a `ValidationError` that says what is wrong. A log that was cut off is read as far as
     /// it goes.
     init(recordedIn path: String) throws {
-        let log = RunStore.log(in: path)
+        let log = RunStore.logPath(in: path)
         var number = 0
         do {
             var lines = try LineReader(path: log)
             func next() throws -> JSONValue? {
                 let line = try lines.next()
-                number = lines.number
+                number = lines.lineNumber
                 return try line?.json
             }
             guard let first = try next(), TestRecord.Reader.canRead(first) else {
@@ -61,14 +61,14 @@ struct WatchedTest: RealRun {
             }
             var reader = try TestRecord.Reader(first)
             plan = reader.record.plan
-            var recording = plan.recording
-            var transcript = Transcript(plan, loggedAt: log)
+            var recording = plan.initialRecording
+            var transcript = EventTranscriber(plan, loggedAt: log)
             var events: [RecordedEvent] = []
             var status = StatusLine()
             defer { status.clear() }
             while let line = try next() {
                 status.show { "reading line \(number) of \(log)" }
-                if let news = try reader.read(line) { events += transcript.events(news) }
+                if let news = try reader.read(line) { events += transcript.transcribe(news) }
             }
             let record = reader.record
             recording.add(events, until: record.end)
@@ -83,14 +83,15 @@ struct WatchedTest: RealRun {
                     + "as store/latest.")
         }
         live = nil
-        news.store = log.hasSuffix("/log.ndjson") ? String(log.dropLast("/log.ndjson".count)) : nil
+        news.runFolder =
+            log.hasSuffix("/log.ndjson") ? String(log.dropLast("/log.ndjson".count)) : nil
     }
 
-    var store: String? { news.store }
+    var store: String? { news.runFolder }
 
-    var hasStopped: Bool { news.hasStopped }
+    var hasStopped: Bool { news.hasPausedAtMistake }
 
-    var hasReachedStep: Bool? { news.hasReachedStep }
+    var hasReachedStep: Bool? { news.hasReachedStepEvent }
 
     /// The reason why the nodes need real time; nil if their speed can be chosen.
     private var realTimeReason: String? {
@@ -107,7 +108,7 @@ struct WatchedTest: RealRun {
     var canBeRebuilt: Bool { live != nil }
 
     mutating func takeUpdates() -> [String]? {
-        news.hasStopped = false
+        news.hasPausedAtMistake = false
         guard isRunning, let live else { return nil }
         let known = news.mistakes
         news = live.run.takeUpdates()
@@ -117,10 +118,10 @@ struct WatchedTest: RealRun {
         if news.mistakes == known { return [] }
         let changes = Set(known).symmetricDifference(news.mistakes)
         let texts = news.mistakes.filter(changes.contains).map { mistake in
-            [mistake.brief, mistake.evidenceLine, mistake.adviceLine].filter { !$0.isEmpty }
+            [mistake.sentence, mistake.evidenceLine, mistake.adviceLine].filter { !$0.isEmpty }
                 .joined(separator: " · ")
         }
-        return texts + known.filter(changes.contains).map(\.withdrawal)
+        return texts + known.filter(changes.contains).map(\.withdrawalSentence)
     }
 
     mutating func forget(before eventCount: Int) { recording.forget(before: eventCount) }
@@ -128,14 +129,14 @@ struct WatchedTest: RealRun {
     func apply(_ command: LiveCommand) { live?.run.apply(command) }
 
     func run(atThousandths speed: Int, stopAtMistake: Bool) {
-        live?.run.stopAtMistake(stopAtMistake)
+        live?.run.setPausesAtMistake(stopAtMistake)
         live?.run.setSpeed(thousandths: speed)
     }
 
     mutating func beginStep(
         until limit: Instant, rest: TimeSpan, isEnd: @escaping @Sendable (RunEvent) -> Bool
     ) {
-        news.hasReachedStep = nil
+        news.hasReachedStepEvent = nil
         live?.run.begin(BackgroundTest.Step(until: limit, rest: rest, isEnd: isEnd))
     }
 
@@ -158,7 +159,7 @@ struct WatchedTest: RealRun {
         stop()
         var run = WatchedTest(rerun.plan, storingIn: live.root)
         run.isRerun = true
-        return (run, rerun.note)
+        return (run, rerun.announcement)
     }
 
     var mistakeTimes: [Instant] {
@@ -181,7 +182,7 @@ struct WatchedTest: RealRun {
             let run = try search.shrink { shouldContinue(search.runCount) }
             if let obstacle = search.obstacle { throw NoMinimalRun(obstacle) }
             guard let run, let path = run.path else {
-                throw NoMinimalRun("\(search.reasonForNone), so there is none to show")
+                throw NoMinimalRun("\(search.reasonForNoMinimalRun), so there is none to show")
             }
             return (try WatchedTest(recordedIn: path), run)
         } catch {
@@ -203,20 +204,20 @@ struct WatchedTest: RealRun {
     ) -> RealNodes {
         let program = plan.command.first?.split(separator: "/").last.map { String($0) } ?? ""
         let title =
-            [plan.challenge.map { "challenge \($0)" } ?? plan.workload.name, program]
+            [plan.challengeName.map { "challenge \($0)" } ?? plan.workload.name, program]
         var facts = RealNodes(
             title: title, hasTopology: recording.hasTopology, isRecording: live == nil)
-        facts.names = plan.names
+        facts.names = plan.nodeNames
         // The screen has room for only one mistake, so the cause comes first.
         let cause = isLatest ? news.judgement?.cause : nil
         let others = news.mistakes.filter { ($0.at <= now || isLatest) && $0 != cause }
         facts.mistakes = ([cause].compactMap(\.self) + others).map {
             RealNodes.Mistake(
-                node: $0.node, brief: $0.brief, evidenceLine: $0.evidenceLine,
+                node: $0.node, brief: $0.sentence, evidenceLine: $0.evidenceLine,
                 adviceLine: advice(on: $0))
         }
         if isLatest, let verdict {
-            (facts.verdict, facts.challenges) = (verdict.outcome, verdict.challenges)
+            (facts.verdict, facts.challenges) = (verdict.outcome, verdict.challengeOutcomes)
         }
         facts.hasFailed = news.judgement.map { $0.isValid != true && !isPartial } ?? false
         let counterexample =
@@ -233,8 +234,9 @@ struct WatchedTest: RealRun {
         facts.realTimeReason = isRunning && !(isRerun && facts.isStarting) ? realTimeReason : nil
         facts.flaw = store == nil ? nil : news.failure
         if let node, let store {
-            facts.errors = NodeLogs.last(
-                errorRows ?? 3, of: plan.names[node.index], in: store, isBrief: errorRows == nil)
+            facts.errors = NodeLogs.errorOrLastLines(
+                errorRows ?? 3, of: plan.nodeNames[node.index], in: store,
+                prefersError: errorRows == nil)
         }
         // A program that was still being built at the start has no version to compare.
         if let live, recording.isClosed, let version = live.program,

@@ -62,7 +62,7 @@ package import CProgramTime
     }
 
     /// The first operation that tracing denied to a program; nil if there is none.
-    package var refusal: String? {
+    package var tracingRefusal: String? {
         unsafe program_time_refusal(handle).map { unsafe String(cString: $0) }
     }
 

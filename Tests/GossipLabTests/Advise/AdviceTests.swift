@@ -10,8 +10,8 @@ import Text
 struct AdviceTests {
     private static func question(
         _ arguments: [String], _ goals: [String], under: String? = nil
-    ) throws -> Question {
-        try Question(
+    ) throws -> AdviceQuestion {
+        try AdviceQuestion(
             arguments: ["--time-limit", "3"] + arguments, under: under,
             goals: goals.flatMap(GoalText.parse),
             cost: Quantity(.messagesPerOperation), seedCount: 2)
@@ -21,7 +21,8 @@ struct AdviceTests {
         _ arguments: [String], _ goals: [String], under: String? = nil
     ) throws -> String {
         let question = try question(arguments, goals, under: under)
-        return try AdviceText(to: question, with: RunCache { _ in true }).text(isUTF8: false)
+        return try AdviceReport(answering: question, with: RunCache { _ in true }).text(
+            isUTF8: false)
     }
 
     @Test func `a protocol without an interval is referred to the sweep`() {

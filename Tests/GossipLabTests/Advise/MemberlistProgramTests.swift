@@ -8,12 +8,12 @@ import Testing
 struct MemberlistProgramTests {
     /// Returns the lines of all programs that take the `given` settings in a cluster.
     private static func lines(
-        _ cluster: String, given: MemberlistProgram.Values = [:]
+        _ cluster: String, given: MemberlistProgram.SettingValues = [:]
     ) throws -> [String] {
         let arguments = try ["--preset", "memberlist-lan"] + cluster.shellWords()
         let scenarios = [try ScenarioOptions.parse(reading: arguments).scenario()]
         return MemberlistProgram.all(for: scenarios, isAboutFailureDetection: false).map {
-            $0.line(for: $0.values(given: given, chosen: []), in: scenarios)
+            $0.configurationLine(for: $0.values(given: given, chosen: []), in: scenarios)
         }
     }
 
@@ -69,7 +69,7 @@ struct MemberlistProgramTests {
             [.spreading, .repair].contains(setting.group)
                 || setting.inactiveReason(in: Scenario()) == "no probes"
         }.filter { $0.inactiveReason(in: Scenario()) != "not gossipsub" }.map(\.name)
-        let open = Set(names).subtracting(MemberlistProgram.lan.keys)
+        let open = Set(names).subtracting(MemberlistProgram.lanDefaults.keys)
         // A stall is a kind of fault, and the others belong to other protocols.
         #expect(
             open == [

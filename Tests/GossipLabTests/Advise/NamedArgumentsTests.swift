@@ -67,13 +67,13 @@ struct NamedArgumentsTests {
     }
 
     @Test func `an error has the name that the user gave`() throws {
-        let named = try NamedArguments(["--gossip_interval", "soon"])
-        let error = named.naming(ValidationError("'--batch-interval soon' is wrong"))
+        let named = try TranslatedArguments(["--gossip_interval", "soon"])
+        let error = named.restoringUserSpelling(ValidationError("'--batch-interval soon' is wrong"))
         #expect(error.message == "'--gossip_interval soon' is wrong")
     }
 
     private static func translated(_ line: String) throws -> String {
-        try NamedArguments(line.split(separator: " ").map(String.init)).arguments
+        try TranslatedArguments(line.split(separator: " ").map(String.init)).arguments
             .joined(separator: " ")
     }
 }

@@ -74,10 +74,11 @@ import Text
     @Test(arguments: cases)
     func `every line meets the goal, and the headline agrees`(_ given: Case) throws {
         let goal = try GoalText.parse(given.goal)[0]
-        let question = try Question(
+        let question = try AdviceQuestion(
             arguments: "\(given.cluster) \(given.settings)".shellWords(), under: nil, goals: [goal],
             cost: Quantity(.messagesPerOperation), seedCount: Self.seedCount)
-        let text = try AdviceText(to: question, with: RunCache { _ in true }).text(isUTF8: false)
+        let text = try AdviceReport(answering: question, with: RunCache { _ in true }).text(
+            isUTF8: false)
         #expect(text.contains(given.words), "\(text)")
         let lines = text.split(separator: "\n")
         for (name, defaults) in Self.defaults {

@@ -390,7 +390,7 @@ import Text
     ])
     func aSpanIsBrief(microseconds: Int64, text: String) {
         #expect(
-            TimeSpan(microseconds: microseconds).brief
+            TimeSpan(microseconds: microseconds).adaptiveUnitText
                 == text.replacing(" ", with: Fact.nonBreakingSpace))
     }
 }

@@ -48,7 +48,7 @@ import Workloads
         record(.completed(first), at: 200, ["messages": [0]])
         record(.completed(second), at: 200, ["messages": []])
         record(.entered(.finished), at: 200)
-        return (reads.failures(beside: journey) + [reads.summary]).map(\.line)
+        return (reads.failureFacts(in: journey) + [reads.summary]).map(\.line)
     }
 
     @Test func aValueFromBeforeTheReadWasNotKept() {

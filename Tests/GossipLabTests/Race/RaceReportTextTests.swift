@@ -202,7 +202,9 @@ import Testing
         let digests = try #require(json["digests"] as? [String: [String]])
         #expect(digests["b"] == ["0000000000000001", "0000000000000003", "0000000000000005"])
         let metrics = try #require(json["figures"] as? [String: [String: Any]])
-        #expect(Set(metrics.keys) == Set((Metric.basicColumns + Metric.deliveryColumns).map(\.key)))
+        #expect(
+            Set(metrics.keys)
+                == Set((Metric.basicColumns + Metric.deliveryColumns).map(\.exportKey)))
         let messages = try #require(metrics["servers.msgs-per-op"])
         #expect(messages["winner"] as? String == "b")
         let difference = try #require(messages["difference"] as? [String: Double])

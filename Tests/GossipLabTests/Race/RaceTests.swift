@@ -40,7 +40,7 @@ import Testing
         let report = Experiment(scenario).run()
         let texts = [
             report.json.prettyDescription, report.json.description,
-            NDJSONTrace(scenario).start + "{\"at-us\":0}\nno JSON",
+            NDJSONTrace(scenario).header + "{\"at-us\":0}\nno JSON",
         ]
         for text in texts {
             let file = try TemporaryFile(text)
@@ -69,22 +69,23 @@ import Testing
             race.ignoredCommandsNote?.hasSuffix("without the command in '\(file.path)'") == true)
         #expect(try Self.race("grid", "heap").ignoredCommandsNote == nil)
         #expect {
-            try Contenders([file.path, "heap"], of: "race")
+            try Contenders([file.path, "heap"], program: "race")
         } throws: { error in
             "\(error)".contains("'--time-limit' none and 20")
                 && "\(error)".contains("'--time-limit 20'")
         }
         #expect {
-            try Contenders([file.path, file.path.appending(" ")], of: "race")
+            try Contenders([file.path, file.path.appending(" ")], program: "race")
         } throws: { "\($0)".contains("is not a contender") }
         let own = try TemporaryFile(
             session.json(with: history.run.report).prettyDescription.replacing("grid", with: "ring")
         )
         defer { own.remove() }
         #expect {
-            try Contenders([file.path, own.path], of: "race")
+            try Contenders([file.path, own.path], program: "race")
         } throws: { "\($0)".contains("give one for both") }
-        let endless = try Contenders([file.path, own.path], of: "race", allowsNoTimeLimit: true)
+        let endless = try Contenders(
+            [file.path, own.path], program: "race", allowsNoTimeLimit: true)
         #expect(endless.scenarios.allSatisfy { $0.workload.timeLimit == nil })
     }
 

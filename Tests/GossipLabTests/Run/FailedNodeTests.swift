@@ -79,7 +79,7 @@ import Testing
     @Test func `a run waits for a command that may end a fault`() throws {
         let line = try scenario("--topology line --time-limit 200")
         let ending = { (commands: String) in
-            try Session(doing: "engine=4 \(commands) end@300", in: line).history.run.report
+            try Session(commandText: "engine=4 \(commands) end@300", in: line).history.run.report
                 .epidemic.ending
         }
         #expect(try ending("kill n12@0 restart n12@30") == .converged)

@@ -84,11 +84,11 @@ import Testing
         let lines = try SweepPlan.example(seedCount: 1).runs.map { Experiment($0).run().line }
         for length in [1, 5, 12, 13, 400, lines[0].count - 1] {
             let torn = lines[0].prefix(length)
-            #expect(RunLine.isStart(Array(torn.utf8)))
-            let found = RunLine.all(in: torn + lines[1], with: ScenarioReader())
+            #expect(RunLine.isStartOfRunLine(Array(torn.utf8)))
+            let found = RunLine.parseAll(in: torn + lines[1], with: ScenarioReader())
             #expect(found.runs.map(\.text) == [lines[1]] && found.failure != nil, "\(length)")
         }
-        let joined = RunLine.all(in: lines[0] + lines[1], with: ScenarioReader())
+        let joined = RunLine.parseAll(in: lines[0] + lines[1], with: ScenarioReader())
         #expect(joined.runs.map(\.text) == Array(lines[..<2]) && joined.failure == nil)
     }
 

@@ -12,7 +12,7 @@ import Testing
         RunPool.Progress(
             finishedCount: finished, shares: Dictionary(uniqueKeysWithValues: zip(0..., running)),
             elapsed: elapsed
-        ).text(count: count, countBefore: before, columns: columns, isUTF8: isUTF8)
+        ).text(totalCount: count, storedCount: before, columns: columns, isUTF8: isUTF8)
     }
 
     @Test func theBarIsAsFullAsTheRunsAreDone() {

@@ -30,10 +30,10 @@ struct GrowthTests {
         let report = try Self.report([
             "--preset", "memberlist-lan", "--node-count", "10,40", "--rate", "10",
         ])
-        #expect(SweepNames(report).varied == ["node-count"])
-        let chart = try #require(GrowthChart(report, SweepNames(report)))
+        #expect(CombinationNames(report).variedOptions == ["node-count"])
+        let chart = try #require(GrowthChart(report, CombinationNames(report)))
         #expect(chart.series.map(\.points.count) == [2])
-        #expect(FileKind(start: TradeOffChart.svgStart).isStart(Array(chart.svg.utf8)))
+        #expect(FileKind(prefix: TradeOffChart.svgStart).matchesPrefix(Array(chart.svg.utf8)))
         #expect(chart.svg.contains(">max latency, ms</text>"))
     }
 }

@@ -51,13 +51,13 @@ struct ShardTests {
         let outline = SweepOutline(
             id: "0123", combinationCount: 3, seeds: RangeList([.max, 9, 0, 7, 8]),
             arguments: ["--fault", "kill 'a+b' at 1s; x=%20:\n", "", "--set=a=1,2"],
-            comparison: ComparisonText(goals: ["max <= 2 * median"], yAxis: "bytes + 1"))
+            criteria: SweepCriteriaText(goals: ["max <= 2 * median"], yAxis: "bytes + 1"))
         let job = SweepJob(
-            outline: outline, number: 14, preset: "blog-heap", challenge: .named("3c"),
+            outline: outline, runNumber: 14, preset: "blog-heap", challenge: .named("3c"),
             shard: try Shard(parsing: "2/3"))
         #expect("\(outline.seeds)" == "0,7..9,18446744073709551615")
-        #expect(job.word.shellWord == job.word)
-        #expect(try SweepJob(word: job.word) == job)
+        #expect(job.argument.shellQuoted == job.argument)
+        #expect(try SweepJob(argument: job.argument) == job)
     }
 
     @Test(arguments: [
@@ -67,6 +67,6 @@ struct ShardTests {
         "id=a:combinations=1:seeds=1:goals=+nonsense:run=1",
     ])
     func `a wrong job is refused`(word: String) {
-        #expect(throws: (any Error).self) { try SweepJob(word: word) }
+        #expect(throws: (any Error).self) { try SweepJob(argument: word) }
     }
 }

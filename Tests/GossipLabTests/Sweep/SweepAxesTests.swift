@@ -46,7 +46,7 @@ struct SweepAxesTests {
 
     @Test func `each size has a plot with a line for IDONTWANT and one without`() throws {
         let report = try Self.report(Self.question).choosingAxes()
-        #expect(SweepNames(report).varied == ["value-size", "d", "idontwant"])
+        #expect(CombinationNames(report).variedOptions == ["value-size", "d", "idontwant"])
         let chart = TradeOffChart(report)
         #expect(chart.panels.map(\.name) == ["2kB", "128kB", "512kB"])
         for series in chart.panels.flatMap(\.chart.series) {

@@ -24,7 +24,7 @@ import Testing
     ) throws -> (outcomes: [Int: RunOutcome], text: String) {
         let file = try TemporaryFile(text, ending: ".ndjson")
         defer { file.remove() }
-        let outcomes = try SweepFile(path: file.path, plan: plan, for: use).runs.mapValues(
+        let outcomes = try SweepFile(path: file.path, plan: plan, for: use).storedRuns.mapValues(
             \.outcome)
         return (outcomes, try String(contentsOfFile: file.path, encoding: .utf8))
     }
@@ -59,7 +59,7 @@ import Testing
             let file = try TemporaryFile(wrong.joined(separator: "\n") + "\n", ending: ".ndjson")
             defer { file.remove() }
             let opened = try SweepFile(path: file.path, plan: plan, for: .appending)
-            #expect(opened.runs.count == 328)
+            #expect(opened.storedRuns.count == 328)
             #expect(
                 opened.notice
                     == "2 lines are not whole runs, and were skipped; the first is line "
@@ -133,7 +133,8 @@ import Testing
 
     @Test func aWrongLineSaysWhatHelps() {
         func text(_ flaw: InvalidLine.Flaw, line: Int, of path: String) -> String {
-            InvalidLine(number: line, flaw: flaw).failure(in: path, option: "--output ").description
+            InvalidLine(lineNumber: line, flaw: flaw).failure(in: path, option: "--output ")
+                .description
         }
         #expect(
             text(.unusable(.partial), line: 7, of: "my runs.ndjson")
@@ -153,7 +154,7 @@ import Testing
         let rows = ([RunTable().header] + reports.map(\.row)).map { $0 + "\n" }
         do {
             let table = try SweepFile(path: file.path, plan: plan, for: .appending)
-            #expect(table.runs.isEmpty)
+            #expect(table.storedRuns.isEmpty)
             for row in rows { try table.append(String(row.dropLast())) }
         }
         #expect(try String(contentsOfFile: file.path, encoding: .utf8) == rows.joined())

@@ -35,7 +35,7 @@ struct SweepGoalTests {
     @Test func `every metric can be a goal`() throws {
         for metric in Metric.all {
             let goal = try #require(try GoalText.parse("\(metric.name) <= \(metric.name)").first)
-            #expect(goal.metric == metric && !GoalText.words(for: goal).isEmpty)
+            #expect(goal.metric == metric && !GoalText.sentence(for: goal).isEmpty)
         }
     }
 

@@ -16,7 +16,7 @@ import Testing
     }
 
     private func names(_ report: SweepReport) -> [String] {
-        report.combinations.map(SweepNames(report).name)
+        report.combinations.map(CombinationNames(report).name)
     }
 
     @Test func combinationsAreSortedByTheirOptionsAndNumbersBySize() throws {
@@ -31,8 +31,8 @@ import Testing
     @Test func aLineRunsAlongTheNumberWithTheMostValues() throws {
         let report = try report(
             "--topology", "grid,heap", "--latency", "50,100", "--batch-interval", "0ms,50ms,1s")
-        let names = SweepNames(report)
-        #expect(names.varied == ["topology", "latency", "batch-interval"])
+        let names = CombinationNames(report)
+        #expect(names.variedOptions == ["topology", "latency", "batch-interval"])
         #expect(names.lineOption == "batch-interval")
         #expect(names.seriesName(of: report.combinations[0]) == "grid, latency 50")
         #expect(names.pointLabel(of: report.combinations[1]) == "50ms")
@@ -40,15 +40,15 @@ import Testing
 
     @Test func withoutNumbersThereIsNoLine() throws {
         let report = try report("--topology", "grid,heap")
-        #expect(SweepNames(report).lineOption == nil)
-        #expect(SweepNames(report).pointLabel(of: report.combinations[0]).isEmpty)
+        #expect(CombinationNames(report).lineOption == nil)
+        #expect(CombinationNames(report).pointLabel(of: report.combinations[0]).isEmpty)
         #expect(names(report) == ["grid", "heap"])
     }
 
     @Test func presetsHaveTheirNames() throws {
         let presets = try report("--preset", "maelstrom-grid,frontier-3d,frontier-3e")
         #expect(names(presets) == ["maelstrom-grid", "frontier-3d", "frontier-3e"])
-        #expect(SweepNames(presets).lineOption == nil)
+        #expect(CombinationNames(presets).lineOption == nil)
         let others = try report("--preset", "maelstrom-grid,frontier-3d", "--rate", "50")
         #expect(!names(others).contains("frontier-3d"))
     }

@@ -14,12 +14,12 @@ struct SeriesObjectionTests {
         isRealTime: Bool = false
     ) -> TestPool.Outcome {
         TestPool.Outcome(
-            seed: seed, status: failure == nil ? 0 : 1, failures: failure.map { [$0] } ?? [],
+            seed: seed, exitStatus: failure == nil ? 0 : 1, failures: failure.map { [$0] } ?? [],
             path: "store/\(seed)", isStressedInRealTime: isRealTime, objection: objection)
     }
 
     private static func lines(_ outcomes: [TestPool.Outcome]) -> [String] {
-        TestSeriesText(
+        TestSeriesReport(
             outcomes: outcomes, requestedCount: outcomes.count, load: TestSeries.MachineLoad(),
             arguments: ["test", "--runs", "9", "--bin", "node"]
         ).text.split(separator: "\n").map { $0.split(separator: " ").joined(separator: " ") }
@@ -58,7 +58,7 @@ struct SeriesObjectionTests {
         var plan = TestPlan(
             program: "node", names: ["n0"], workload: EchoWorkload(), scenario: .maelstromDefault)
         (plan.usesVirtualTime, plan.isStressed) = (true, isStressed)
-        let series = TestSeries(plan: plan, runs: TestPool(storingIn: "store"))
+        let series = TestSeries(plan: plan, pool: TestPool(storingIn: "store"))
         #expect(
             (0..<8).filter { !series.plan(at: $0).usesVirtualTime }
                 == (isStressed ? [3, 5, 7] : []))

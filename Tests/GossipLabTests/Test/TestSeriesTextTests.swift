@@ -9,10 +9,10 @@ struct TestSeriesTextTests {
     private static func text(_ failures: [String?], requested: Int? = nil) -> String {
         var load = TestSeries.MachineLoad()
         (load.concurrency, load.lateness) = (4, .microseconds(2_400))
-        return TestSeriesText(
+        return TestSeriesReport(
             outcomes: failures.enumerated().map { index, failure in
                 TestPool.Outcome(
-                    seed: 100 + UInt64(index), status: failure == nil ? 0 : 1,
+                    seed: 100 + UInt64(index), exitStatus: failure == nil ? 0 : 1,
                     failures: failure.map { [$0] } ?? [],
                     path: "store/\(index)")
             }, requestedCount: requested ?? failures.count, load: load,

@@ -157,11 +157,11 @@ import Testing
         var count = 0
         while let piece = run.nextPiece() { count += piece.count }
         let encoder = NDJSONTrace(scenario)
-        #expect(encoder.start.hasPrefix("{\"trace\":1,\"version\":\"\(Release.version)\","))
-        #expect(encoder.start.hasSuffix(",\"scenario\":\(scenario.json)}\n"))
+        #expect(encoder.header.hasPrefix("{\"trace\":1,\"version\":\"\(Release.version)\","))
+        #expect(encoder.header.hasSuffix(",\"scenario\":\(scenario.json)}\n"))
         let digest = Experiment(scenario).run().digest.digestText
         #expect(
-            encoder.end(of: run)
+            encoder.footer(of: run)
                 == #"{"at-us":\#(run.now.microseconds),"event":"end","event-count":\#(count),"#
                 + #""digest":"\#(digest)"}"# + "\n")
     }

@@ -25,7 +25,7 @@ import Testing
         let file = try TemporaryFile(text)
         defer { file.remove() }
         var lines = try NumberedLines(path: file.path)
-        let first = try lines.first()
+        let first = try lines.readFirstEntry()
         var runs = RunFile(first, followedBy: lines)
         return try runs.verify(while: shouldContinue)
     }
@@ -119,7 +119,7 @@ import Testing
         let file = try TemporaryFile(text)
         defer { file.remove() }
         var lines = try NumberedLines(path: file.path)
-        let first = try lines.first()
+        let first = try lines.readFirstEntry()
         return try Session(
             JSONValue(parsing: first.bytes[...]), replaying: first, of: lines)
     }

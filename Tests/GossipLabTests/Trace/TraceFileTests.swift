@@ -18,17 +18,17 @@ import Testing
     private static func lines(_ scenario: Scenario) -> [String] {
         var run = TracedRun(scenario)
         let encoder = NDJSONTrace(scenario)
-        var bytes = Array(encoder.start.utf8)
+        var bytes = Array(encoder.header.utf8)
         while let entries = run.nextPiece() {
             for entry in entries { encoder.append(entry, to: &bytes) }
         }
-        bytes += encoder.end(of: run).utf8
+        bytes += encoder.footer(of: run).utf8
         return String(decoding: bytes, as: UTF8.self).split(separator: "\n").map { "\($0)\n" }
     }
 
     private static func open(_ path: String) throws -> TraceFile {
         var lines = try NumberedLines(path: path)
-        let first = try lines.first()
+        let first = try lines.readFirstEntry()
         return try TraceFile(first, followedBy: lines)
     }
 

@@ -55,7 +55,7 @@ import Testing
     }
 
     @Test func `An endless run has no value during its warm-up`() {
-        var scenario = Scenario.playground
+        var scenario = Scenario.interactiveDefault
         scenario.workload.warmUp = .seconds(2)
         var player = Player(scenario)
         player.play(to: .zero + .seconds(1))

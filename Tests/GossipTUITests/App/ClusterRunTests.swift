@@ -17,7 +17,7 @@ struct ClusterRunTests {
     }
 
     @Test func theOpeningSceneHasAValueOnItsWayFromTheStart() {
-        let opening = snapshot(Scenario.opening, at: 0)
+        let opening = snapshot(Scenario.dashboardBase, at: 0)
         #expect(opening.valueCount == 1)
         #expect(opening.messages.count == 4)
         #expect(opening.messages.allSatisfy { $0.source == NodeID(12) && $0.role == .useful })
@@ -35,7 +35,7 @@ struct ClusterRunTests {
     }
 
     @Test func aMessageThatComesTooLateIsRedundant() {
-        var scenario = Scenario.opening
+        var scenario = Scenario.dashboardBase
         scenario.workload.rate = 0
         scenario.broadcastProtocol.antiEntropy = .none
         // A node diagonally next to the centre of the grid gets the value twice, at 200 ms.
@@ -45,7 +45,7 @@ struct ClusterRunTests {
     }
 
     @Test func statisticsStartAnewWithTheTopology() {
-        var run = ClusterRun(Scenario.opening)
+        var run = ClusterRun(Scenario.dashboardBase)
         run.advance(to: Instant(microseconds: 5_000_000))
         #expect(run.snapshot(recentValueCount: 80).statistics.propagation.count > 0)
         run.apply(.change(.topology(.star)))
@@ -62,7 +62,7 @@ struct ClusterRunTests {
 
     @Test(.needsOptimizedEngine)
     func whatIsLeftOverFromBeforeAChangeIsNotCounted() {
-        var scenario = Scenario.opening
+        var scenario = Scenario.dashboardBase
         scenario.broadcastProtocol.antiEntropy = nil
         scenario.workload.rate = 100
         var run = ClusterRun(scenario)
@@ -82,7 +82,7 @@ struct ClusterRunTests {
     }
 
     @Test func aValueThatSomeNodeLacksGrowsOld() {
-        var scenario = Scenario.opening
+        var scenario = Scenario.dashboardBase
         scenario.broadcastProtocol.antiEntropy = nil
         scenario.workload.rate = 0
         var run = ClusterRun(scenario)
@@ -94,7 +94,7 @@ struct ClusterRunTests {
     }
 
     @Test func aPartitionShowsItsSidesAndHealingSpreadsWhatWasMissed() {
-        var scenario = Scenario.opening
+        var scenario = Scenario.dashboardBase
         scenario.workload.rate = 0
         var run = ClusterRun(scenario)
         run.apply(.partition(.majority))
@@ -110,7 +110,7 @@ struct ClusterRunTests {
     }
 
     @Test func advancingStopsWhenTheHostHasNoMoreTime() {
-        var run = ClusterRun(Scenario.opening)
+        var run = ClusterRun(Scenario.dashboardBase)
         run.advance(by: .seconds(1_000)) { _ in false }
         #expect(run.snapshot(recentValueCount: 80).now == Instant(microseconds: 50))
     }

@@ -17,7 +17,7 @@ struct CommandFuzzTests {
         seed: UInt64
     ) throws {
         var random = RandomStream(seed: seed, purpose: .faults)
-        var player = Player(ClusterRun(Scenario.opening), columns: 100, rows: 30)
+        var player = Player(ClusterRun(Scenario.dashboardBase), columns: 100, rows: 30)
         var typed: [String] = []
         for _ in 0..<40 {
             let nodeCount = player.state.run.cluster.snapshot.scenario.nodeCount

@@ -90,13 +90,13 @@ import Testing
         #expect(scene.cues == [Chapter.Cue(time: .seconds(2), command: command)], comment)
         let written = command.line(over: scenario)
         #expect(try LiveCommand(line: written, over: scenario) == command, comment)
-        let positions = scenario.unambiguous(line.plain)
+        let positions = scenario.disambiguatingNodeNames(line.plain)
         #expect(written == positions, comment)
 
         #expect(try typed(line.text, over: scenario) == [command], comment)
         #expect(throws: ValidationError.self, comment) { try typed(timed, over: scenario) }
 
-        let entry = try Session(doing: timed, in: scenario).entries.last
+        let entry = try Session(commandText: timed, in: scenario).entries.last
         #expect(
             entry?.liveCommand == command && entry?.moment.instant == .zero + .seconds(2), comment)
 
@@ -114,10 +114,10 @@ import Testing
                 + "goal: unreached = 0\nsolution: rate 1")
         let puzzle = try #require(rules.puzzle)
         let attempt = try? puzzle.attempt(line.text + random.pick(["", "@0", " at 0s"]))
-        #expect(attempt == (try? puzzle.attempt(puzzle.untouched, applying: command)), comment)
+        #expect(attempt == (try? puzzle.attempt(puzzle.emptyAttempt, applying: command)), comment)
         let isMove = ["kill", "drop", "link", "unlink", "rate", "loss 0.1"].contains(
             where: line.plain.hasPrefix)
         #expect((attempt != nil) == isMove, comment)
-        #expect(try attempt.map { try puzzle.attempt($0.line) } == attempt, comment)
+        #expect(try attempt.map { try puzzle.attempt($0.movesText) } == attempt, comment)
     }
 }

@@ -146,7 +146,7 @@ struct ComparisonSourceTests {
         let run = player.clusters.first
         let json = run.session.json(with: run.report)
         let files = [run.protocolFile].compactMap(\.self)
-        return Player(ClusterRun(try Session(json) { try $0.withCode(from: files) }))
+        return Player(ClusterRun(try Session(json) { try $0.withProtocolCode(from: files) }))
     }
 
     @Test(.needsPython)

@@ -6,7 +6,7 @@ import Testing
 @testable import GossipTUI
 
 struct DashboardStateTests {
-    private func state(_ scenario: Scenario = Scenario.opening) -> DashboardState {
+    private func state(_ scenario: Scenario = Scenario.dashboardBase) -> DashboardState {
         DashboardState(
             snapshot: ClusterRun(scenario).snapshot(recentValueCount: 80), columns: 80, rows: 24)
     }
@@ -50,7 +50,7 @@ struct DashboardStateTests {
     }
 
     @Test func topologiesWithTooManyLinksAreLeftOut() {
-        var scenario = Scenario.opening
+        var scenario = Scenario.dashboardBase
         scenario.nodeCount = 2_001
         var state = state(scenario)
         var seen: [Overlay] = []
@@ -95,7 +95,7 @@ struct DashboardStateTests {
     }
 
     @Test func batchIntervalsClimbAndEndAtOnceAgain() {
-        var run = ClusterRun(Scenario.opening)
+        var run = ClusterRun(Scenario.dashboardBase)
         var state = state()
         var seen: [TimeSpan?] = []
         for _ in 0..<6 {
@@ -139,11 +139,11 @@ struct DashboardStateTests {
     }
 
     @Test func aRestartKeepsTheTopologyOnTheScreen() {
-        var run = ClusterRun(Scenario.opening)
+        var run = ClusterRun(Scenario.dashboardBase)
         var state = state()
         run.apply(.change(.topology(.tree4)))
         state.run.cluster.snapshot = run.snapshot(recentValueCount: 80)
-        var expected = Scenario.opening
+        var expected = Scenario.dashboardBase
         expected.topology = .tree4
         #expect(state.perform(.run(.again)) == .restart(expected))
         expected.seed = 43

@@ -10,7 +10,7 @@ import Testing
 /// The first cluster gets its anti-entropy with the first fault.
 struct DeferredAntiEntropyTests {
     private func player() -> Player {
-        var player = Player(Scenario.playground.withoutAntiEntropy)
+        var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         player.state.run.exploration.enablesAntiEntropyAtFault = true
         player.wait(4)
         return player
@@ -26,7 +26,7 @@ struct DeferredAntiEntropyTests {
     func `A fault switches it on, and the printed line repeats the run`(line: String) throws {
         var player = player()
         player.type(line)
-        #expect(gossip(of: player) == Scenario.opening.broadcastProtocol.antiEntropy)
+        #expect(gossip(of: player) == Scenario.dashboardBase.broadcastProtocol.antiEntropy)
         #expect(player.state.notice.text?.contains("anti-entropy is now on") == true)
         player.play(to: .zero + .seconds(2))
         let arguments = try #require(player.clusters.first.session.arguments)

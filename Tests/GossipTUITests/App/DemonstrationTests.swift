@@ -11,7 +11,7 @@ struct DemonstrationTests {
     /// A line, a ring and a large grid have more steps than others, and nothing holds a value up.
     @Test(.needsOptimizedEngine, arguments: [(Overlay.line, 25), (.ring, 40), (.grid, 400)])
     func noNodeIsLateBecauseItIsFarAway(topology: Overlay, nodeCount: Int) {
-        var scenario = Scenario.playground
+        var scenario = Scenario.interactiveDefault
         (scenario.overlay, scenario.nodeCount) = (topology, nodeCount)
         var player = Player(scenario)
         player.clusters.startRaceValue(at: NodeID(0))
@@ -31,7 +31,7 @@ struct DemonstrationTests {
             Array(repeating: "t", count: 10) + Array(repeating: "p", count: 10)
             + Array(repeating: "b", count: 10)
         random.shuffle(&keys)
-        var player = Player(Scenario.playground.seeded(seed))
+        var player = Player(Scenario.interactiveDefault.seeded(seed))
         for (index, key) in keys.enumerated() {
             player.wait(random.integer(below: 25))
             let previous = player.state.run.cluster.snapshot
@@ -61,7 +61,7 @@ struct DemonstrationTests {
     }
 
     @Test func aCutStopsAValueAndTheNextPressLetsItPass() throws {
-        var scenario = Scenario.playground
+        var scenario = Scenario.interactiveDefault
         scenario.broadcastProtocol.antiEntropy = .push(every: .seconds(1), fanout: 5, relays: true)
         var player = Player(scenario)
         player.wait(30)
@@ -81,7 +81,7 @@ struct DemonstrationTests {
     @Test(.needsOptimizedEngine, arguments: [Topology.grid, .tree2, .heap], [0, 20, 200])
     func theMapFollowsAStrandedValueAfterACut(topology: Topology, milliseconds: Int64) {
         for seed in LongTests.sample(UInt64(0)..<12, oneIn: 5) {
-            var scenario = Scenario.playground.seeded(seed)
+            var scenario = Scenario.interactiveDefault.seeded(seed)
             scenario.topology = topology
             if milliseconds > 0 {
                 scenario.broadcastProtocol.batching = .every(
@@ -100,7 +100,7 @@ struct DemonstrationTests {
     }
 
     @Test func withoutRepairTheMapShowsTheLostValueUntilTheNext() throws {
-        var scenario = Scenario.playground
+        var scenario = Scenario.interactiveDefault
         scenario.broadcastProtocol.antiEntropy = nil
         var player = Player(scenario)
         player.press("p")
@@ -113,7 +113,7 @@ struct DemonstrationTests {
     }
 
     @Test func theOpeningStartsInTheCornerAndItsCommandRepeatsIt() throws {
-        var player = Player(Scenario.playground.withoutAntiEntropy)
+        var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         player.wait(34)
         #expect(player.value?.origin == NodeID(0) && player.state.headline.number == "800")
         #expect(player.model.pacing.readingStop != nil && !player.clusters.first.hasUserCommands)
@@ -123,13 +123,15 @@ struct DemonstrationTests {
         let session = player.clusters.first.session
         let line = try #require(session.arguments?.last)
         #expect(line.hasPrefix("origin=n0 heap@"))
-        #expect(try Session(doing: line, in: session.scenario).history.run.digest == session.digest)
         #expect(
-            try Session(doing: "end@1", in: session.scenario).entries.map(\.liveCommand) == [
+            try Session(commandText: line, in: session.scenario).history.run.digest
+                == session.digest)
+        #expect(
+            try Session(commandText: "end@1", in: session.scenario).entries.map(\.liveCommand) == [
                 .broadcast(at: NodeID(12))
             ])
         #expect(throws: (any Error).self) {
-            try Session(doing: "origin=n25 end@1", in: session.scenario)
+            try Session(commandText: "origin=n25 end@1", in: session.scenario)
         }
     }
 

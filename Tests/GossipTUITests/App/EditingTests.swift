@@ -9,7 +9,7 @@ import Testing
 /// Editing the topology on the dashboard.
 struct EditingTests {
     private func player() -> Player {
-        var player = Player(Scenario.playground.withoutAntiEntropy)
+        var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         player.wait(4)
         return player
     }

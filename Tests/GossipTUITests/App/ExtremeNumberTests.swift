@@ -19,7 +19,7 @@ import Text
     /// A cut drains the weights, so that a new input gives an estimate of up to 10^270.
     @Test(.needsOptimizedEngine, arguments: [20, 60, 400] as [Int64])
     func `All views show push-sum after a broadcast at a drained node`(seconds: Int64) {
-        var scenario = Scenario.opening
+        var scenario = Scenario.dashboardBase
         scenario.nodeCount = 4
         scenario.workload.rate = 0
         scenario.broadcastProtocol.switchRule(.pushSum())

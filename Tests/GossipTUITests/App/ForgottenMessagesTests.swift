@@ -10,7 +10,7 @@ struct ForgottenMessagesTests {
         throws
     {
         // A single node exchanges messages only with its clients.
-        var scenario = Scenario.playground
+        var scenario = Scenario.interactiveDefault
         scenario.nodeCount = 1
         scenario.workload = Workload()
         scenario.workload.rate = 1_000

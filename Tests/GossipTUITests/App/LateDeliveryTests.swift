@@ -78,7 +78,7 @@ struct LateDeliveryTests {
     }
 
     @Test func `A value from another topology says so`() {
-        var player = Player(Scenario.playground.withoutAntiEntropy)
+        var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         player.play(for: 900)
         player.press("t")
         player.type("value 0")
@@ -88,7 +88,8 @@ struct LateDeliveryTests {
     @Test(.needsOptimizedEngine, arguments: [80, 120])
     func `A cut is drawn while the nodes move to another topology`(columns: Int) {
         var player = Player(
-            Scenario.playground.withoutAntiEntropy, columns: columns, rows: columns == 80 ? 24 : 40)
+            Scenario.interactiveDefault.withoutAntiEntropy, columns: columns,
+            rows: columns == 80 ? 24 : 40)
         player.press("p")
         for key: Key in ["t", "T", "t", "t", "t", "t", "t", "t"] {
             let previous = player.state.run.cluster.snapshot.drawnOverlay
@@ -149,7 +150,7 @@ struct LateDeliveryTests {
     }
 
     @Test func `The first value has no maximum while it spreads`() throws {
-        var player = Player(Scenario.playground.withoutAntiEntropy)
+        var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         player.play(for: 250)
         #expect(try player.text(of: .latency).hasSuffix("19 deliveries pending"))
         player.play(for: 600)

@@ -9,7 +9,8 @@ import Testing
 /// The pane that answers `t`, `p` and `i`.
 struct LatestChangeTests {
     private static func player(columns: Int = 80, rows: Int = 24) -> Player {
-        var player = Player(Scenario.playground.withoutAntiEntropy, columns: columns, rows: rows)
+        var player = Player(
+            Scenario.interactiveDefault.withoutAntiEntropy, columns: columns, rows: rows)
         player.state.run.exploration.enablesAntiEntropyAtFault = true
         player.play(to: .zero + .seconds(1))
         return player
@@ -49,7 +50,7 @@ struct LatestChangeTests {
     }
 
     @Test func `With a Poisson clock, the batch interval is the mean wait`() throws {
-        var scenario = Scenario.playground.withoutAntiEntropy
+        var scenario = Scenario.interactiveDefault.withoutAntiEntropy
         scenario.broadcastProtocol.batchClock = .poisson
         var player = Player(scenario)
         player.play(to: .zero + .seconds(1))

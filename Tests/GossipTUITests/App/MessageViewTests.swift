@@ -9,7 +9,9 @@ import Testing
 struct MessageViewTests {
     /// Returns a dashboard that shows the messages of a value which has flooded a line of four.
     private func player(columns: Int = 80, rows: Int = 24) throws -> Player {
-        let scenario = try Scenario.playground.changed(by: ["node-count", "4", "topology", "line"])
+        let scenario = try Scenario.interactiveDefault.changed(by: [
+            "node-count", "4", "topology", "line",
+        ])
         var player = Player(scenario, columns: columns, rows: rows)
         player.play(to: .zero + .milliseconds(400))
         player.type("messages")
@@ -35,7 +37,8 @@ struct MessageViewTests {
     {
         let watch = { (name: String) in
             let words = ["node-count", "4", "dissemination", name]
-            var player = Player(try Scenario.playground.changed(by: words), columns: 80, rows: 24)
+            var player = Player(
+                try Scenario.interactiveDefault.changed(by: words), columns: 80, rows: 24)
             player.play(to: .zero + .milliseconds(550))
             player.type("messages")
             player.press(.up)
@@ -75,7 +78,7 @@ struct MessageViewTests {
         let session = player.clusters.first.session
         let line = try #require(session.arguments?.last)
         #expect(line.contains("drop message 2@"))
-        let repeated = try Session(doing: line, in: session.scenario)
+        let repeated = try Session(commandText: line, in: session.scenario)
         try repeated.checkMessageCommands()
         #expect(repeated.history.run.digest == session.digest)
         player.press("u")
@@ -129,7 +132,8 @@ struct MessageViewTests {
         ("drop 0@0.4", "message 0 has already arrived"), ("drop 99@0 end@0.4", "no message 99"),
     ])
     func `A line that names a wrong message is refused`(line: String, words: String) throws {
-        let session = try Session(doing: line, in: try player().state.run.cluster.snapshot.scenario)
+        let session = try Session(
+            commandText: line, in: try player().state.run.cluster.snapshot.scenario)
         let error = #expect(throws: (any Error).self) { try session.checkMessageCommands() }
         #expect(error.map { "\($0)".contains(words) } == true)
     }
@@ -147,9 +151,10 @@ struct MessageViewTests {
                 + (0..<random.integer(below: 4)).map { _ in random.pick(words) }
             guard
                 case .message(let command)? = try? LiveCommand(
-                    line: line.joined(separator: " "), over: .playground)
+                    line: line.joined(separator: " "), over: .interactiveDefault)
             else { continue }
-            #expect(try LiveCommand(line: command.line, over: .playground) == .message(command))
+            #expect(
+                try LiveCommand(line: command.line, over: .interactiveDefault) == .message(command))
             count += 1
         }
         #expect(count > 0)

@@ -99,7 +99,7 @@ struct MetricAgreementTests {
         let lines = canvas.text.split(separator: "\n", omittingEmptySubsequences: false)
         let row = lines.first { $0.hasPrefix("messages per value") }
         #expect(row?.contains(" \(cost.withTwoDecimals) ") == true, "\(options)")
-        let messages = cost.whole == "1" ? "1 message" : "\(cost.whole) messages"
+        let messages = cost.withNoDecimals == "1" ? "1 message" : "\(cost.withNoDecimals) messages"
         #expect(lines[13].contains(" \(messages) per value"), "\(options)")
     }
 }

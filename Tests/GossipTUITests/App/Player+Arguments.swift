@@ -15,7 +15,8 @@ extension Player {
             word.hasSuffix(".py") && !word.contains("/") ? Python.examples + word : String(word)
         }
         let options = try ScenarioOptions.parse(reading: words)
-        let scenario = try options.given.markedAsTyped(true).interactiveScenario(base: .playground)
+        let scenario = try options.given.markedAsTyped(true).interactiveScenario(
+            base: .interactiveDefault)
         let defers = DefaultScenario.standard.defersAntiEntropy(in: scenario, with: options)
         self.init(defers ? scenario.withoutAntiEntropy : scenario, columns: columns, rows: rows)
         state.run.exploration.enablesAntiEntropyAtFault = defers
@@ -25,7 +26,7 @@ extension Player {
     /// Opens the dashboard at the end of a `--do` line.
     init(options: String, doing line: String) throws {
         let scenario = try Player(options: options).clusters.first.scenario
-        self.init(ClusterRun(try Session(doing: "engine=4 \(line)", in: scenario)))
+        self.init(ClusterRun(try Session(commandText: "engine=4 \(line)", in: scenario)))
     }
 
     /// Lets `milliseconds` of the cluster's time pass.

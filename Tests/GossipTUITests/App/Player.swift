@@ -19,7 +19,7 @@ struct Player {
         model.updateState(runningControlFor: nil)
     }
 
-    init(_ scenario: Scenario = .playground, columns: Int = 120, rows: Int = 40) {
+    init(_ scenario: Scenario = .interactiveDefault, columns: Int = 120, rows: Int = 40) {
         self.init(ClusterRun(scenario), columns: columns, rows: rows)
     }
 

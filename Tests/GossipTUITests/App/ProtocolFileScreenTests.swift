@@ -116,7 +116,8 @@ import Testing
     @Test(.needsOptimizedEngine)
     func `An error after a recorded change of topology names that change`() throws {
         try open(Self.queues) { player in
-            let session = try Session(doing: "heap@1 end@9", in: player.clusters.first.scenario)
+            let session = try Session(
+                commandText: "heap@1 end@9", in: player.clusters.first.scenario)
             let problem = try #require(ClusterRun(session).protocolFailure?.problem)
             #expect(problem.hasPrefix("KeyError") && problem.contains("neighbors has changed"))
         }

@@ -10,7 +10,7 @@ import Testing
 struct RaceOfFourTests {
     /// Returns a race at 80x24 whose first value has reached every node of every cluster.
     private func race(_ words: [String]) throws -> Player {
-        let contenders = try Contenders(words + ["--network", "ideal"], of: "race")
+        let contenders = try Contenders(words + ["--network", "ideal"], program: "race")
         var player = Player(ClusterRun(contenders.scenarios[0]), columns: 80, rows: 24)
         let names = Race.names(of: contenders.scenarios, given: contenders.names)
         player.model.replaceInitialRun(with: .run(.race(contenders.scenarios, names: names)))
@@ -122,12 +122,12 @@ struct RaceOfFourTests {
     func `A topology counts as chosen only for the contenders that it was given to`(
         words: [String], expected: [Bool]
     ) throws {
-        #expect(try Contenders(words, of: "race").hasChosenTopology == expected)
+        #expect(try Contenders(words, program: "race").hasChosenTopology == expected)
     }
 
     @Test func `A fifth contender is refused`() {
         let error = #expect(throws: (any Error).self) {
-            try Contenders(["grid", "heap", "ring", "line", "star"], of: "race")
+            try Contenders(["grid", "heap", "ring", "line", "star"], program: "race")
         }
         #expect(error.map { "\($0)".contains("at most 4 contenders") } == true)
     }

@@ -17,7 +17,8 @@ struct RandomKeysTests {
 
         var scenario: Scenario {
             guard self != .challenge else { return Preset.maelstromGrid.scenario }
-            var scenario = (self == .idle ? Scenario.playground : .opening).withoutAntiEntropy
+            var scenario = (self == .idle ? Scenario.interactiveDefault : .dashboardBase)
+                .withoutAntiEntropy
             if self == .busy { scenario.workload.rate = 30 }
             return scenario
         }

@@ -122,7 +122,7 @@ struct RandomSettingsTests {
 
     private static func values(of setting: Setting) -> [String] {
         let example = String(setting.example.prefix { $0 != "," })
-        return [setting.steps, setting.choices].first { !$0.isEmpty } ?? [example]
+        return [setting.menuSteps, setting.choices].first { !$0.isEmpty } ?? [example]
     }
 
     private static func words(_ setting: Setting, _ value: String) -> [String] {

@@ -9,7 +9,7 @@ import Testing
 struct RunStackTests {
     /// Returns a dashboard with a ring, whose user has watched it for a while.
     private func player() -> Player {
-        var scenario = Scenario.playground
+        var scenario = Scenario.interactiveDefault
         scenario.overlay = .ring
         var player = Player(scenario)
         player.wait(10)
@@ -71,7 +71,7 @@ struct RunStackTests {
 
     @Test func `A lesson without a run before it leads to free play`() {
         var player = player()
-        player.model.startLesson(.first, chapter: 3)
+        player.model.startLesson(.defaultCourse, chapter: 3)
         player.press("u")
         #expect(
             player.state.run.mode.chapter == nil

@@ -12,7 +12,7 @@ struct ScheduledCutTests {
         to: .nodes(NodeSet((10..<25).map(NodeID.init))), isMutual: true)
 
     private static func playerDuringCut() -> Player {
-        var scenario = Scenario.playground
+        var scenario = Scenario.interactiveDefault
         scenario.faults = [ScheduledFault(.cut(links), from: .milliseconds(100), to: .seconds(30))]
         var player = Player(scenario)
         player.play(to: .zero + .milliseconds(200))

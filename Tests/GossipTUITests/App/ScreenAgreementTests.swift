@@ -15,10 +15,12 @@ struct ScreenAgreementTests {
         + "cut n1,n3-n4,n7-n10,n15-n22|n0,n2,n5-n6,n11-n14,n23-n24@1.9 broadcast n19@1.9"
 
     private static func player(
-        _ line: String, in scenario: Scenario = .playground.withoutAntiEntropy, rows: Int = 40
+        _ line: String, in scenario: Scenario = .interactiveDefault.withoutAntiEntropy,
+        rows: Int = 40
     ) throws -> Player {
         Player(
-            ClusterRun(try Session(doing: line, in: scenario)), columns: rows == 24 ? 80 : 120,
+            ClusterRun(try Session(commandText: line, in: scenario)),
+            columns: rows == 24 ? 80 : 120,
             rows: rows)
     }
 
@@ -90,7 +92,7 @@ struct ScreenAgreementTests {
 
     @Test(.needsOptimizedEngine)
     func `In a large cluster too, the values of a cut are left out`() throws {
-        var scenario = Scenario.playground.withoutAntiEntropy
+        var scenario = Scenario.interactiveDefault.withoutAntiEntropy
         scenario.nodeCount = 500
         var player = Player(scenario)
         player.state.run.exploration.enablesAntiEntropyAtFault = true
@@ -105,14 +107,14 @@ struct ScreenAgreementTests {
 
     @Test(.needsOptimizedEngine)
     func `Batches wait for the value in flight, also while the clock is paused`() throws {
-        var player = Player(Scenario.playground.withoutAntiEntropy)
+        var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         player.wait(10)
         for key: Key in [" ", "i"] { player.press(key) }
         #expect(try player.lines(of: .latency)[1].hasSuffix("max 800 ms"))
     }
 
     @Test func `Topologies that the nodes ignore are not compared`() {
-        var scenario = Scenario.playground
+        var scenario = Scenario.interactiveDefault
         scenario.broadcastProtocol = .rumor()
         var player = Player(scenario)
         player.wait(10)
@@ -152,7 +154,7 @@ struct ScreenAgreementTests {
     }
 
     @Test func `A round that a cut interrupts is not scored`() throws {
-        var player = Player(Scenario.playground.withoutAntiEntropy)
+        var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         player.type("race heap")
         player.clusters.startRaceValue(at: NodeID(11))
         player.play(to: player.now + .milliseconds(20))

@@ -46,7 +46,7 @@ import Testing
     }
 
     @Test func aChangeOfANetworkWithALatencyMapIsReadBack() throws {
-        var scenario = Scenario.opening
+        var scenario = Scenario.dashboardBase
         scenario.nodeCount = 3
         scenario.network.latencyMap = LatencyMap(
             name: "m", groups: ["a", "b"], groupOfNode: [0, 1, 1], means: [[5, 7], [7, 9]])
@@ -74,7 +74,7 @@ import Testing
 
     /// Returns a run without a time limit, with several commands at one instant and one later.
     private func run() -> ClusterRun {
-        var run = ClusterRun(Scenario.opening)
+        var run = ClusterRun(Scenario.dashboardBase)
         run.advance(to: .zero + .milliseconds(1_700))
         for command in Self.commands.prefix(6) { run.apply(command) }
         run.advance(to: .zero + .milliseconds(4_321))
@@ -102,7 +102,7 @@ import Testing
     }
 
     @Test func aSessionMayEndAmidAnInstant() throws {
-        var scenario = Scenario.opening
+        var scenario = Scenario.dashboardBase
         scenario.topology = .total
         scenario.workload.rate = 0
         scenario.network.delivery = .ideal
@@ -127,7 +127,7 @@ import Testing
     @Test func theReportOfALaboratorysRunIsAScenarioToo() throws {
         let report = Experiment(Preset.maelstromGrid.scenario).run()
         let session = try Session(report.json)
-        #expect(!session.isRecorded)
+        #expect(!session.hasActivity)
         #expect(session.scenario == Preset.maelstromGrid.scenario)
     }
 

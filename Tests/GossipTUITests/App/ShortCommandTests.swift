@@ -19,7 +19,7 @@ struct ShortCommandTests {
     }
 
     @Test func tenActionsFitIntoAMessageThatRepeatsThemToTheBit() throws {
-        var player = Player(ClusterRun(Scenario.opening))
+        var player = Player(ClusterRun(Scenario.dashboardBase))
         let actions: [Action] = [
             .cluster(.cutInHalves), .cluster(.heal), .cluster(.nextTopology),
             .cluster(.nextTopology), .cluster(.broadcast(at: nil)),
@@ -46,7 +46,7 @@ struct ShortCommandTests {
     func aRunThatFitsIntoACommandIsRepeatedByIt(seed: Int) throws {
         var random = RandomStream(seed: UInt64(seed), purpose: .workload)
         var scenario = random.pick([
-            Scenario.opening, .playground, Preset.maelstromGrid.scenario,
+            Scenario.dashboardBase, .interactiveDefault, Preset.maelstromGrid.scenario,
             Preset.blogHeapBatched.scenario,
         ])
         scenario.seed = random.pick([42, 7])

@@ -132,7 +132,7 @@ struct SteadyLoadTests {
         player.model.press("i")
         player.model.perform(.input(.openCommandLine(line)))
         player.model.press(.enter)
-        #expect(player.clusters.first.scenario.workload == Scenario.playground.workload)
+        #expect(player.clusters.first.scenario.workload == Scenario.interactiveDefault.workload)
     }
 
     @Test(arguments: ["", "--node-count 400"])
@@ -221,7 +221,7 @@ struct SteadyLoadTests {
         let words = try #require(run.session.arguments)
         let line = try #require(words.last)
         #expect(line.contains("value-interval 20ms@") && line.contains("rest 250ms@"))
-        let fromLine = try Session(doing: line, in: run.session.scenario)
+        let fromLine = try Session(commandText: line, in: run.session.scenario)
         let fromFile = try Session(run.session.json(with: run.report))
         for session in [fromLine, fromFile] {
             #expect(ClusterRun(session).session.digest == run.session.digest)
@@ -230,7 +230,7 @@ struct SteadyLoadTests {
 
     @Test func `A stored line with batches keeps its bursts`() throws {
         let player = try Player(options: "", doing: "batch-interval 50ms@1 broadcast n0@1 end@1.1")
-        #expect(player.pace == Scenario.playground.workload.pace)
+        #expect(player.pace == Scenario.interactiveDefault.workload.pace)
         #expect(try player.text(of: .changeSummary).contains("8 values at a time"))
     }
 }

@@ -122,7 +122,7 @@ import Text
     // MARK: The run
 
     @Test func aChangeInThePastKeepsTheEarlierRunUntilItIsHidden() throws {
-        var scenario = Scenario.opening
+        var scenario = Scenario.dashboardBase
         scenario.network.delivery = .ideal
         var run = ClusterRun(scenario)
         run.advance(to: seconds(8))
@@ -152,7 +152,7 @@ import Text
     @Test(.needsOptimizedEngine)
     func anUnfinishedFirstValueEndsInItsOwnHistogram() {
         for milliseconds: Int64 in [250, 950] {
-            var run = ClusterRun(.playground)
+            var run = ClusterRun(.interactiveDefault)
             run.advance(to: .zero + .milliseconds(milliseconds))
             var batched = run.scenario.broadcastProtocol
             batched.batching = .every(.milliseconds(50), sendsEmpty: false)
@@ -166,7 +166,7 @@ import Text
     }
 
     @Test func playingFromThePastGoesOnIntoTheFuture() {
-        var run = ClusterRun(Scenario.opening)
+        var run = ClusterRun(Scenario.dashboardBase)
         run.advance(to: seconds(2))
         run.apply(.change(.topology(.ring)))
         run.advance(to: seconds(4))

@@ -12,7 +12,7 @@ struct TopologyComparisonTests {
         _ overlay: Overlay = .grid, seed: UInt64 = 42, size: (Int, Int) = (120, 40),
         change: (inout Scenario) -> Void = { _ in }
     ) -> Player {
-        var scenario = Scenario.playground.withoutAntiEntropy
+        var scenario = Scenario.interactiveDefault.withoutAntiEntropy
         (scenario.seed, scenario.overlay) = (seed, overlay)
         change(&scenario)
         return Player(scenario, columns: size.0, rows: size.1)

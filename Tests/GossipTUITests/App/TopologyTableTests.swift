@@ -9,7 +9,7 @@ import Testing
 /// The table of the topologies that were tried.
 struct TopologyTableTests {
     private func player(pressing keys: [Key]) -> Player {
-        var player = Player(Scenario.playground.withoutAntiEntropy)
+        var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         for key in keys {
             player.wait(4)
             player.press(key)

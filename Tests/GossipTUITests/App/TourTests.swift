@@ -10,7 +10,8 @@ import Testing
 struct TourTests {
     private func newcomer(columns: Int = 120, rows: Int = 40, seed: UInt64 = 42) -> Player {
         var player = Player(
-            Scenario.playground.withoutAntiEntropy.seeded(seed), columns: columns, rows: rows)
+            Scenario.interactiveDefault.withoutAntiEntropy.seeded(seed), columns: columns,
+            rows: rows)
         player.state.run.exploration.enablesAntiEntropyAtFault = true
         player.state.preferences.hasAutomaticSpeed = true
         return player

@@ -7,11 +7,11 @@ import Testing
 
 extension Scenario {
     /// The names of all options, without dashes.
-    var scenarioOptionNames: [String] { options.map(\.name) }
+    var scenarioOptionNames: [String] { settingValues.map(\.name) }
 }
 
 @Suite struct TypedCommandTests {
-    private static let scenario = Scenario.opening
+    private static let scenario = Scenario.dashboardBase
 
     private func command(_ line: String) throws -> Action? {
         try TypedCommand.action(in: line, over: Self.scenario)

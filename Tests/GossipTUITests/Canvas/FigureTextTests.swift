@@ -68,8 +68,8 @@ import Text
     }
 
     @Test func `A noun agrees with its number`() {
-        #expect(1.grouped("node lacks", plural: "nodes lack") == "1 node lacks")
-        #expect(1_200.grouped("node lacks", plural: "nodes lack") == "1,200 nodes lack")
+        #expect(1.groupedWithNoun("node lacks", plural: "nodes lack") == "1 node lacks")
+        #expect(1_200.groupedWithNoun("node lacks", plural: "nodes lack") == "1,200 nodes lack")
     }
 
     @Test func `A column is in a part of a line, or in a gap`() {

@@ -44,7 +44,7 @@ struct GraphPictureTests {
     func `Edits of links and the removal of a node move no node`(name: String) throws {
         let original = try scenario(name)
         let neighbor = original.overlay.neighbors(of: 0, nodeCount: 25)[0]
-        let edited = try original.setting(link: (NodeID(0), neighbor), isPresent: false)
+        let edited = try original.editing(link: (NodeID(0), neighbor), isPresent: false)
         var positions = layout(original).positions
         #expect(layout(edited).positions == positions)
         positions.remove(at: 7)
@@ -60,7 +60,7 @@ struct GraphPictureTests {
     }
 
     @Test func `An added link is a line of its own that passes behind no node`() throws {
-        let edited = try scenario("grid").setting(link: (NodeID(0), NodeID(24)), isPresent: true)
+        let edited = try scenario("grid").editing(link: (NodeID(0), NodeID(24)), isPresent: true)
         let snapshot = ClusterSnapshot.example(edited.overlay, nodeCount: 25)
         let line = try #require(
             ClusterPane(snapshot: snapshot, glyphs: .braille)

@@ -72,7 +72,7 @@ import Text
     }
 
     @Test func `Only GossipSub has its settings in the menu, and no fault adds anti-entropy`() {
-        var player = Player(Scenario.playground.withoutAntiEntropy)
+        var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         player.state.run.exploration.enablesAntiEntropyAtFault = true
         let hasSettings = { (player: Player) in
             player.state.menu.rows.contains { $0.name == "d-lazy" }
@@ -89,7 +89,7 @@ import Text
     }
 
     @Test func `Another topology keeps the interval between values`() throws {
-        var scenario = try Scenario.playground.changed(by: ["value-interval", "2s"])
+        var scenario = try Scenario.interactiveDefault.changed(by: ["value-interval", "2s"])
         scenario.broadcastProtocol.antiEntropy = nil
         var player = Player(scenario)
         player.play(to: .zero + .milliseconds(150))

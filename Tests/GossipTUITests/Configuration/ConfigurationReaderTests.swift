@@ -66,7 +66,7 @@ struct ConfigurationReaderTests {
         let scenario = try #require(try configuration(text).scenario).scenario
         #expect(scenario.nodeCount == 9)
         #expect(scenario.faults.count == 1)
-        #expect(scenario.workload.rate == Scenario.opening.workload.rate)
+        #expect(scenario.workload.rate == Scenario.dashboardBase.workload.rate)
     }
 
     /// Wrong files, and their errors without `config.toml:` at the start.

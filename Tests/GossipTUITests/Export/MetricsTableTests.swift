@@ -57,7 +57,9 @@ struct MetricsTableTests {
                     && (shown.since..<Instant.zero + .seconds(end)).contains($0.acceptedAt)
             }
             let times = values.compactMap { run.arrivals(of: $0.value)?.duration }.sorted()
-            #expect(row["propagation.latencies.0.5"] == times[times.count / 2].inMilliseconds.plain)
+            #expect(
+                row["propagation.latencies.0.5"]
+                    == times[times.count / 2].inMilliseconds.compactText)
         }
         #expect(Int(messageCount.rounded()) == run.report.traffic.serverSendCount)
     }
@@ -89,7 +91,7 @@ struct MetricsTableTests {
             silent-nodes,retry-interval,batch-clock,legacy-restarts,legacy-copying
             """
         #expect(header == expected)
-        let options = Scenario().options.map(\.name)
+        let options = Scenario().settingValues.map(\.name)
         #expect(Set(options).isSubset(of: header.split(separator: ",").map(String.init)))
     }
 
@@ -126,7 +128,7 @@ struct MetricsTableTests {
         let stretches = Self.run([]).run.stretches
         let race = MetricsTable([stretches, stretches], names: ["one", "other"])
         for text in [MetricsTable(stretches).text, race.text] {
-            #expect(MetricsTable.fileKinds.filter { $0.isStart(Array(text.utf8)) }.count == 1)
+            #expect(MetricsTable.fileKinds.filter { $0.matchesPrefix(Array(text.utf8)) }.count == 1)
         }
     }
 }

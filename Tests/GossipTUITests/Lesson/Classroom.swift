@@ -10,8 +10,10 @@ import Testing
 struct Classroom {
     var player: Player
 
-    init(_ lesson: Lesson = .first, chapter index: Int = 0, columns: Int = 80, rows: Int = 24) {
-        player = Player(ClusterRun(Scenario.opening), columns: columns, rows: rows)
+    init(
+        _ lesson: Lesson = .defaultCourse, chapter index: Int = 0, columns: Int = 80, rows: Int = 24
+    ) {
+        player = Player(ClusterRun(Scenario.dashboardBase), columns: columns, rows: rows)
         player.model.startLesson(lesson, chapter: index)
     }
 

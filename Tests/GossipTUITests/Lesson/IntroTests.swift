@@ -70,7 +70,9 @@ import Testing
         for key in [Key.enter, .escape, " ", "t", "L", .up, .mouse(mouse)] {
             var state = opening
             #expect(state.action(for: key) == .run(.startPlayground))
-            #expect(state.perform(.run(.startPlayground)) == .open(.playground.withoutAntiEntropy))
+            #expect(
+                state.perform(.run(.startPlayground))
+                    == .open(.interactiveDefault.withoutAntiEntropy))
             #expect(!state.isIntro && state.run.clock.speed == .opening)
             #expect(state.notice.text?.contains("t turns the grid into a heap") == true)
         }

@@ -10,13 +10,13 @@ import Text
 
 /// The screens and the keys of the lesson.
 @Suite struct LessonScreenTests {
-    @Test(arguments: LongTests.sample(Lesson.first.chapters.indices, oneIn: 3))
+    @Test(arguments: LongTests.sample(Lesson.defaultCourse.chapters.indices, oneIn: 3))
     func aChapterAsksWaitsAndAnswers(index: Int) throws {
-        let chapter = Lesson.first.chapters[index]
+        let chapter = Lesson.defaultCourse.chapters[index]
         let (question, readings) = (
             try #require(chapter.question), try ChapterResult(chapter).readings
         )
-        let choices = question.choices.map { $0.text.text(readings) }
+        let choices = question.choices.map { $0.text.singleLineText(readings) }
         var room = Classroom(chapter: index)
         #expect(room.stage == .watching)
         #expect(room.text.contains("\(index + 1) of 11  \(chapter.title)"))
@@ -36,9 +36,9 @@ import Text
         #expect(room.text.contains("1  \(choices[0])"))
         room.play(.seconds(5))
         #expect(room.stage == .answered)
-        let answer = try #require(question.answer)
+        let answer = try #require(question.correctChoiceIndex)
         #expect(room.text.contains("✓ \(choices[answer])"))
-        #expect(room.text.contains("✗ \(choices[0])") == (question.answer != 0))
+        #expect(room.text.contains("✗ \(choices[0])") == (question.correctChoiceIndex != 0))
     }
 
     @Test func aQuestionAtTheStartFollowsTheIntroduction() throws {
@@ -81,7 +81,7 @@ import Text
 
     @Test(.needsOptimizedEngine, arguments: ["batches", "hub"])
     func theCostsDoNotGiveTheAnswerAway(name: String) throws {
-        let index = try #require(Lesson.first.chapters.firstIndex { $0.name == name })
+        let index = try #require(Lesson.defaultCourse.chapters.firstIndex { $0.name == name })
         var room = Classroom(chapter: index)
         let cost = /: \d+\.\d msgs/
         room.press(.right)
@@ -158,12 +158,12 @@ import Text
         .needsOptimizedEngine,
         arguments: LongTests.sample([(80, 24), (120, 40), (200, 60), (60, 20)], oneIn: 3))
     func aLargePictureIsAboveTheText(columns: Int, rows: Int) {
-        for index in Lesson.first.chapters.indices {
+        for index in Lesson.defaultCourse.chapters.indices {
             var room = Classroom(chapter: index, columns: columns, rows: rows)
             room.press(.right)
             let lines = room.text.split(separator: "\n", omittingEmptySubsequences: false)
             let text = room.state.run.mode.chapter.flatMap {
-                $0.chapter.question?.text.text($0.readings)
+                $0.chapter.question?.text.singleLineText($0.readings)
             }
             let question = lines.firstIndex {
                 $0.contains(text?.prefix(30) ?? "?")
@@ -172,7 +172,7 @@ import Text
             // Without the caption, which names a node.
             let picture = lines[1..<rows - 9].joined(separator: "\n")
             let words = picture.split { !($0.isLetter || $0.isNumber) }
-            let scenes = Lesson.first.chapters[index].scenes
+            let scenes = Lesson.defaultCourse.chapters[index].scenes
             // Half of a small screen has no room for the names of a star or a tree.
             if columns < 120, scenes.contains(where: { $0.scenario.topology != .grid }),
                 scenes.count > 1

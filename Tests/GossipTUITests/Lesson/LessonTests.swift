@@ -29,7 +29,7 @@ import Testing
 
     @Test(.needsOptimizedEngine)
     func batchesKeepToTheirInterval() throws {
-        let runs = Lesson.first.chapters[5].scenes.map { $0.snapshot(at: .seconds(4)) }
+        let runs = Lesson.defaultCourse.chapters[5].scenes.map { $0.snapshot(at: .seconds(4)) }
         let costs = try runs.map { try #require($0.statistics.traffic.messagesPerOperation) }
         #expect(abs(costs[0] - 28) < 3)
         // 80 directions of links, ten times a second, for 100 operations a second.
@@ -37,7 +37,7 @@ import Testing
     }
 
     @Test func theClockStopsAtTheQuestionUntilItIsAnsweredAndThenAtTheEnd() throws {
-        var progress = ChapterState(LessonStep(.first, index: 2))
+        var progress = ChapterState(LessonStep(.defaultCourse, index: 2))
         progress.result = try ChapterResult(progress.chapter)
         let question = Instant.zero + .milliseconds(510)
         #expect(progress.nextStopTime == question)
@@ -94,6 +94,6 @@ extension Chapter.Scene {
 
 extension Lesson {
     fileprivate static func scene(_ name: String) throws -> Chapter.Scene {
-        first.chapters[try first.index(of: name)].scenes[0]
+        defaultCourse.chapters[try defaultCourse.index(of: name)].scenes[0]
     }
 }

@@ -65,7 +65,7 @@ struct PresenterTests {
         #expect(room.state.run.mode.chapter?.chapter.name == "bridges")
 
         room.press(.left)
-        #expect(room.state.run.mode.chapter?.attempts?.current.attempt.line == "link n0 n24")
+        #expect(room.state.run.mode.chapter?.attempts?.current.attempt.movesText == "link n0 n24")
     }
 
     @Test(arguments: [false, true])

@@ -115,9 +115,9 @@ import Testing
             room.player.model.startLesson(lesson, chapter: chapter)
             return room
         }
-        var room = session(.first)
+        var room = session(.defaultCourse)
         room.press(.right, .right, .right)
-        #expect(session(.first).state.run.mode.chapter?.index == 1)
+        #expect(session(.defaultCourse).state.run.mode.chapter?.index == 1)
         let (puzzles, index) = try Lesson.find("two-links")
         room = session(puzzles, chapter: index)
         for move in ["link n0 n24", "link n4 n20", "unlink n0 n24"] { room.player.type(move) }
@@ -233,7 +233,7 @@ import Testing
             }
             if let question = chapter.question {
                 expect(question.text)
-                room.press(question.answer == 0 ? "2" : "1")
+                room.press(question.correctChoiceIndex == 0 ? "2" : "1")
                 room.play(.seconds(600))
             }
             #expect(room.stage == .answered && !room.state.run.isClockRunning)
@@ -251,5 +251,5 @@ import Testing
 }
 
 extension Classroom {
-    fileprivate var moves: String? { state.run.mode.chapter?.attempts?.current.attempt.line }
+    fileprivate var moves: String? { state.run.mode.chapter?.attempts?.current.attempt.movesText }
 }

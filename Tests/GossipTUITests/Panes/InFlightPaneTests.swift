@@ -26,7 +26,7 @@ import Text
     @Test func `A payload never exceeds its columns`() {
         let batch = Message.Payload.batch(Self.values(95..<120))
         for columns in 0...60 {
-            #expect(InFlightPane.payloadText(batch, columns: columns).columns <= columns)
+            #expect(InFlightPane.payloadText(batch, columns: columns).displayWidth <= columns)
         }
     }
 

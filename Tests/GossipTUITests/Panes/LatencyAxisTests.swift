@@ -37,7 +37,7 @@ import Text
                     Issue.record("tick \(next) is off the axis")
                     continue
                 }
-                #expect(to - from >= next.grouped.columns + 1)
+                #expect(to - from >= next.grouped.displayWidth + 1)
             }
             for round in [axis.barMilliseconds, axis.tickMilliseconds] {
                 let first = "\(round)".first
@@ -94,7 +94,7 @@ import Text
                 Issue.record("tick \(next) is off the axis")
                 continue
             }
-            #expect(to - from >= next.grouped.columns / 2 + tick.grouped.columns / 2)
+            #expect(to - from >= next.grouped.displayWidth / 2 + tick.grouped.displayWidth / 2)
         }
     }
 

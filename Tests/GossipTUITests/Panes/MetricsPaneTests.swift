@@ -51,7 +51,7 @@ import Testing
     }
 
     @Test func `The latest result stays while the next value spreads, and no clock runs`() {
-        var player = Player(Scenario.playground.withoutAntiEntropy)
+        var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         var results: [ValueID: String] = [:]
         for _ in 0..<120 {
             player.wait(2)
@@ -73,7 +73,7 @@ import Testing
 
     @Test(arguments: [30, 42, 60])
     func `The pane is complete in its rows`(columns: Int) {
-        var player = Player(Scenario.playground.withoutAntiEntropy)
+        var player = Player(Scenario.interactiveDefault.withoutAntiEntropy)
         player.wait(40)
         let state = player.state
         let pane = MetricsPane(

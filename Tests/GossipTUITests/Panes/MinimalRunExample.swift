@@ -18,7 +18,7 @@ extension MinimalRun {
     }
 
     private static let exampleEvents = MinimalRun(
-        scenario: Scenario(), length: .milliseconds(500),
+        scenario: Scenario(), operationTime: .milliseconds(500),
         timelineEntries: [
             TimelineEntry(.zero + .microseconds(161000), "a client asks n0: add 4 → ok"),
             TimelineEntry(
@@ -35,7 +35,7 @@ extension MinimalRun {
             TimelineEntry(.zero + .microseconds(10509000), "n1 asks seq-kv: read \"n\" → 4"),
 
         ],
-        result: "final reads gave 4, 4, and the sum is 8.",
+        verdictReason: "final reads gave 4, 4, and the sum is 8.",
         command: "gossip-tui test -w g-counter --node-count 2 --rate 10 --time-limit 0.5 --seed 7 "
             + "--bin ./counter.py")
 }

@@ -29,7 +29,8 @@ import Text
 
     @Test(arguments: [(80, 24), (120, 40)])
     func `The first screen explains its terms, and has each figure once`(columns: Int, rows: Int) {
-        var player = Player(Scenario.playground.withoutAntiEntropy, columns: columns, rows: rows)
+        var player = Player(
+            Scenario.interactiveDefault.withoutAntiEntropy, columns: columns, rows: rows)
         // The third value is halfway.
         player.play(to: .zero + .milliseconds(2_150))
         let text = render(player.state).text
@@ -187,7 +188,7 @@ import Text
                 within: width
             )
             .map { "\($0.label) \($0.footerWord ?? "")" }.joined(separator: "  ")
-            #expect(line.columns <= width)
+            #expect(line.displayWidth <= width)
         }
     }
 

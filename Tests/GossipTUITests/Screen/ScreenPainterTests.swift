@@ -55,7 +55,7 @@ struct ScreenPainterTests {
 
     @Test(.needsOptimizedEngine, arguments: [false, true])
     func `The caption counts the nodes that are lit, in every frame`(isLoaded: Bool) throws {
-        var player = Player(isLoaded ? Scenario() : .playground)
+        var player = Player(isLoaded ? Scenario() : .interactiveDefault)
         var (painter, counts) = (ScreenPainter(), Set<Int>())
         for frame in 0..<40 {
             player.play(to: .zero + .milliseconds(Int64(1_450 + 20 * frame)))
@@ -87,7 +87,7 @@ struct ScreenPainterTests {
             { $0.display.columns = 100 }, { $0.display.rows = 30 },
             {
                 $0.run.mode = .lesson(
-                    LessonMode(chapterState: ChapterState(LessonStep(.first, index: 2))))
+                    LessonMode(chapterState: ChapterState(LessonStep(.defaultCourse, index: 2))))
             }, { $0.run.mode = .intro(IntroMode()) },
             { ($0.display.columns, $0.display.rows) = (20, 6) },
         ] {

@@ -9,7 +9,8 @@ import Testing
 /// Nodes stay in their places, and visible, when something opens.
 struct SteadyMapTests {
     private func player(columns: Int, rows: Int) -> Player {
-        var player = Player(Scenario.playground.withoutAntiEntropy, columns: columns, rows: rows)
+        var player = Player(
+            Scenario.interactiveDefault.withoutAntiEntropy, columns: columns, rows: rows)
         player.play(to: .zero + .milliseconds(250))
         return player
     }

@@ -14,7 +14,7 @@ import Text
         _ settings: String, columns: Int = 120, rows: Int = 40, seconds: Int64 = 5,
         before command: String? = nil
     ) throws -> Player {
-        var scenario = Scenario.opening.withoutAntiEntropy
+        var scenario = Scenario.dashboardBase.withoutAntiEntropy
         scenario.workload.rate = 0
         scenario.network.latency.meanMilliseconds = 10
         let words = "network ideal \(settings)".split(separator: " ").map(String.init)
@@ -189,7 +189,7 @@ import Text
         let (text, snapshot) = (render(player.state).text, player.state.run.cluster.snapshot)
         let mean = try #require(snapshot[.meanDeliveryLatency])
         let duplicates = try #require(snapshot[.duplicatesPerNode])
-        #expect(text.contains("mean \(mean.whole)  median"))
+        #expect(text.contains("mean \(mean.withNoDecimals)  median"))
         #expect(text.contains("\(duplicates.withTwoDecimals) duplicates per node"))
         for entry in snapshot.statistics.traffic.byKind {
             let row = text.split(separator: "\n").first { $0.hasPrefix("│ \(entry.kind) ") }

@@ -10,7 +10,7 @@ import Testing
 @Suite struct SpreadTests {
     /// Returns a dashboard that shows the spread of a value that has just started at n0.
     private func player(_ settings: String, columns: Int = 80, rows: Int = 24) throws -> Player {
-        var scenario = Scenario.opening.withoutAntiEntropy
+        var scenario = Scenario.dashboardBase.withoutAntiEntropy
         scenario.workload.rate = 0
         scenario = try scenario.changed(by: settings.split(separator: " ").map(String.init))
         var player = Player(scenario, columns: columns, rows: rows)

@@ -74,7 +74,7 @@ struct CostAdviceTests {
             plan, intervene: { current, _ in run = current }, program ?? node.program
         ).record
         #expect(record.exitStatus == 0)
-        return CostAdvisor(try #require(run).messages.audit, of: record, limits: limits)
+        return CostAdvisor(try #require(run).messageReader.audit, of: record, limits: limits)
     }
 
     @Test(.longTier, arguments: examples, ["grid", "tree4"])
@@ -89,7 +89,8 @@ struct CostAdviceTests {
         #expect(names.joined(separator: " ") == example.steps[topology])
 
         let predicted = before.cost(after: recommendation)
-        try node.follow(recommendation.lines(for: example.limits, cost: predicted).dropFirst())
+        try node.follow(
+            recommendation.adviceLines(for: example.limits, predictedCost: predicted).dropFirst())
         let after = try advisor(for: node, example.limits)
         let measured = try #require(after.traffic.messagesPerOperation)
         #expect(abs(measured - predicted) <= 0.15 * predicted)
@@ -99,7 +100,7 @@ struct CostAdviceTests {
 
         let plan = try node.plan(["--challenge", "3d", "--rate", "5"])
         let run = try ScriptedRun(try #require(plan.partitioned), node.program)
-        #expect(run.outcome.status == 0 && !run.record.lacksPartitions, run.comment)
+        #expect(run.outcome.exitStatus == 0 && !run.record.lacksPartitions, run.comment)
     }
 
     @Test(.longTier) func `Reads from a stale cache get no advice`() throws {

@@ -17,7 +17,7 @@ struct TrafficAuditTests {
         let run = try run(CostlyNode(sendsBack: true, timeout: .milliseconds(120), key: key))
         let findings = try #require(run.record.trafficFindings)
         #expect(
-            findings.division(per: run.record.measurements.traffic.broadcastCount)
+            findings.breakdownText(per: run.record.measurements.traffic.broadcastCount)
                 == "5 useful, 5 sent back, 10 retries, 20 acknowledgements")
         #expect(try run.part(until: .distantFuture).trafficFindings == findings)
     }
@@ -34,7 +34,8 @@ struct TrafficAuditTests {
             }
         }
         let count = run.record.measurements.traffic.broadcastCount
-        #expect(run.record.trafficFindings?.division(per: count) == "2 useful, 2 acknowledgements")
+        #expect(
+            run.record.trafficFindings?.breakdownText(per: count) == "2 useful, 2 acknowledgements")
     }
 
     /// Plays three nodes that send each value to all, and `answer` it.
@@ -62,7 +63,8 @@ struct TrafficAuditTests {
     }
 
     private func division(of run: ScriptedRun) -> String? {
-        run.record.trafficFindings?.division(per: run.record.measurements.traffic.broadcastCount)
+        run.record.trafficFindings?.breakdownText(
+            per: run.record.measurements.traffic.broadcastCount)
     }
 
     @Test func `An acknowledgement may list all values of its sender`() throws {
@@ -75,7 +77,7 @@ struct TrafficAuditTests {
     @Test func `An error is no acknowledgement`() throws {
         let run = try run { node, message, _ in node.fail(message, 10) }
         #expect(division(of: run) == "2 useful, 2 errors")
-        #expect(run.outcome.status == 0)
+        #expect(run.outcome.exitStatus == 0)
     }
 
     @Test func `Errors that answer each other are a defect`() throws {
@@ -84,7 +86,7 @@ struct TrafficAuditTests {
             node.reply(to: message)
         }
         #expect(run.verdict.contains("answer replies with errors"), run.comment)
-        #expect(run.outcome.status == 1)
+        #expect(run.outcome.exitStatus == 1)
     }
 
     @Test(arguments: ["value", "payload"])
@@ -110,8 +112,8 @@ struct TrafficAuditTests {
                 "kill n2 at 2s for 1s"
             ).record.trafficFindings
         }
-        #expect(findings[0]?.counts == findings[1]?.counts)
-        #expect(findings[1]?.fields.contains("gossip.payload.[]") == true)
+        #expect(findings[0]?.countsByRole == findings[1]?.countsByRole)
+        #expect(findings[1]?.valueFields.contains("gossip.payload.[]") == true)
     }
 
     @Test func `A repeated answer to a pull has not come by a second path`() throws {
@@ -128,7 +130,7 @@ struct TrafficAuditTests {
                 }
             }
         }
-        let counts = try #require(run.record.trafficFindings?.counts)
+        let counts = try #require(run.record.trafficFindings?.countsByRole)
         #expect(counts[.retry] != nil && counts[.secondPath] == nil)
     }
 
@@ -158,11 +160,11 @@ struct TrafficAuditTests {
             try JSONValue(parsing: Array($0.utf8)[...])
         }
         var reader = try TestRecord.Reader(lines[0])
-        var transcript = Transcript(run.record.plan)
+        var transcript = EventTranscriber(run.record.plan)
         var counts = OutcomeCounts()
         for line in lines.dropFirst() {
             guard let news = try reader.read(line) else { continue }
-            for outcome in transcript.events(news).compactMap(\.outcome) {
+            for outcome in transcript.transcribe(news).compactMap(\.outcome) {
                 counts.add(1, to: outcome)
             }
         }

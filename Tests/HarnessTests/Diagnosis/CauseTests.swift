@@ -26,7 +26,7 @@ import Workloads
         at location: SourceLocation = #_sourceLocation
     ) {
         let text = Comment(rawValue: "\(run.verdict)\n\(run.explanations)")
-        #expect(run.record.causes.first?.kind == kind, text, sourceLocation: location)
+        #expect(run.record.mistakesToReport.first?.kind == kind, text, sourceLocation: location)
         #expect(run.explanations.contains(words), text, sourceLocation: location)
     }
 

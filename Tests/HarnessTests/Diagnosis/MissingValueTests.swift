@@ -23,7 +23,7 @@ struct MissingValueTests {
         let run = try ScriptedRun(Self.plan, Self.forgetful)
         let value = try #require(run.part(until: .distantFuture).firstMissingValue)
         #expect(run.observed.contains("at n1 (\(value) "), run.comment)
-        #expect(run.record.judgement.caution == nil)
+        #expect(run.record.judgement.busyMachineWarning == nil)
     }
 
     @Test func `A failure on a busy machine says so`() throws {
@@ -32,7 +32,7 @@ struct MissingValueTests {
             intervene: { run, machine in
                 if run.state == .running { machine.delayJudge(by: .milliseconds(150)) }
             }, Self.forgetful)
-        #expect(run.record.judgement.caution?.hasPrefix("the machine was busy") == true)
+        #expect(run.record.judgement.busyMachineWarning?.hasPrefix("the machine was busy") == true)
     }
 
     @Test(arguments: [false, true])
@@ -53,7 +53,8 @@ struct MissingValueTests {
             if hasTimer { node.every(.seconds(1)) { node.send(["type": "alive"], to: "n0") } }
         }
         #expect(run.record.firstMissingValue != nil)
-        #expect(run.record.causes.contains { $0.kind == .noTimer } == !hasTimer, run.comment)
+        #expect(
+            run.record.mistakesToReport.contains { $0.kind == .noTimer } == !hasTimer, run.comment)
     }
 
     /// Tells the values of its clients to all nodes, at most `limit` in each message. Unless it
@@ -86,7 +87,8 @@ struct MissingValueTests {
         let run = try ScriptedRun(plan, Self.rationing(limit, keepsRest: keepsRest))
 
         #expect(run.record.firstMissingValue != nil)
-        #expect(run.record.causes.map(\.kind) == (keepsRest ? [.backlog] : []), run.comment)
+        #expect(
+            run.record.mistakesToReport.map(\.kind) == (keepsRest ? [.backlog] : []), run.comment)
         #expect(run.observed.contains("still arriving at the end") == keepsRest)
         #expect(run.observed.contains("appeared in no message") == !keepsRest)
     }

@@ -156,7 +156,7 @@ import Workloads
             (scenario.workload.rate, scenario.workload.timeLimit) = (100, .seconds(1))
             scenario.network.latency.meanMilliseconds = 100
         }
-        plan.challenge = "3d"
+        plan.challengeName = "3d"
         let run = try ScriptedRun(plan) { BroadcastNodes.flood($0) }
         #expect(run.observations.contains("over 40 links"), run.comment)
         #expect(run.observations.contains("up to 8 hops"), run.comment)

@@ -107,7 +107,7 @@ import Testing
     func theErrorIsFoundWithItsPlace(index: Int) throws {
         let (text, words, location) = Self.ends[index]
         let error = try #require(ProgramError(endingIn: "listening …\n\(text)\n"))
-        #expect(error.words == words)
+        #expect(error.message == words)
         #expect(error.location == location)
     }
 

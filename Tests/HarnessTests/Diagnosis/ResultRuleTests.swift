@@ -15,7 +15,7 @@ import Workloads
         let comment = Comment(rawValue: "\(run.verdict)\n\(run.explanations)\n\(run.observed)")
         let mistake = try #require(diagnosis.mistake(by: rule), comment)
         #expect(mistake.description.contains(example.words), comment)
-        #expect(run.record.causes.first == mistake, comment)
+        #expect(run.record.mistakesToReport.first == mistake, comment)
     }
 
     /// The near miss has a similar symptom for another reason.
@@ -73,7 +73,7 @@ struct Trial {
         let run = try ScriptedRun(plan, intervene: { run, _ in judged = run }, program)
         return (
             run,
-            try #require(judged).nodes.diagnosis(
+            try #require(judged).processRun.diagnosis(
                 of: run.record.verdict.findings, until: run.record.end)
         )
     }

@@ -16,7 +16,8 @@ import Workloads
         _ run: ScriptedRun, _ kind: Mistake.Kind, _ words: String,
         at location: SourceLocation = #_sourceLocation
     ) {
-        #expect(run.record.causes.first?.kind == kind, run.comment, sourceLocation: location)
+        #expect(
+            run.record.mistakesToReport.first?.kind == kind, run.comment, sourceLocation: location)
         #expect(run.explanations.contains(words), run.comment, sourceLocation: location)
     }
 
@@ -24,7 +25,7 @@ import Workloads
     private func expectNoCause(_ run: ScriptedRun, at location: SourceLocation = #_sourceLocation) {
         #expect(!run.outcome.isPassed, run.comment, sourceLocation: location)
         #expect(
-            run.record.causes.filter(\.kind.isHypothesis).isEmpty, run.comment,
+            run.record.mistakesToReport.filter(\.kind.isHypothesis).isEmpty, run.comment,
             sourceLocation: location)
     }
 

@@ -12,7 +12,7 @@ import Workloads
         _ change: (inout Scenario) -> Void = { _ in }, _ program: @escaping ScriptedMachine.Program
     ) throws -> (kinds: [Mistake.Kind], text: String) {
         let run = try ScriptedRun(.short(workload, nodeCount: nodeCount, change), program)
-        return (run.record.causes.map(\.kind), run.comment.rawValue)
+        return (run.record.mistakesToReport.map(\.kind), run.comment.rawValue)
     }
 
     @Test func anAnswerGoesToTheNodeItself() throws {

@@ -173,6 +173,6 @@ import Workloads
         }
         let stacks = run.record.observations.filter { $0.kind == .stacks }
         #expect(stacks.map { $0.text.contains("main.go:31") } == (isStuck ? [true] : []))
-        #expect(run.record.ends.isEmpty)
+        #expect(run.record.nodeExits.isEmpty)
     }
 }

@@ -53,7 +53,8 @@ import Workloads
     @Test func anErrorOfSeveralLinesIsShownAlthoughMessagesFollowIt() throws {
         let error = "lib: Error in handler\n*: contract violation\n  expected: number?\n"
         let run = try run(printing: error + Self.traffic) { $0.hang() }
-        let report = (run.record.causes.flatMap(\.shownEvidence) + shown(in: run).joined())
+        let report =
+            (run.record.mistakesToReport.flatMap(\.shownEvidence) + shown(in: run).joined())
         for line in error.split(separator: "\n") {
             #expect(report.count { $0.contains(line) } == 1, "\(report)")
         }
@@ -138,7 +139,9 @@ import Workloads
             case .killed(let signal): node.crash(signal: signal)
             }
         }
-        #expect(run.record.causes.first?.brief.hasPrefix("n0 \(finding)") == true, "\(run.verdict)")
+        #expect(
+            run.record.mistakesToReport.first?.sentence.hasPrefix("n0 \(finding)") == true,
+            "\(run.verdict)")
     }
 
     @Test(arguments: [("Error: unknown message hello_ok", true), ("Error: bad hello_ok", false)])
@@ -209,7 +212,7 @@ import Workloads
             .short(EchoWorkload()),
             intervene: { run, _ in
                 if run.now > .zero + .seconds(2), startCount == 1 {
-                    run.nodes.apply(.restart(NodeID(0)))
+                    run.processRun.apply(.restart(NodeID(0)))
                 }
             }
         ) { node in

@@ -12,7 +12,8 @@ import Workloads
     private func observed(_ trial: Trial) throws -> String {
         let (run, _) = try trial.investigate()
         #expect(run.record.exitStatus == 1, "\(run.verdict)")
-        #expect(run.record.causes.allSatisfy { !$0.kind.isDecisive }, "\(run.explanations)")
+        #expect(
+            run.record.mistakesToReport.allSatisfy { !$0.kind.isDecisive }, "\(run.explanations)")
         return run.observed
     }
 

@@ -23,7 +23,9 @@ import Testing
         pace = pace.following([], at: moment(129))
         #expect(pace.speed == nil)
         pace = pace.following([], at: moment(130))
-        guard case .rest(isReached: true) = pace else { return #expect(Bool(false), "\(pace)") }
+        guard case .pausedAfterStep(isReached: true) = pace else {
+            return #expect(Bool(false), "\(pace)")
+        }
         #expect(pace.speed == 0)
     }
 
@@ -31,6 +33,8 @@ import Testing
         let step = BackgroundTest.Step(until: moment(1_000)) { $0 == Self.news }
         let pace = BackgroundTest.Pace.step(step, isReached: false).following(
             [Self.other], at: moment(1_000))
-        guard case .rest(isReached: false) = pace else { return #expect(Bool(false), "\(pace)") }
+        guard case .pausedAfterStep(isReached: false) = pace else {
+            return #expect(Bool(false), "\(pace)")
+        }
     }
 }

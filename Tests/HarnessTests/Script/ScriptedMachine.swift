@@ -65,7 +65,7 @@ final class ScriptedMachine: Machine {
 
     // MARK: Machine
 
-    func cpuWait(of nodeIndex: Int) -> TimeSpan { nodes[nodeIndex]?.cpuWait ?? .zero }
+    func starvedCPUWait(of nodeIndex: Int) -> TimeSpan { nodes[nodeIndex]?.cpuWait ?? .zero }
 
     func takeStacks(of nodeIndices: [Int]) -> [Int: StackDump] {
         for nodeIndex in nodeIndices { send(.kill, to: nodeIndex) }
@@ -108,7 +108,7 @@ final class ScriptedMachine: Machine {
 
     func send(_ signal: ProgramSignal, to nodeIndex: Int) { nodes[nodeIndex]?.handleSignal(signal) }
 
-    func end(of nodeIndex: Int, waits: Bool) -> Termination? {
+    func reap(at nodeIndex: Int, waits: Bool) -> Termination? {
         let end = nodes[nodeIndex]?.end
         precondition(end != nil || !waits, "the run waits for a program that does not end")
         return end

@@ -32,14 +32,14 @@ struct ScriptedRun {
             atPath: folder, withIntermediateDirectories: false)
         defer { try? FileManager.default.removeItem(atPath: folder) }
         let machine = ScriptedMachine(
-            nodeCount: plan.names.count, seed: plan.scenario.seed, program)
+            nodeCount: plan.nodeNames.count, seed: plan.scenario.seed, program)
         let store = try RunStore(in: folder, workload: plan.workload.name)
         let run = try TestRun(plan, on: machine, storingIn: store)
         while run.state.isActive {
             intervene(run, machine)
-            observe(run.turn(), run.now)
+            observe(run.runTurn(), run.now)
         }
-        _ = run.end()
+        _ = run.endAndWriteResults()
         record = run.record
         outcome = TestPool.Outcome(run, mustPass: true)
         rerun = run.rerun
@@ -63,7 +63,7 @@ struct ScriptedRun {
     /// The verdict in one line, such as `VALID every value …`.
     var verdict: String {
         let judgement = record.judgement
-        return "\(judgement.word) \(judgement.reason)"
+        return "\(judgement.verdictWord) \(judgement.reason)"
     }
 
     /// All observations, with their evidence.

@@ -53,7 +53,7 @@ import Workloads
         var plan = TestPlan.short(CounterWorkload.growOnly, nodeCount: 2)
         let full = try ScriptedRun(plan, CounterNodes.countsAlone).record
         let kind = try #require(full.mistakes.first { $0.kind.isHypothesis }).kind
-        plan.hypotheses = isSupported ? [kind] : [.deadlock]
+        plan.allowedHypotheses = isSupported ? [kind] : [.deadlock]
         let shrunk = try ScriptedRun(plan, CounterNodes.countsAlone)
         #expect(shrunk.record.exitStatus == 1)
         #expect(shrunk.record.mistakes.contains { $0.kind == kind } == isSupported)
@@ -62,7 +62,7 @@ import Workloads
 
     @Test func aShrunkRunNamesAMistakeThatOneLineProves() throws {
         var plan = TestPlan.short(EchoWorkload())
-        plan.hypotheses = []
+        plan.allowedHypotheses = []
         let run = try ScriptedRun(plan) { node in node.on("echo") { _ in node.exit(1) } }
         #expect(run.record.mistakes.contains { $0.kind == .ended })
     }

@@ -47,7 +47,7 @@ import Workloads
             ($0.seed, $0.nemesis.families) = (1, [.partition])
         }
         #expect(plan.partitioned == nil)
-        plan.challenge = "4"
+        plan.challengeName = "4"
         let first = try ScriptedRun(plan, CounterNodes.comparesAndSets).record
         #expect(!first.hasCutLinks && first.lacksPartitions)
         let second = try ScriptedRun(try #require(plan.partitioned), CounterNodes.comparesAndSets)

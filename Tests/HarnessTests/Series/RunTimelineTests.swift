@@ -14,7 +14,7 @@ import Workloads
         let lines = try run.log.split(separator: "\n").map {
             try JSONValue(parsing: Array($0.utf8)[...])
         }
-        return try RunTimeline.read(lines).timeline.lines.map(\.whole)
+        return try RunTimeline.read(lines).timeline.lines.map(\.lineWithTime)
     }
 
     @Test func aCounterShowsEachRequestWithItsAnswer() throws {
@@ -68,9 +68,9 @@ import Workloads
         let mistake = try #require(record.likelyCause)
         #expect(mistake.finding.contains("answered add"))
         #expect(mistake.evidence == [#"cas "n" from -1 to 5 → error 20 "key does not exist""#])
-        #expect(timeline.briefLines.count <= 20)
+        #expect(timeline.abridgedEntries.count <= 20)
         // The request is there with its reply.
-        #expect(timeline.briefLines.contains { $0.text.contains("asks \(mistake.node): add") })
+        #expect(timeline.abridgedEntries.contains { $0.text.contains("asks \(mistake.node): add") })
     }
 
     @Test func aCrashHasALineWithItsReason() throws {

@@ -27,11 +27,13 @@ import Workloads
         #expect(again.commandLine == plan.commandLine)
         #expect(again.scenario == plan.scenario)
         #expect(again.isStressed == words.contains("--stress"))
-        #expect(again.names == plan.names)
+        #expect(again.nodeNames == plan.nodeNames)
         #expect(again.arguments == ["-c", "x"])
         #expect(again.availability == plan.availability)
         #expect(again.valueKeys == plan.valueKeys)
-        #expect(again.isForgiving == plan.isForgiving && again.isSequential == plan.isSequential)
+        #expect(
+            again.isForgiving == plan.isForgiving
+                && again.hasMonotonicSeqKV == plan.hasMonotonicSeqKV)
         // The log keeps them all.
         #expect(try TestPlan(plan.json).commandLine == plan.commandLine)
     }

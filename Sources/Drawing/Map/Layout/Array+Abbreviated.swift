@@ -8,7 +8,7 @@ extension Array where Element == String {
     /// that part goes first. A label that is still too long gets one of its `abbreviations`.
     func abbreviated(to columns: Int) -> [String] {
         let domain = first?.split(separator: ".").last.map { ".\($0)" } ?? "."
-        let needsShortening = count > 1 && contains { $0.columns > columns }
+        let needsShortening = count > 1 && contains { $0.displayWidth > columns }
         if needsShortening, allSatisfy({ $0.hasSuffix(domain) && $0.count > domain.count }) {
             return map { String($0.dropLast(domain.count)) }.abbreviated(to: columns)
         }
@@ -24,24 +24,26 @@ extension Array where Element == String {
     /// start, its initials, and its end, which tells `server-017` from `server-018`. There is at
     /// least one.
     private static func abbreviations(of label: String, within columns: Int) -> [String] {
-        guard label.columns > columns else { return [label] }
+        guard label.displayWidth > columns else { return [label] }
         let words = label.split { " ,;({[".contains($0) }
 
         // As many of the first words as fit, then fewer, but not a mere fragment such as `New`.
         let minPhraseLength = 4
         let phrases = words.indices.reversed().map { words[...$0].joined(separator: " ") }
         var found: [String] = phrases.filter {
-            $0.columns <= columns && $0.count >= minPhraseLength
+            $0.displayWidth <= columns && $0.count >= minPhraseLength
         }
 
         found.append(label.shortened(to: columns))
 
         let initials = String(words.compactMap(\.first))
-        if words.count > 1, initials.columns <= columns { found.append(initials) }
+        if words.count > 1, initials.displayWidth <= columns { found.append(initials) }
 
         // A character can take two columns, so search for the longest ending that fits.
         let endings = (0..<columns).reversed().lazy.map { "…" + String(label.suffix($0)) }
-        if let ending = endings.first(where: { $0.columns <= columns }) { found.append(ending) }
+        if let ending = endings.first(where: { $0.displayWidth <= columns }) {
+            found.append(ending)
+        }
         return found
     }
 }

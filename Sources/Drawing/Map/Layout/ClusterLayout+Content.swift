@@ -19,14 +19,15 @@ extension ClusterLayout {
 
         package init(_ snapshot: ClusterSnapshot, hasOnlyNames: Bool = false) {
             self.hasOnlyNames = hasOnlyNames
-            nameColumns = min(Self.maxNameColumns, snapshot.names.list.map(\.columns).max() ?? 0)
+            nameColumns = min(
+                Self.maxNameColumns, snapshot.names.list.map(\.displayWidth).max() ?? 0)
             hasValues = snapshot.hasSpreadingWorkload
         }
 
         /// Returns the possible sizes of the nodes, best first.
         func sizes(nodeCount: Int, in area: Rect) -> [NodeSize] {
             // The default names are `n0`, `n1` and so on, of which the last is the longest.
-            let defaultNameColumns = NodeID(nodeCount - 1).description.columns
+            let defaultNameColumns = NodeID(nodeCount - 1).description.displayWidth
             let widestName = max(defaultNameColumns, nameColumns)
 
             // 1. Sizes with room for a name and a set of values.

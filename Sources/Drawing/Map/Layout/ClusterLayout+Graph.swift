@@ -26,7 +26,7 @@ extension ClusterLayout {
         /// The largest share of the picture that the nodes and their gaps may take.
         let maxCoverage: Double
 
-        func width(of label: String) -> Int { max(size.columns, label.columns + padding) }
+        func width(of label: String) -> Int { max(size.columns, label.displayWidth + padding) }
 
         private static let wideGap = CellBox.Size(columns: 5, rows: 2)
         private static let narrowGap = CellBox.Size(columns: 1, rows: 1)

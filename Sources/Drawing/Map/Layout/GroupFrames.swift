@@ -34,7 +34,7 @@ struct GroupFrames {
     /// `nameColumns` is the width of the longest node name.
     init?(_ groups: [Group], in picture: Rect, links: [GroupLink], nameColumns: Int) {
         // A gap must hold a label, such as `80 ms`, with a blank cell on either side.
-        let linkGap = (links.map(\.label.columns).max() ?? 0) + 2
+        let linkGap = (links.map(\.label.displayWidth).max() ?? 0) + 2
 
         if groups.count <= Self.maxFewGroups {
             guard let linked = Self.framed(groups, in: picture, gap: linkGap, isLinked: true)

@@ -62,7 +62,7 @@ struct GroupLayout: Hashable {
 
         // 1. Place the frames.
         let candidateLinks = GroupLink.all(between: groups, in: map)
-        let nameColumns = NodeID(nodeCount - 1).description.columns
+        let nameColumns = NodeID(nodeCount - 1).description.displayWidth
         guard
             let frames = GroupFrames(
                 groups, in: picture, links: candidateLinks, nameColumns: nameColumns)

@@ -33,18 +33,18 @@ extension GroupLink {
         return middleFirst.flatMap { index -> [Point] in
             let cell = cells[index]
             if isHorizontal {
-                let centred = cell.column - label.columns / 2
+                let centred = cell.column - label.displayWidth / 2
                 return [cell.row - 1, cell.row + 1].map { Point(column: centred, row: $0) }
             }
             let gap = 1  // A blank cell stays between the line and the label.
-            let startOnLeft = cell.column - gap - label.columns
+            let startOnLeft = cell.column - gap - label.displayWidth
             let startOnRight = (cell.column + 1) + gap
             return [startOnLeft, startOnRight].map { Point(column: $0, row: cell.row) }
         }
     }
 
     private func labelArea(at position: Point) -> Rect {
-        Rect(column: position.column, row: position.row, columns: label.columns, rows: 1)
+        Rect(column: position.column, row: position.row, columns: label.displayWidth, rows: 1)
     }
 
     /// True if a label at `position` is in the picture, covers no line, and touches neither a
@@ -72,10 +72,10 @@ extension GroupLink {
         // Of equally long segments, the one furthest down wins.
         let segments = Dictionary(grouping: cells, by: \.row).values
         let longest = segments.max { ($0.count, $0[0].row) < ($1.count, $1[0].row) }
-        guard let longest, longest.count >= label.columns + 2 * Self.inlineLabelMargin,
+        guard let longest, longest.count >= label.displayWidth + 2 * Self.inlineLabelMargin,
             let left = longest.map(\.column).min()
         else { return nil }
-        return Point(column: left + (longest.count - label.columns) / 2, row: longest[0].row)
+        return Point(column: left + (longest.count - label.displayWidth) / 2, row: longest[0].row)
     }
 }
 

@@ -89,11 +89,11 @@ struct LabelPlacement {
         -> [Int]
     {
         let texts = nodes.map { labelRows(targets[$0], of: $0, form) }
-        let widest = texts.joined().map(\.text.columns).max() ?? 0
+        let widest = texts.joined().map(\.text.displayWidth).max() ?? 0
 
         var unplaced: [Int] = []
         for (node, rows) in zip(nodes, texts) {
-            let size = Rect(columns: rows.map(\.text.columns).max() ?? 0, rows: rows.count)
+            let size = Rect(columns: rows.map(\.text.displayWidth).max() ?? 0, rows: rows.count)
             let isOnlyLoop = rows[0].text == "↺"  // A loop comes after any other targets.
             let candidates = areas(
                 of: size, at: input.boxes[node], widest: widest, isLoop: isOnlyLoop)
@@ -174,7 +174,7 @@ struct LabelPlacement {
     /// is no room.
     private mutating func listAtEdge(_ targets: [NodeID], of node: Int) -> Bool {
         let text = input.names[NodeID(node)] + " " + labelRows(targets, of: node, .wide)[0].text
-        let areas = edgeAreas(columns: text.columns, rows: Array(input.bounds.rowRange))
+        let areas = edgeAreas(columns: text.displayWidth, rows: Array(input.bounds.rowRange))
         guard let area = areas.first(where: { isFree($0) }) else { return false }
         add([(text, targets)], of: node, in: area)
         return true
@@ -216,7 +216,7 @@ struct LabelPlacement {
             labels.append(
                 LinkLabel(
                     source: NodeID(node), destinations: row.destinations, text: row.text,
-                    area: area.line(offset).leftColumns(row.text.columns)))
+                    area: area.line(offset).leftColumns(row.text.displayWidth)))
         }
     }
 

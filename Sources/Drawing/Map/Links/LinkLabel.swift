@@ -33,6 +33,6 @@ struct LinkLabel: Sendable {
     var markCell: Point {
         guard hasArrow else { return Point(column: area.column, row: area.row) }
         let textBeforeArrow = String(text.unicodeScalars.prefix { $0 != "→" })
-        return Point(column: area.column + textBeforeArrow.columns, row: area.row)
+        return Point(column: area.column + textBeforeArrow.displayWidth, row: area.row)
     }
 }

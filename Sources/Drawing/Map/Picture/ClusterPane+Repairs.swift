@@ -24,7 +24,7 @@ extension ClusterPane {
         let name = repairName.prefix(1).uppercased() + repairName.dropFirst()
         let source = snapshot.names[repair.source]
         let receiver = snapshot.names[repair.destination]
-        let values = repair.repairedCount.grouped("missing value")
+        let values = repair.repairedCount.groupedWithNoun("missing value")
         let sentences = [
             "from \(source) has brought \(values) to \(receiver).",
             "brought \(values) to \(receiver).",

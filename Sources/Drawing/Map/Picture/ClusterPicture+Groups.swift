@@ -56,11 +56,11 @@ extension ClusterPicture {
                 "\(holders) of \(count) have it", "\(holders) of \(count)", "\(holders)/\(count)",
             ]
         } else {
-            notes = [count.of("node"), "\(count)"]
+            notes = [count.withNoun("node"), "\(count)"]
         }
 
         let room = PaneFrame.titleColumns(in: group.frame)
-        let fitting = notes.map { "\(group.name) ── \($0)" }.first { $0.columns <= room }
+        let fitting = notes.map { "\(group.name) ── \($0)" }.first { $0.displayWidth <= room }
         let borderColumns = 4  // a corner and a space on each side of the name
         return fitting ?? group.name.shortened(to: group.frame.columns - borderColumns)
     }

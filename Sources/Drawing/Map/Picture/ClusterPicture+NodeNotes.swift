@@ -61,10 +61,11 @@ extension ClusterPicture {
         }
 
         let aboveRight = Point(
-            column: max(tile.middle.column + 1, tile.endColumn - text.columns), row: tile.row - 1)
+            column: max(tile.middle.column + 1, tile.endColumn - text.displayWidth),
+            row: tile.row - 1)
         let right = Point(column: tile.endColumn + 1, row: tile.row)
         let belowRight = Point(column: tile.middle.column + 1, row: tile.endRow)
-        let aboveLeft = Point(column: tile.middle.column - text.columns, row: tile.row - 1)
+        let aboveLeft = Point(column: tile.middle.column - text.displayWidth, row: tile.row - 1)
         return write(text, atFirstFreeOf: [aboveRight, right, belowRight, aboveLeft], style: style)
     }
 
@@ -72,7 +73,7 @@ extension ClusterPicture {
     /// message at its ends. Returns false if there is none.
     @discardableResult
     mutating func write(_ text: String, atFirstFreeOf starts: [Point], style: Style) -> Bool {
-        let width = text.columns
+        let width = text.displayWidth
         let start = starts.first { start in
             (-1...width).allSatisfy { offset in
                 let cell = Point(column: start.column + offset, row: start.row)

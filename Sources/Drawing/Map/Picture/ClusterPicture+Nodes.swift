@@ -49,12 +49,12 @@ extension ClusterPicture {
 
         let name = tileName(of: NodeID(index), within: area.columns)
         let row = area.row + (area.rows - 1) / 2
-        let start = area.column + (area.columns - name.columns) / 2
+        let start = area.column + (area.columns - name.displayWidth) / 2
         canvas.write(
             name, column: start, row: row,
             style: index == pane.selectedNode?.index ? .selected : style)
         if let values, snapshot.nodeStates[index] != .down {
-            let column = area.column + (area.columns - values.columns) / 2
+            let column = area.column + (area.columns - values.displayWidth) / 2
             canvas.write(values, column: column, row: row + 1, style: style)
         }
 
@@ -73,7 +73,7 @@ extension ClusterPicture {
 
         if let hop = hop(of: index) {
             // The hop takes the tile's last column or, if the name has that, the cell after it.
-            let column = max(area.endColumn - 1, start + name.columns)
+            let column = max(area.endColumn - 1, start + name.displayWidth)
             canvas[column, row] = Cell(glyph: hop, style: column < area.endColumn ? style : .tree)
         }
     }

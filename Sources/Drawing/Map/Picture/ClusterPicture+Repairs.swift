@@ -176,7 +176,7 @@ extension ClusterPicture {
                 let cell = step.cell
                 if step.forward.isHorizontal {
                     // Centred above the line, or below it.
-                    let column = cell.column - text.columns / 2
+                    let column = cell.column - text.displayWidth / 2
                     return [
                         Point(column: column, row: cell.row - 1),
                         Point(column: column, row: cell.row + 1),
@@ -185,7 +185,7 @@ extension ClusterPicture {
                 // To the right of the line, or to its left, with a cell between them.
                 return [
                     Point(column: cell.column + 2, row: cell.row),
-                    Point(column: cell.column - 1 - text.columns, row: cell.row),
+                    Point(column: cell.column - 1 - text.displayWidth, row: cell.row),
                 ]
             }
             if write(text, atFirstFreeOf: starts, style: style) { return true }

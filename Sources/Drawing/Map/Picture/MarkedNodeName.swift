@@ -30,7 +30,7 @@ struct MarkedNodeName {
         leavingRoomFor symbol: Unicode.Scalar?
     ) {
         func write(_ text: String, centredIn room: Int) {
-            let column = area.column + (room - text.columns) / 2
+            let column = area.column + (room - text.displayWidth) / 2
             canvas.write(text, column: column, row: row, style: style)
         }
 
@@ -74,12 +74,12 @@ struct MarkedNodeName {
     ///    even the number fits, the result is empty.
     /// 3. The name cut short.
     private func fittedName(within room: Int) -> String {
-        guard fullName.columns > room else { return fullName }
+        guard fullName.displayWidth > room else { return fullName }
 
         let digits = "\(number)"
         let hasDefaultName = fullName == "n\(digits)"
         if hasDefaultName || room < Self.minColumnsForCutName {
-            return digits.columns <= room ? digits : ""
+            return digits.displayWidth <= room ? digits : ""
         }
         return fullName.shortened(to: room)
     }

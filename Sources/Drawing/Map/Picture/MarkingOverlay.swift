@@ -118,8 +118,8 @@ struct MarkingOverlay {
             on: &canvas, in: area, row: nameRow, style: box.nameStyle, leavingRoomFor: symbol)
         if showsSymbols { canvas[area.endColumn - 1, area.row] = cell(of: mark) }
 
-        if let detail = box.detail, detail.columns <= area.columns {
-            let column = area.column + (area.columns - detail.columns) / 2
+        if let detail = box.detail, detail.displayWidth <= area.columns {
+            let column = area.column + (area.columns - detail.displayWidth) / 2
             canvas.write(detail, column: column, row: nameRow + 1, style: style)
         }
     }

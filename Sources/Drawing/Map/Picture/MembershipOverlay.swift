@@ -63,7 +63,7 @@ package struct MembershipOverlay {
         return layout.positions.indices.allSatisfy { index in
             let columns = layout.area(of: index).columns
             guard columns >= minColumnsForName else { return true }
-            let spareColumns = columns - name(of: NodeID(index), within: columns, pane).columns
+            let spareColumns = columns - name(of: NodeID(index), within: columns, pane).displayWidth
             return spareColumns > 0
         }
     }
@@ -132,14 +132,14 @@ package struct MembershipOverlay {
         canvas.fill(area, with: Cell(glyph: " ", style: style))
 
         let word = isShownProbing ? "probing" : "\(status)"
-        if area.rows > 1, word.columns <= area.columns {
+        if area.rows > 1, word.displayWidth <= area.columns {
             canvas.write(StyledText(word, style), centeredIn: area.bottomRows(1))
         }
 
         // The name is centred. An odd spare column goes to its left, where the sign needs it.
         let name = Self.name(of: node, within: area.columns, pane)
-        let nameStart = area.column + (area.columns - name.columns + 1) / 2
-        let nameEnd = nameStart + name.columns
+        let nameStart = area.column + (area.columns - name.displayWidth + 1) / 2
+        let nameEnd = nameStart + name.displayWidth
         let row = area.row + (area.rows - 1) / 2
         let nameStyle = node == pane.selectedNode ? .selected : style
         canvas.write(name, column: nameStart, row: row, style: nameStyle)
@@ -149,7 +149,7 @@ package struct MembershipOverlay {
             // A name that starts in column 0 gets the sign after it, in column `name.columns`. The
             // sign of an outage, if there is one, then replaces it.
             let isAtLeftEdge = nameStart <= 0
-            let column = isAtLeftEdge ? name.columns : nameStart - 1
+            let column = isAtLeftEdge ? name.displayWidth : nameStart - 1
             canvas[column, row] = Cell(glyph: status.sign, style: style)
         }
         if var outage = pane.snapshot.nodeStates[node.index].sign(in: ClusterGlyphs(pane.glyphs)) {

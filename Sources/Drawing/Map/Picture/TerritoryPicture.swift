@@ -110,8 +110,8 @@ struct TerritoryPicture {
             "the leaves link back to all levels", "links from leaves not drawn",
             "leaf links hidden",
         ]
-        guard let note = notes.first(where: { $0.columns <= free.columns }) else { return }
-        canvas.write(note, column: free.endColumn - note.columns, row: 0, style: .faint)
+        guard let note = notes.first(where: { $0.displayWidth <= free.columns }) else { return }
+        canvas.write(note, column: free.endColumn - note.displayWidth, row: 0, style: .faint)
     }
 
     // MARK: Walls

@@ -51,7 +51,7 @@ package struct GraphGenerator: Hashable, Sendable {
     }
 
     package let name: String
-    /// Other names, each written as its `nameKey`: in lower case, and without hyphens.
+    /// Other names, each written as its `normalizedName`: in lower case, and without hyphens.
     var synonyms: [String] = []
     var parameters: [Parameter] = []
     /// True if the links depend on the seed.
@@ -82,8 +82,8 @@ package struct GraphGenerator: Hashable, Sendable {
 
     /// Returns the generator with this name or synonym, in any case and with any hyphens.
     package static func named(_ name: some StringProtocol) -> GraphGenerator? {
-        let key = name.nameKey
-        return (all + variants).first { $0.name.nameKey == key || $0.synonyms.contains(key) }
+        let key = name.normalizedName
+        return (all + variants).first { $0.name.normalizedName == key || $0.synonyms.contains(key) }
     }
 
     /// Compares generators by name, since their closures cannot be compared.

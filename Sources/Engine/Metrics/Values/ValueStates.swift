@@ -30,7 +30,9 @@ package struct ValueStates: Hashable, Sendable {
         package var count: Int
 
         /// The count and the state as a clause: `3 values wait for a retry`.
-        package var text: String { "\(count.grouped("value")) \(state.verbPhrase(count: count))" }
+        package var text: String {
+            "\(count.groupedWithNoun("value")) \(state.verbPhrase(count: count))"
+        }
     }
 
     /// The values that some live node lacks, ascending.

@@ -44,7 +44,7 @@ extension FileMonitor {
             "\(summary.range.lowerBound.significant()) to \(summary.range.upperBound.significant())"
         let notes: [ProtocolChart.Note] = [
             .init(label: "mean", value: summary.mean.significant()), .init(value: range),
-            .init(label: summary.count.grouped("node")),
+            .init(label: summary.count.groupedWithNoun("node")),
         ]
         let samples = history.map {
             let past = $0[summary.name]

@@ -32,7 +32,7 @@ extension FileMonitor {
 
         // Begin with an empty group for each mark that a node has now.
         let emptyGroups = shaded(census.marks, among: marksSeen).map { markCount in
-            let legend = markCount.count.grouped("node")
+            let legend = markCount.count.groupedWithNoun("node")
             return Marking.Group(mark: NodeMark(markCount.symbol, shade: markCount.shade, legend))
         }
         var marking = Marking(groups: emptyGroups)

@@ -62,14 +62,14 @@ extension FileMonitor {
             let mean = featured.mean.significant()
             let variance = "variance \(featured.variance.significant())"
             headline = .init(
-                "mean \(featured.name) of \(featured.count.grouped("node"))", mean,
+                "mean \(featured.name) of \(featured.count.groupedWithNoun("node"))", mean,
                 notes: [variance])
             headline.captions = ["\(featured.name): mean \(mean), \(variance)", "mean \(mean)"]
         } else if let mostFrequent = census.marks.max(by: { $0.count < $1.count }) {
             headline = .init(
                 "nodes marked \(mostFrequent.symbol)", mostFrequent.count.grouped,
                 notes: census.marks.count > 1 ? [census.marksText] : [])
-            headline.captions = [census.marksText, census.marks.count.grouped("mark")]
+            headline.captions = [census.marksText, census.marks.count.groupedWithNoun("mark")]
         } else {
             headline = .init("messages in flight", census.inFlightCount.grouped)
             headline.captions = ["No node has a mark or a recorded number."]

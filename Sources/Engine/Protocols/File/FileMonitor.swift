@@ -58,7 +58,7 @@ struct FileMonitor: ProtocolMonitor {
         ]
 
         // The second line continues the first, and so has no name.
-        let liveNodes = cluster.liveCount.grouped(cluster.nodeNoun)
+        let liveNodes = cluster.liveCount.groupedWithNoun(cluster.nodeNoun)
         return [
             ProtocolField(summary.name, .text(statistics.joined(separator: "  "))),
             ProtocolField("", .text("recorded by \(summary.count.grouped) of \(liveNodes)")),
@@ -69,6 +69,6 @@ struct FileMonitor: ProtocolMonitor {
 extension NodeCensus {
     /// The nodes per mark: `L at 1 node, f at 24 nodes`.
     var marksText: String {
-        marks.map { "\($0.symbol) at \($0.count.grouped("node"))" }.joined(separator: ", ")
+        marks.map { "\($0.symbol) at \($0.count.groupedWithNoun("node"))" }.joined(separator: ", ")
     }
 }

@@ -52,7 +52,7 @@ struct PlumtreeMonitor: ProtocolMonitor {
     private func singleValueHeadline(for value: ValueID, total: Int) -> ProtocolState.Headline {
         var headline = ProtocolState.Headline(
             "redundant copies of value \(value)", total.grouped, notes: [note(forTotal: total)])
-        let copies = total.grouped("redundant copy", plural: "redundant copies")
+        let copies = total.groupedWithNoun("redundant copy", plural: "redundant copies")
         headline.value = value
         // The dashboard shows the first of these versions that fits.
         headline.captions = [

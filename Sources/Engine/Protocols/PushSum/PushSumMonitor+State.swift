@@ -42,7 +42,7 @@ extension PushSumMonitor {
 
         var note = "of an estimate of the mean"
         if latest.isWithinTolerance, let roundsToConverge {
-            note = "within 0.1 % after \(roundsToConverge.of("round"))"
+            note = "within 0.1 % after \(roundsToConverge.withNoun("round"))"
         }
         let error = ProtocolState.Headline.percent(latest.error)
         var headline = ProtocolState.Headline(
@@ -83,7 +83,7 @@ extension PushSumMonitor {
 
         // 1. The estimates have converged.
         if latest.isWithinTolerance {
-            let rounds = roundsToConverge.map { " after \($0.of("round"))" } ?? ""
+            let rounds = roundsToConverge.map { " after \($0.withNoun("round"))" } ?? ""
             let text = "within 0.1 % of \(mean)"
             return Marking.Caption(
                 versions: ["all estimates are \(text)\(rounds)", text + rounds, text],

@@ -126,7 +126,7 @@ struct PushSumMonitor: ProtocolMonitor {
         if snapshot.excludedDownCount > 0, hasEstimates {
             let nodeCount = snapshot.estimates.count
             meanText +=
-                " of the \((nodeCount - snapshot.excludedDownCount).grouped("live node")), "
+                " of the \((nodeCount - snapshot.excludedDownCount).groupedWithNoun("live node")), "
                 + "\(snapshot.meanOfAll.fixed(4)) of all \(nodeCount.grouped)"
         }
         let range = snapshot.latest.map {

@@ -147,7 +147,7 @@ struct DOTGraph {
 
     /// Adds a node to the open subgraph, creating it if it is new.
     mutating func mention(_ name: Token) throws(GraphFileError) {
-        let node = try builder.node(keepsEscapes ? name.text : name.name)
+        let node = try builder.findOrAddNode(keepsEscapes ? name.text : name.name)
         if node == nodes.count { nodes.append((name.text, scope.defaults.node)) }
         if nodes[node].spelling != name.text { hasMergedNames = true }
         mentions.append(node)
@@ -172,7 +172,7 @@ struct DOTGraph {
     }
 
     /// Adds an edge from each node of one end to each node of the next.
-    mutating func link(_ ends: [End], attributes: Attributes) throws(GraphFileError) {
+    mutating func addEdges(_ ends: [End], attributes: Attributes) throws(GraphFileError) {
         let all = try merge(scope.defaults.edge, attributes)
         let name = isStrict ? [] : attributes["key"].map { Array($0.text.utf8.prefix(100)) }
         var sources: [Int] = []
@@ -228,28 +228,29 @@ struct DOTGraph {
             try spend(attributes.values.reduce(0) { $0 + $1.text.utf8.count } / 4)
             if let label = attributes["label"] {
                 let isRecord = ["record", "Mrecord"].contains(attributes["shape"]?.text)
-                let text = label.label(node: builder.names[node], graph: name, isRecord: isRecord)
+                let text = label.label(
+                    node: builder.nodeNames[node], graph: name, isRecord: isRecord)
                 builder.setLabel(text, of: node)
             }
             var place = NodeAttributes()
             for name in attributes.keys.sorted() where name != "label" {
                 place.set(name, to: attributes[name]?.text ?? "")
             }
-            if !place.place(node, in: &builder), attributes["pos"]?.text.isEmpty == false {
+            if !place.applyPosition(node, in: &builder), attributes["pos"]?.text.isEmpty == false {
                 badPosition = badPosition ?? attributes["pos"]
             }
         }
         if let badPosition {
             let problem =
-                "the position \(badPosition.text.excerpt) is ignored: write it as pos=\"3,4.5\""
+                "the position \(badPosition.text.quotedExcerpt) is ignored: write it as pos=\"3,4.5\""
             builder.warnings.append(GraphFileError(problem, line: badPosition.line))
         }
         for edge in edges {
             switch edge.attributes["dir"]?.text {
-            case "forward": try builder.link(edge.source, edge.target, isDirected: true)
-            case "back": try builder.link(edge.target, edge.source, isDirected: true)
-            case "both", "none": try builder.link(edge.source, edge.target, isDirected: false)
-            default: try builder.link(edge.source, edge.target, isDirected: isDirected)
+            case "forward": try builder.addLink(edge.source, edge.target, isDirected: true)
+            case "back": try builder.addLink(edge.target, edge.source, isDirected: true)
+            case "both", "none": try builder.addLink(edge.source, edge.target, isDirected: false)
+            default: try builder.addLink(edge.source, edge.target, isDirected: isDirected)
             }
             // An edge's position is the spline that Graphviz has drawn.
             for name in edge.attributes.keys.sorted() where name != "pos" && name != "lp" {

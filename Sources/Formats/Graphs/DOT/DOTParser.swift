@@ -52,7 +52,7 @@ struct DOTParser {
     }
 
     private func unexpected(_ expected: String) -> GraphFileError {
-        let found = token.kind == .end ? "the end of the file" : token.text.excerpt
+        let found = token.kind == .end ? "the end of the file" : token.text.quotedExcerpt
         let hint = token.keyword == nil ? "" : ", which is a keyword: as a name, it needs quotes"
         return GraphFileError("expected \(expected), found \(found)\(hint)", line: token.line)
     }
@@ -199,7 +199,7 @@ struct DOTParser {
     private mutating func finishStatement(about ends: [DOTGraph.End]) throws(GraphFileError) {
         let attributes = try readAttributes()
         if ends.count > 1 {
-            try graph.link(ends, attributes: attributes)
+            try graph.addEdges(ends, attributes: attributes)
         } else if case .nodes(let range) = ends[0] {
             try graph.setAttributes(attributes, of: range)
         }
@@ -214,7 +214,7 @@ struct DOTParser {
                 let key = try readID("an attribute, or ']' to close the '[' of line \(line)").text
                 guard try take("=") else { continue }
                 guard token.isID || token.keyword != nil else {
-                    throw unexpected("a value for \(key.excerpt)")
+                    throw unexpected("a value for \(key.quotedExcerpt)")
                 }
                 let value = try advance()
                 if key.utf8.count <= GraphBuilder.maximumNameLength { attributes[key] = value }

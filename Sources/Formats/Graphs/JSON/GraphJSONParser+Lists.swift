@@ -16,10 +16,10 @@ extension GraphJSONParser {
     }
 
     /// Returns true if the keys of `links` are nodes with their neighbours, and not ids of links.
-    static func hasListsByNode(_ links: Element) -> Bool {
+    static func isKeyedByNode(_ links: Element) -> Bool {
         guard let keys = links.keys, !keys.isEmpty else { return false }
         let entries = links.children
-        let lists = entries.map { $0.keys ?? $0.children.compactMap(\.shortName) }
+        let lists = entries.map { $0.keys ?? $0.children.compactMap(\.nodeNameWithinLimit) }
         let named = Set(lists.joined().map { Array($0.utf8) })
         let count = keys.count { named.contains(Array($0.utf8)) }
         guard entries.allSatisfy({ ends(of: $0) != nil }) else { return count > 0 }
@@ -29,7 +29,7 @@ extension GraphJSONParser {
 
     /// Reads an object or an array that has a list of neighbours, or an entry with one, for each
     /// node.
-    mutating func readLists(_ all: Element) throws(GraphFileError) {
+    mutating func readNeighborLists(_ all: Element) throws(GraphFileError) {
         let (entries, keys) = (all.children, all.keys)
         // In a dictionary of dictionaries, a node may be called 'peers'.
         let nodeKeys = Set((keys ?? []).filter { $0.utf8.count < 20 })
@@ -39,18 +39,18 @@ extension GraphJSONParser {
                 && entries.contains { Self.neighbors(in: $0) != nil }
         var (nodes, seen): ([Int], Set<Int>) = ([], [])
         for (index, entry) in entries.enumerated() {
-            let name = keys?[index] ?? entry[Self.idKeys]?.name ?? "\(index)"
-            nodes.append(try node(name, at: entry))
+            let name = keys?[index] ?? entry[Self.idKeys]?.nodeName ?? "\(index)"
+            nodes.append(try findOrAddNode(name, at: entry))
             guard seen.insert(nodes[index]).inserted else {
-                throw failure("\(name.excerpt) has a second list: merge the two", at: entry)
+                throw makeError("\(name.quotedExcerpt) has a second list: merge the two", at: entry)
             }
             // Go writes an empty list as null.
             guard entry.isArray || entry.isObject || entry.value == .null else {
-                throw failure(
-                    "\(name.excerpt) is \(entry.value.summary), not a list of neighbours: "
+                throw makeError(
+                    "\(name.quotedExcerpt) is \(entry.value.summary), not a list of neighbours: "
                         + Self.advice, at: entry)
             }
-            if areRecords { describe(nodes[index], by: entry, isYUpwards: false) }
+            if areRecords { setNodeAttributes(nodes[index], from: entry, isYUpwards: false) }
         }
         let lists = entries.map { areRecords && !$0.isArray ? Self.neighbors(in: $0) : $0 }
         if !areRecords && rowFormat != .neighborList { try checkNames(in: all) }
@@ -58,8 +58,8 @@ extension GraphJSONParser {
     }
 
     private func unknownKey(_ key: String, in name: String, at entry: Element) -> GraphFileError {
-        failure(
-            "\(name.excerpt) has \(key.excerpt), which is not among the nodes: put each node's "
+        makeError(
+            "\(name.quotedExcerpt) has \(key.quotedExcerpt), which is not among the nodes: put each node's "
                 + "neighbours under 'neighbors', or give '--topology-format neighbor-list' if "
                 + "every key is a neighbour", at: entry)
     }
@@ -73,7 +73,7 @@ extension GraphJSONParser {
         let namesANode = members.contains { _, list in
             list.keys?.contains(where: isListed)
                 ?? list.children.contains {
-                    isListed(Self.neighbor($0, isListed: isListed).node.name)
+                    isListed(Self.neighbor($0, isListed: isListed).node.nodeName)
                 }
         }
         for (name, object) in objects {
@@ -96,8 +96,8 @@ extension GraphJSONParser {
         where ["nodes", "vertices", "source", "from", "src"].contains(name.prefix(20).lowercased())
             || list.children.contains(where: { $0.scalarText == nil })
         {
-            throw failure(
-                "\(name.excerpt) is neither a node with its neighbours nor a known key: "
+            throw makeError(
+                "\(name.quotedExcerpt) is neither a node with its neighbours nor a known key: "
                     + Self.advice, at: list)
         }
     }
@@ -105,7 +105,7 @@ extension GraphJSONParser {
     /// Returns the neighbour in an element of a list: a name, a name and a weight, or an object.
     private static func neighbor(_ element: Element, isListed: (String?) -> Bool) -> Neighbor {
         if let id = element[idKeys] { return (id, element) }
-        guard element.isArray, !isListed(element.name), case let pair = element.children,
+        guard element.isArray, !isListed(element.nodeName), case let pair = element.children,
             pair.count == 2, pair[1].number != nil || pair[1].isObject
         else { return (element, nil) }
         return (pair[0], pair[1])
@@ -116,26 +116,26 @@ extension GraphJSONParser {
     mutating func link(
         _ nodes: [Int], to lists: [Element?], warnsOfUnlisted: Bool
     ) throws(GraphFileError) {
-        let count = builder.names.count
+        let count = builder.nodeNames.count
         // pandas writes a matrix as an object for each node, with a number for every node.
         let isMatrix = lists.allSatisfy { $0?.keys?.count == count } && count > 1
         var unlisted: Element?
         for (source, list) in zip(nodes, lists) {
             let keys = list?.keys
             for (index, child) in (list?.children ?? []).enumerated() {
-                if isMatrix && Self.isGap(child) { continue }
+                if isMatrix && Self.meansNoLink(child) { continue }
                 let (end, link) =
                     keys == nil
                     ? Self.neighbor(child) { $0.flatMap(builder.existingNode) != nil }
                     : (child, child)
-                let target = try node(keys?[index] ?? end.name, at: end)
+                let target = try findOrAddNode(keys?[index] ?? end.nodeName, at: end)
                 if target >= count { unlisted = unlisted ?? end }
-                try builder.link(source, target, isDirected: isDirected != false)
-                if let link { describeLink(by: link) }
+                try builder.addLink(source, target, isDirected: isDirected != false)
+                if let link { setLinkAttributes(from: link) }
             }
         }
         guard warnsOfUnlisted, let unlisted else { return }
-        let names = Array(builder.names[count...])
+        let names = Array(builder.nodeNames[count...])
         builder.warnings.append(.unlistedNodes(names, line: line(of: unlisted)))
     }
 }

@@ -5,7 +5,7 @@ extension GraphJSONParser {
     static let rowFormats: [GraphFormat] = [.edgeList, .neighborList, .matrix]
 
     /// Returns true if a cell of a matrix stands for no link.
-    static func isGap(_ cell: Element) -> Bool {
+    static func meansNoLink(_ cell: Element) -> Bool {
         cell.value == .null || cell.value == false || cell.number.map { $0 <= 0 } == true
     }
 
@@ -16,33 +16,35 @@ extension GraphJSONParser {
     ) throws(GraphFileError) {
         let rows = table.children
         if let row = rows.first(where: { !$0.isArray && $0.value != .null }) {
-            throw failure("expected an array like the first, found \(row.value.summary)", at: row)
+            throw makeError("expected an array like the first, found \(row.value.summary)", at: row)
         }
         let cells = rows.map(\.children)
-        let format = try format(of: table, among: formats)
+        let format = try detectFormat(of: table, among: formats)
         guard format != .edgeList else {
-            return try read(nodes: [], keys: nil, links: rows, isYUpwards: false)
+            return try readNodeLinkGraph(nodes: [], nodeNames: nil, links: rows, isYUpwards: false)
         }
         if let nodes {
-            try readNodes(nodes.children, keys: nodes.keys, isYUpwards: isYUpwards)
-            guard builder.names.count == rows.count else {
-                throw failure(
-                    "there are \(builder.names.count) nodes, but \(rows.count) rows", at: table)
+            try readNodes(nodes.children, names: nodes.keys, isYUpwards: isYUpwards)
+            guard builder.nodeNames.count == rows.count else {
+                throw makeError(
+                    "there are \(builder.nodeNames.count) nodes, but \(rows.count) rows", at: table)
             }
         } else {
             let first = format == .matrix ? 0 : Self.firstNumber(in: cells)
-            for (index, row) in rows.enumerated() { _ = try node("\(first + index)", at: row) }
+            for (index, row) in rows.enumerated() {
+                _ = try findOrAddNode("\(first + index)", at: row)
+            }
         }
         if format == .matrix { return try readMatrix(rows) }
         let numbers = cells.joined().map(\.value.integer)
         let first = Self.firstNumber(in: cells)
         guard nodes != nil, numbers.allSatisfy({ $0 != nil }),
-            cells.joined().contains(where: { $0.name.flatMap(builder.existingNode) == nil }),
+            cells.joined().contains(where: { $0.nodeName.flatMap(builder.existingNode) == nil }),
             numbers.allSatisfy({ (first..<first + rows.count).contains($0 ?? 0) })
         else { return try link(Array(rows.indices), to: rows, warnsOfUnlisted: true) }
         for (source, row) in cells.enumerated() {
             for target in row.compactMap(\.value.integer) {
-                try builder.link(source, target - first, isDirected: isDirected != false)
+                try builder.addLink(source, target - first, isDirected: isDirected != false)
             }
         }
     }
@@ -51,16 +53,17 @@ extension GraphJSONParser {
         for (source, row) in rows.enumerated() {
             let cells = row.children
             guard cells.count == rows.count else {
-                throw failure(
+                throw makeError(
                     "a matrix with \(rows.count) rows needs as many columns, not \(cells.count)",
                     at: row)
             }
-            for (target, cell) in cells.enumerated() where target != source && !Self.isGap(cell) {
+            for (target, cell) in cells.enumerated()
+            where target != source && !Self.meansNoLink(cell) {
                 guard cell.number != nil || cell.value == true else {
-                    throw failure("expected a number, found \(cell.value.summary)", at: cell)
+                    throw makeError("expected a number, found \(cell.value.summary)", at: cell)
                 }
-                try builder.link(source, target, isDirected: isDirected != false)
-                describeLink(by: cell)
+                try builder.addLink(source, target, isDirected: isDirected != false)
+                setLinkAttributes(from: cell)
             }
         }
     }
@@ -69,7 +72,7 @@ extension GraphJSONParser {
 
     /// Returns the format that the user has given, or else the format that the numbers prove.
     /// If several formats fit, an edge list wins with a warning, and any other doubt throws.
-    mutating func format(
+    mutating func detectFormat(
         of table: Element, among formats: [GraphFormat]
     ) throws(GraphFileError) -> GraphFormat {
         if let rowFormat, formats.contains(rowFormat) { return rowFormat }
@@ -91,11 +94,11 @@ extension GraphJSONParser {
         if !areLinks && (!isSquare || lists != nil) || reachesAll || Self.hasThirdNode(rows) {
             fitting.append(.neighborList)
         }
-        if isSquare && (!areLinks || rows.indices.allSatisfy { Self.isGap(rows[$0][$0]) }) {
+        if isSquare && (!areLinks || rows.indices.allSatisfy { Self.meansNoLink(rows[$0][$0]) }) {
             fitting.append(.matrix)
         }
         if fitting == [.neighborList] && lists == nil && formats.contains(.edgeList) {
-            throw failure(
+            throw makeError(
                 "the rows are neither links of two nodes, nor the neighbours of the nodes 0 to "
                     + "\(rows.count - 1), nor a square matrix: write "
                     + #"[["a", "b"], ["b", "c"]] or {"a": ["b"], "b": ["a"]}"#, at: table)
@@ -104,10 +107,11 @@ extension GraphJSONParser {
         guard fitting.count > 1 else { return fitting[0] }
         let options = fitting.map { "'--topology-format \($0.rawValue)'" }.joined(separator: " or ")
         guard areLinks else {
-            throw failure("the rows can be read in more than one way: choose \(options)", at: table)
+            throw makeError(
+                "the rows can be read in more than one way: choose \(options)", at: table)
         }
         let problem = "the rows are read as links, but fit another format too: choose \(options)"
-        builder.warnings.append(failure(problem, at: table))
+        builder.warnings.append(makeError(problem, at: table))
         return .edgeList
     }
 
@@ -140,23 +144,24 @@ extension GraphJSONParser {
     /// Returns true if a square of numbers is unlike a list of links.
     private static func isAdjacencyMatrix(_ rows: [[Element]]) -> Bool {
         let nodes = rows.indices
-        let hasEmptyDiagonal = nodes.allSatisfy { isGap(rows[$0][$0]) }
+        let hasEmptyDiagonal = nodes.allSatisfy { meansNoLink(rows[$0][$0]) }
         let isSymmetric = nodes.allSatisfy { row in
-            nodes.allSatisfy { isGap(rows[row][$0]) == isGap(rows[$0][row]) }
+            nodes.allSatisfy { meansNoLink(rows[row][$0]) == meansNoLink(rows[$0][row]) }
         }
         let namesNodes = rows.allSatisfy {
             $0.prefix(2).allSatisfy { Int($0.scalarText ?? "") != nil }
         }
-        let isBinary = rows.joined().allSatisfy { isGap($0) || $0.number == 1 }
+        let isBinary = rows.joined().allSatisfy { meansNoLink($0) || $0.number == 1 }
         return !namesNodes || isBinary || hasEmptyDiagonal && (isSymmetric || rows.count > 3)
             || isSymmetric && rows.count > 4
     }
 
     /// Returns true if the third element of some row is a string that names a node.
     private static func hasThirdNode(_ rows: [[Element]]) -> Bool {
-        let names = Set(rows.flatMap { $0.prefix(2) }.compactMap(\.shortName))
+        let names = Set(rows.flatMap { $0.prefix(2) }.compactMap(\.nodeNameWithinLimit))
         return rows.contains { row in
-            row.count > 2 && row[2].number == nil && names.contains(row[2].shortName ?? "")
+            row.count > 2 && row[2].number == nil
+                && names.contains(row[2].nodeNameWithinLimit ?? "")
         }
     }
 }

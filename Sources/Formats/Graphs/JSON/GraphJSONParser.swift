@@ -72,29 +72,30 @@ struct GraphJSONParser {
     func line(of element: Element) -> Int { element.line(in: bytes, from: start) }
 
     /// Returns an error in the line where `element` begins.
-    func failure(_ problem: String, at element: Element) -> GraphFileError {
+    func makeError(_ problem: String, at element: Element) -> GraphFileError {
         GraphFileError(problem, line: line(of: element))
     }
 
     /// Returns the node called `name`, adding it if it is new.
-    mutating func node(_ name: String?, at element: Element) throws(GraphFileError) -> Int {
+    mutating func findOrAddNode(_ name: String?, at element: Element) throws(GraphFileError) -> Int
+    {
         guard let name else {
-            throw failure(
+            throw makeError(
                 "expected the name of a node, found \(element.value.summary)", at: element)
         }
         do {
-            return try builder.node(name)
+            return try builder.findOrAddNode(name)
         } catch {
-            throw failure(error.problem, at: element)
+            throw makeError(error.problem, at: element)
         }
     }
 
     /// Gives the link that was added last a weight, or the members of an object as attributes.
-    mutating func describeLink(by element: Element) {
+    mutating func setLinkAttributes(from element: Element) {
         if let weight = element.scalarText { builder.setLinkAttribute("weight", to: weight) }
         let inner = element["data", "attributes", "properties", "metadata", "value"]
-        for (name, text) in element.scalars + (inner?.scalars ?? [])
-        where !Self.endKeys.contains(where: name.equalsASCII) {
+        for (name, text) in element.scalarMembers + (inner?.scalarMembers ?? [])
+        where !Self.linkIdentityKeys.contains(where: name.equalsASCII) {
             builder.setLinkAttribute(name, to: text)
         }
     }
@@ -108,9 +109,9 @@ struct GraphJSONParser {
         // Only networkx has this key, and its y grows upwards.
         let isYUpwards = graph["multigraph"] != nil
         let links = try links(in: graph)
-        if let links, !Self.hasListsByNode(links) {
-            try read(
-                nodes: nodes?.children ?? [], keys: nodes?.keys, links: links.children,
+        if let links, !Self.isKeyedByNode(links) {
+            try readNodeLinkGraph(
+                nodes: nodes?.children ?? [], nodeNames: nodes?.keys, links: links.children,
                 isYUpwards: isYUpwards)
             if let count = graph[Self.countKeys] { try addNodes(upTo: count) }
         } else if let rows = graph["matrix", "adjacency_matrix", "adjacencymatrix"], rows.isTable {
@@ -118,18 +119,18 @@ struct GraphJSONParser {
         } else if let rows = graph[Self.neighborKeys], rows.isTable {
             try readRows(rows, of: nodes, as: [.neighborList, .matrix], isYUpwards: isYUpwards)
         } else if let lists = links ?? graph[Self.neighborKeys], lists.isCollection {
-            if let nodes { try readNodes(nodes.children, keys: nodes.keys) }
-            try readLists(lists)
+            if let nodes { try readNodes(nodes.children, names: nodes.keys) }
+            try readNeighborLists(lists)
         } else if let nodes, nodes.isCollection {
             guard nodes.children.contains(where: { $0.isArray || Self.neighbors(in: $0) != nil })
             else {
-                throw failure(
+                throw makeError(
                     "there are 'nodes', but no 'links' or 'edges': add them, as in "
                         + #""links": [{"source": "a", "target": "b"}]"#, at: nodes)
             }
-            try readLists(nodes)
+            try readNeighborLists(nodes)
         } else if graph.isObject {
-            try readLists(graph)
+            try readNeighborLists(graph)
         } else {
             try readArray(graph)
         }
@@ -142,7 +143,7 @@ struct GraphJSONParser {
             // In graphology's mixed graphs, a link is directed unless it says otherwise.
             let type = graph["options"]?["type"]?.scalarText
             isDirected =
-                graph["directed"]?.flag ?? graph["options"]?["directed"]?.flag
+                graph["directed"]?.booleanValue ?? graph["options"]?["directed"]?.booleanValue
                 ?? type.map { $0 == "directed" || $0 == "mixed" } ?? isDirected
             guard graph["links", "edges", "nodes"] == nil else { return graph }
             if let inner = graph["body", "topology", "elements", "graph", "graphs", "network"],
@@ -171,14 +172,14 @@ struct GraphJSONParser {
                 others.children.first.flatMap(Self.ends) != nil
             else { return nil }
             guard others.isTable else { return others }
-            return try format(of: others, among: Self.rowFormats) == .edgeList ? others : nil
+            return try detectFormat(of: others, among: Self.rowFormats) == .edgeList ? others : nil
         }
         guard links.isArray || links.isObject else {
-            throw failure("the links must be an array, not \(links.value.summary)", at: links)
+            throw makeError("the links must be an array, not \(links.value.summary)", at: links)
         }
         if let edges = graph["edges"], edges.path != links.path, edges.value != links.value {
             builder.warnings.append(
-                failure("'edges' differs from 'links', and is ignored: delete one", at: edges))
+                makeError("'edges' differs from 'links', and is ignored: delete one", at: edges))
         }
         return links
     }
@@ -192,14 +193,15 @@ struct GraphJSONParser {
         } else if entries.contains(where: {
             Self.neighbors(in: $0) != nil && Self.ends(of: $0) == nil
         }) {
-            try readLists(array)
+            try readNeighborLists(array)
         } else {
             let isNode = { (entry: Element) in
                 guard let fields = entry["data"], fields.isObject else { return false }
                 return Self.ends(of: entry) == nil && fields["source", "target"] == nil
             }
-            try read(
-                nodes: entries.filter(isNode), keys: nil, links: entries.filter { !isNode($0) },
+            try readNodeLinkGraph(
+                nodes: entries.filter(isNode), nodeNames: nil,
+                links: entries.filter { !isNode($0) },
                 isYUpwards: false)
         }
     }

@@ -43,7 +43,7 @@ struct JSONElement {
     }
 
     /// The members of an object that are strings or numbers.
-    var scalars: [(name: String, text: String)] {
+    var scalarMembers: [(name: String, text: String)] {
         guard case .object(let object) = value else { return [] }
         return object.members.compactMap { member in
             Self.name(of: member.value, depth: 0).map { (member.key, $0) }
@@ -51,7 +51,7 @@ struct JSONElement {
     }
 
     /// The value as the name of a node. networkx writes a tuple as an array.
-    var name: String? { Self.name(of: value, depth: 16) }
+    var nodeName: String? { Self.name(of: value, depth: 16) }
 
     /// The text of a string or a number; nil for any other value.
     var scalarText: String? { Self.name(of: value, depth: 0) }
@@ -59,7 +59,9 @@ struct JSONElement {
     var number: Double? { scalarText.flatMap { Double($0) } }
 
     /// The value as a Boolean, which may be a number or in quotes.
-    var flag: Bool? { if case .bool(let flag) = value { flag } else { scalarText?.flag } }
+    var booleanValue: Bool? {
+        if case .bool(let flag) = value { flag } else { scalarText?.booleanValue }
+    }
 
     /// Returns a value with at most `depth` levels of arrays as text.
     private static func name(of value: JSONValue, depth: Int) -> String? {

@@ -28,7 +28,7 @@ struct GMLParser {
     static func parse(_ bytes: [UInt8]) throws(GraphFileError) -> GraphBuilder {
         var parser = GMLParser(bytes: bytes)
         try parser.readFile()
-        return try parser.graph.builder()
+        return try parser.graph.makeBuilder()
     }
 
     private init(bytes: [UInt8]) { self.bytes = bytes }
@@ -73,7 +73,7 @@ struct GMLParser {
             case ("graph", nil): try readGraph()
             case ("creator", let text?): creator = text.prefix(20).lowercased()
             case ("directed", _?) where isOutermost: graph.isDirected = try flag(entry)
-            case ("crs", let text?): graph.isGeographic = text.namesGeographicCoordinates
+            case ("crs", let text?): graph.isGeographic = text.isGeographicCRS
             default: try skip(entry)
             }
         }
@@ -127,7 +127,7 @@ struct GMLParser {
             case ("target", let text?) where link.target == nil: link.target = Self.id(text)
             case ("directed", _?): link.isDirected = try flag(entry)
             case ("graphics", nil) where creator == "yfiles": link.arrowheads = try readArrowheads()
-            case (_, let text?): link.set(entry.key, to: text)
+            case (_, let text?): link.setAttribute(entry.key, to: text)
             default: try skip(entry)
             }
         }
@@ -151,7 +151,7 @@ struct GMLParser {
     }
 
     private func flag(_ entry: Entry) throws(GraphFileError) -> Bool {
-        guard let flag = entry.text?.flag else {
+        guard let flag = entry.text?.booleanValue else {
             throw GraphFileError("'\(entry.key)' must be 0 or 1", line: entry.line)
         }
         return flag
@@ -183,19 +183,19 @@ struct GMLParser {
         guard first.properties.isAlphabetic || first == "_" || !first.isASCII else {
             let found = key.isEmpty ? String(first) : key
             throw GraphFileError(
-                "expected a key, found \(found.excerpt): write a key and one value, as in "
+                "expected a key, found \(found.quotedExcerpt): write a key and one value, as in "
                     + "label \"New York\"", line: line)
         }
         let keyword = key.utf8.count < 16 ? key.lowercased() : ""
         switch skipBlanks() {
-        case nil, "]": throw GraphFileError("the key \(key.excerpt) has no value", line: line)
+        case nil, "]": throw GraphFileError("the key \(key.quotedExcerpt) has no value", line: line)
         case "[":
             guard open.count < MarkupGraph.maximumDepth else {
                 throw GraphFileError(
                     "lists may be nested at most \(MarkupGraph.maximumDepth) deep", line: line)
             }
             position += 1
-            open.append(Entry(keyword: keyword, key: key.visible, text: nil, line: line))
+            open.append(Entry(keyword: keyword, key: key.terminalEscaped, text: nil, line: line))
             return open.last
         case "\"": return Entry(keyword: keyword, key: key, text: try readString(), line: line)
         default: return Entry(keyword: keyword, key: key, text: readWord(), line: line)

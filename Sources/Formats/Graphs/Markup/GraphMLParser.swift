@@ -14,7 +14,7 @@ struct GraphMLParser {
     static func parse(_ bytes: [UInt8]) throws(GraphFileError) -> GraphBuilder {
         var parser = GraphMLParser(scanner: XMLScanner(bytes))
         try parser.readDocument()
-        return try parser.graph.builder()
+        return try parser.graph.makeBuilder()
     }
 
     private init(scanner: XMLScanner) { self.scanner = scanner }
@@ -50,11 +50,12 @@ struct GraphMLParser {
     private static func refusal(root: String?) -> GraphFileError {
         switch root?.lowercased() {
         case nil: GraphFileError("there is no <graphml> element")
-        case "gexf": GraphFormat.refusal("GEXF", reader: "read_gexf")
+        case "gexf": GraphFormat.unsupportedFormatError("GEXF", networkxReader: "read_gexf")
         case "html":
-            GraphFormat.refusal("a web page", advice: "download the raw file that the page shows")
+            GraphFormat.unsupportedFormatError(
+                "a web page", advice: "download the raw file that the page shows")
         default:
-            GraphFormat.refusal(
+            GraphFormat.unsupportedFormatError(
                 "XML with the root <\(root ?? "")> instead of <graphml>",
                 advice: "export the graph as GraphML")
         }
@@ -72,7 +73,9 @@ struct GraphMLParser {
             let text = try scanner.readContent().trimmed
             guard child.name == "default", !text.isEmpty else { continue }
             if domain == "node" || domain == "all" { nodeDefaults.set(name, to: text) }
-            if domain == "edge" || domain == "all" { graph.defaultLink.set(name, to: text) }
+            if domain == "edge" || domain == "all" {
+                graph.defaultLink.setAttribute(name, to: text)
+            }
         }
     }
 
@@ -100,7 +103,7 @@ struct GraphMLParser {
             case "data", "desc":
                 let text = try scanner.readContent()
                 if attributeName(of: child, in: "graph").utf8.elementsEqual("crs".utf8) {
-                    graph.isGeographic = text.namesGeographicCoordinates
+                    graph.isGeographic = text.isGeographicCRS
                 }
             default: throw Self.unsupported(child)
             }
@@ -149,12 +152,12 @@ struct GraphMLParser {
             case "source": link.source = text
             case "target": link.target = text
             case "directed":
-                guard let flag = text.flag else {
+                guard let flag = text.booleanValue else {
                     throw GraphFileError("'directed' must be true or false", line: tag.line)
                 }
                 link.isDirected = flag
             case "id", "sourceport", "targetport": break
-            default: link.set(name, to: text)
+            default: link.setAttribute(name, to: text)
             }
         }
         while let child = try scanner.nextChild() {
@@ -162,7 +165,9 @@ struct GraphMLParser {
             case "data":
                 let text = try scanner.readContent { Self.readLine($0, text: $1, into: &link) }
                     .trimmed
-                if !text.isEmpty { link.set(attributeName(of: child, in: "edge"), to: text) }
+                if !text.isEmpty {
+                    link.setAttribute(attributeName(of: child, in: "edge"), to: text)
+                }
             case "graph": try readGraph(child, isDirected: isDirected)
             case "node", "edge": throw Self.unsupported(child)
             default: try scanner.readContent()
@@ -192,7 +197,9 @@ struct GraphMLParser {
 
     /// Takes the label and the arrowheads from the elements that draw an edge.
     private static func readLine(_ tag: Tag, text: String, into link: inout MarkupGraph.Link) {
-        if tag.name == "EdgeLabel", !text.trimmed.isEmpty { link.set("label", to: text.trimmed) }
+        if tag.name == "EdgeLabel", !text.trimmed.isEmpty {
+            link.setAttribute("label", to: text.trimmed)
+        }
         if tag.name == "Arrows" {
             link.arrowheads = (tag["source"] ?? "none" != "none", tag["target"] ?? "none" != "none")
         }

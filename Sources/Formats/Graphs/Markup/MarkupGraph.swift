@@ -22,7 +22,7 @@ struct MarkupGraph {
 
         init(line: Int) { self.line = line }
 
-        mutating func set(_ name: String, to text: String) {
+        mutating func setAttribute(_ name: String, to text: String) {
             if name.utf8.count <= GraphBuilder.maximumNameLength { attributes.append((name, text)) }
         }
     }
@@ -40,7 +40,7 @@ struct MarkupGraph {
     var warnings: [GraphFileError] = []
 
     /// Returns a builder with the nodes and links.
-    func builder() throws(GraphFileError) -> GraphBuilder {
+    func makeBuilder() throws(GraphFileError) -> GraphBuilder {
         guard !nodes.isEmpty || !links.isEmpty else {
             throw GraphFileError("the graph has no nodes")
         }
@@ -62,7 +62,7 @@ struct MarkupGraph {
             nodes.filter { !isFrame($0) }, isGeographic: isGeographic, to: &builder)
         guard indices.isEmpty || ends.isEmpty || ends.contains(where: { indices[$0] != nil }) else {
             throw GraphFileError(
-                "no edge names the 'id' of a node: \((links[0].source ?? "").excerpt) is none",
+                "no edge names the 'id' of a node: \((links[0].source ?? "").quotedExcerpt) is none",
                 line: links[0].line)
         }
         try addLinks(between: indices, to: &builder)
@@ -80,7 +80,7 @@ struct MarkupGraph {
             }
             guard indices.updateValue(index, forKey: Array(id.utf8)) == nil else {
                 throw GraphFileError(
-                    "two nodes have the id \(id.excerpt): rename one", line: node.line)
+                    "two nodes have the id \(id.quotedExcerpt): rename one", line: node.line)
             }
         }
         let repeatsIDs = nodes.allSatisfy { ($0.attributes.label ?? $0.id) == $0.id }
@@ -89,16 +89,16 @@ struct MarkupGraph {
         for (index, node) in nodes.enumerated() {
             builder.line = node.line
             let name = (usesLabels ? labels[index] : node.id) ?? ""
-            guard try builder.node(name) == index else {
+            guard try builder.findOrAddNode(name) == index else {
                 throw GraphFileError(
-                    "two nodes are called \(name.excerpt): rename one", line: node.line)
+                    "two nodes are called \(name.quotedExcerpt): rename one", line: node.line)
             }
             if let label = labels[index] { builder.setLabel(label, of: index) }
             var attributes = node.attributes
             if isGeographic, let x = attributes.x, let y = attributes.y {
                 (attributes.longitude, attributes.latitude) = (x, y)
             }
-            attributes.place(index, in: &builder)
+            attributes.applyPosition(index, in: &builder)
         }
         return indices
     }
@@ -124,12 +124,12 @@ struct MarkupGraph {
             builder.line = link.line
             var ends: [Int] = []
             for id in [link.source ?? "", link.target ?? ""] {
-                let count = builder.names.count
+                let count = builder.nodeNames.count
                 let listed = indices[Array(id.utf8)]
-                let node = if let listed { listed } else { try builder.node(id) }
+                let node = if let listed { listed } else { try builder.findOrAddNode(id) }
                 guard listed != nil || node >= indices.count else {
                     throw GraphFileError(
-                        "an edge names \(id.excerpt), which is a node's label: give its 'id'",
+                        "an edge names \(id.quotedExcerpt), which is a node's label: give its 'id'",
                         line: link.line)
                 }
                 if node == count && !indices.isEmpty { unlisted.append((id, link.line)) }
@@ -142,7 +142,7 @@ struct MarkupGraph {
                 if isOneWay { ends.reverse() }
             }
             if isOneWay { builder.isDeclaredDirected = true }
-            try builder.link(ends[0], ends[1], isDirected: isOneWay)
+            try builder.addLink(ends[0], ends[1], isDirected: isOneWay)
             let own = defaultLink.attributes.isEmpty ? [] : Set(link.attributes.map(\.name))
             for (name, text) in defaultLink.attributes.filter({ !own.contains($0.name) })
                 + link.attributes
@@ -154,7 +154,8 @@ struct MarkupGraph {
             builder.warnings.append(.unlistedNodes(unlisted.map(\.name), line: first.line))
         }
         if let first = redrawn.first {
-            let edges = redrawn.count.grouped("directed edge is", plural: "directed edges are")
+            let edges = redrawn.count.groupedWithNoun(
+                "directed edge is", plural: "directed edges are")
             let problem =
                 "\(edges) read as drawn: both ways with no arrowhead or two, and otherwise "
                 + "towards the arrowhead"
@@ -165,7 +166,7 @@ struct MarkupGraph {
 
 extension String {
     /// The value of `true`, `false`, `1` or `0`, in any letter case; nil for any other text.
-    var flag: Bool? {
+    var booleanValue: Bool? {
         switch utf8.count < 20 ? trimmed.lowercased() : "" {
         case "true", "1": true
         case "false", "0": false
@@ -174,7 +175,7 @@ extension String {
     }
 
     /// True if the text names a coordinate reference system with degrees, as osmnx's `crs` does.
-    var namesGeographicCoordinates: Bool {
+    var isGeographicCRS: Bool {
         utf8.count < 200
             && (lowercased().contains("epsg:4326") || contains("+proj=longlat"))
     }

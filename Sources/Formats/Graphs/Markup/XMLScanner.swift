@@ -190,7 +190,7 @@ struct XMLScanner {
             position += 1
         }
         guard position > start else { throw unexpected(expected()) }
-        return String(decoding: bytes[start..<position], as: UTF8.self).visible
+        return String(decoding: bytes[start..<position], as: UTF8.self).terminalEscaped
     }
 
     /// Reads text up to a delimiter or the end of the file, and decodes its references.
@@ -208,14 +208,14 @@ struct XMLScanner {
         }
         guard let entity else { return text }
         throw GraphFileError(
-            "the entity \("&\(entity);".excerpt) is not expanded: write its text in its place",
+            "the entity \("&\(entity);".quotedExcerpt) is not expanded: write its text in its place",
             line: startLine + bytes[start..<position].prefix { $0 != 0x26 }.count { $0 == 0x0A })
     }
 
     private func unexpected(_ expected: String) -> GraphFileError {
         let rest = String(
             decoding: bytes[position...].prefix(20).prefix { $0 != 0x0A }, as: UTF8.self)
-        let found = position == bytes.count ? "the end of the file" : rest.excerpt
+        let found = position == bytes.count ? "the end of the file" : rest.quotedExcerpt
         return GraphFileError(
             "it is not valid XML: expected \(expected), found \(found)", line: line)
     }

@@ -8,7 +8,7 @@ struct AdjacencyMatrix {
     static let rowLimit = 4_200
 
     /// The rows above the matrix.
-    private(set) var titles: [TableRow] = []
+    private(set) var titleRows: [TableRow] = []
     private var names: [String]
     /// The entries, n rows of n.
     private var rows: [TableRow] = []
@@ -18,23 +18,23 @@ struct AdjacencyMatrix {
     /// True if the header and the first column have the same names, which are not just entries.
     private var areLabelsConclusive = false
     /// True if the rows cannot well be anything else.
-    private(set) var isEvident = false
+    private(set) var isUnambiguous = false
 
     /// Finds the matrix below any titles, and prefers an evident one; nil if there is none.
     init?(in rows: [TableRow]) {
         guard rows.count <= Self.rowLimit else { return nil }
         let rows = Self.withOneEntryPerField(rows)
         var found: AdjacencyMatrix?
-        for start in rows.indices.prefix(RowFileParser.titleLimit + 1) {
+        for start in rows.indices.prefix(RowFileParser.maximumTitleRowCount + 1) {
             for (hasHeader, hasLabels) in [
                 (true, true), (false, false), (true, false), (false, true),
             ] {
-                guard found?.isEvident != true,
+                guard found?.isUnambiguous != true,
                     var matrix = Self(rows[start...], hasHeader: hasHeader, hasLabels: hasLabels),
                     rows[..<start].allSatisfy(matrix.canFollow)
                 else { continue }
-                matrix.titles = Array(rows[..<start])
-                if found == nil || matrix.isEvident { found = matrix }
+                matrix.titleRows = Array(rows[..<start])
+                if found == nil || matrix.isUnambiguous { found = matrix }
             }
         }
         guard let found else { return nil }
@@ -63,10 +63,10 @@ struct AdjacencyMatrix {
         guard fillRows() else { return nil }
         for index in rows.indices {
             rows[index].fields = order.map { rows[index][$0] }
-            values.append(rows[index].fields.compactMap(Self.value))
+            values.append(rows[index].fields.compactMap(Self.entryValue))
             guard values[index].count == size else { return nil }
         }
-        isEvident = areLabelsConclusive || hasTypicalEntries
+        isUnambiguous = areLabelsConclusive || hasTypicalEntries
         // A number in the corner is more likely an entry.
         if hasHeader && hasLabels && top.fields.count > size && top[0].looksLikeNumber {
             guard isBinary, size > 2, Self.areIndices(names), values.joined().contains(1) else {
@@ -103,7 +103,7 @@ struct AdjacencyMatrix {
         let isIndex = text.hasPrefix("[") && text.contains(",")
         let name =
             isIndex ? text.filter(\.isNumber) : text.hasSuffix(":") ? "\(text.dropLast())" : text
-        return name.wholeNumber ?? name
+        return name.wholeNumberText ?? name
     }
 
     /// Returns true if the names differ, and are not just a column of weights.
@@ -134,7 +134,7 @@ struct AdjacencyMatrix {
         // pandas numbers the rows or the columns that have no names.
         if aboveLabels && Self.areIndices(headings) { return Array(0..<size) }
         guard Self.areIndices(names),
-            Self.areIndices(headings) || !headings.allSatisfy({ Self.value($0) != nil })
+            Self.areIndices(headings) || !headings.allSatisfy({ Self.entryValue($0) != nil })
         else { return nil }
         names = headings
         return Array(0..<size)
@@ -144,7 +144,7 @@ struct AdjacencyMatrix {
     private mutating func fillRows() -> Bool {
         let size = rows.count
         if rows.allSatisfy({ $0.fields.count == size }) { return true }
-        let isZero = { (text: String?) in text.flatMap(Self.value) == 0 }
+        let isZero = { (text: String?) in text.flatMap(Self.entryValue) == 0 }
         if size > 2,
             rows.indices.allSatisfy({ rows[$0].fields.count == size - $0 && isZero(rows[$0][0]) })
         {
@@ -166,15 +166,15 @@ struct AdjacencyMatrix {
 
     /// Returns true if `row` is a title, or has the size of the matrix.
     private func canFollow(_ row: TableRow) -> Bool {
-        let entryCount = row.filled.count { Self.value(row[$0]) != nil }
-        return row.fields.count <= 2 && row.sizes?.first == names.count
-            || 2 * entryCount <= row.filled.count
+        let entryCount = row.nonEmptyIndices.count { Self.entryValue(row[$0]) != nil }
+        return row.fields.count <= 2 && row.declaredCounts?.first == names.count
+            || 2 * entryCount <= row.nonEmptyIndices.count
     }
 
     // MARK: Entries
 
     /// Returns an entry as a number, with 0 for no link; nil if it is no entry.
-    static func value(_ text: String) -> Double? {
+    static func entryValue(_ text: String) -> Double? {
         if text == "0" || text == "1" { return text == "0" ? 0 : 1 }
         guard text.utf8.count <= 40 else { return nil }
         if let number = Double(text) { return number.isFinite ? number : 0 }
@@ -213,12 +213,12 @@ struct AdjacencyMatrix {
             (0..<row).allSatisfy { values[row][$0] == values[$0][row] }
         }
         return isBinary || nodes.allSatisfy { values[$0][$0] == 0 }
-            || isSymmetric && (nodes.count > 3 || !hasLabels && !canBeLinks)
+            || isSymmetric && (nodes.count > 3 || !hasLabels && !couldBeEdgeList)
     }
 
     /// True if the first two columns could be the links of an edge list: whole numbers, without a
     /// self-loop or a repetition.
-    var canBeLinks: Bool {
+    var couldBeEdgeList: Bool {
         let pairs = values.map { [$0[0], $0[1]] }
         return hasLabels
             || Set(pairs).count == pairs.count
@@ -236,22 +236,22 @@ struct AdjacencyMatrix {
     /// Such an entry means "no link", but counts as a weight in two cases: if the format is given,
     /// or if it is a number such as 100, rather than 99, without whose links the graph would be
     /// disconnected. From 10⁹ on, it is never a weight.
-    func graph(isFormatGiven: Bool) -> (graph: ListedGraph, doubt: GraphFileError?) {
+    func graph(isFormatGiven: Bool) -> (graph: NeighborListGraph, doubt: GraphFileError?) {
         let others = entriesOffDiagonal
         guard let large = Self.infinity(among: others) else {
             let isMixed = others.contains(-1) && others.contains(0) && !isLaplacian
             let doubt = GraphFileError("the entry -1 is taken for a missing link, as 0 is")
             return (graph(without: nil), isMixed ? doubt : nil)
         }
-        let (sparse, isNines) = (graph(without: large), large.plain.hasPrefix("9"))
-        let missing = "the entry \(large.plain) is taken for a missing link, as 0 is"
+        let (sparse, isNines) = (graph(without: large), large.compactText.hasPrefix("9"))
+        let missing = "the entry \(large.compactText) is taken for a missing link, as 0 is"
         if large >= 1e9 { return (sparse, GraphFileError(missing)) }
-        if !isFormatGiven && (isNines || sparse.isInOnePiece) {
+        if !isFormatGiven && (isNines || sparse.isWeaklyConnected) {
             let advice = "if it is a weight, give '--topology-format matrix'"
             return (sparse, GraphFileError("\(missing): \(advice)"))
         }
         let doubt = GraphFileError(
-            "the entry \(large.plain) is taken for a weight: write 0 for a missing link"
+            "the entry \(large.compactText) is taken for a weight: write 0 for a missing link"
                 + (isFormatGiven ? "" : ", or confirm it with '--topology-format matrix'"))
         return (graph(without: nil), isFormatGiven && !isNines ? nil : doubt)
     }
@@ -266,7 +266,7 @@ struct AdjacencyMatrix {
         values.indices.contains { values[$0][$0] > 0 } && entriesOffDiagonal.allSatisfy { $0 <= 0 }
     }
 
-    private func graph(without infinity: Double?) -> ListedGraph {
+    private func graph(without infinity: Double?) -> NeighborListGraph {
         let (nodes, isLaplacian) = (values.indices, isLaplacian)
         let isLink = { (value: Double) in
             value != 0 && value != infinity && (value != -1 || isLaplacian)
@@ -281,7 +281,7 @@ struct AdjacencyMatrix {
             }
             return NeighborList(node: names[row], neighbors: neighbors, line: rows[row].line)
         }
-        return ListedGraph(lists)
+        return NeighborListGraph(lists)
     }
 
     /// Returns the largest entry if it stands for infinity, as 999 does among small costs.
@@ -293,7 +293,7 @@ struct AdjacencyMatrix {
         guard let largest = entries.max(), largest >= 99, !entries.contains(0),
             let next = entries.filter({ $0 < largest }).max(), largest > 4 * next
         else { return nil }
-        let digits = largest.plain.utf8
+        let digits = largest.compactText.utf8
         let isRound =
             digits.allSatisfy { $0 == 0x39 } || digits.dropFirst().allSatisfy { $0 == 0x30 }
         let isRepeated = entries.count { $0 == largest } > 1
@@ -303,22 +303,22 @@ struct AdjacencyMatrix {
     // MARK: Other shapes
 
     /// Returns true if the rows are meant as a matrix, although they may have a mistake.
-    static func resembles(_ rows: [TableRow]) -> Bool {
+    static func looksLikeMatrix(_ rows: [TableRow]) -> Bool {
         guard rows.count <= rowLimit else { return false }
         let body = withOneEntryPerField(rows).drop { $0.fields.count < 3 }
         guard body.count > 2 else { return false }
-        let isShare = { (text: String) in value(text).map((0.0...1).contains) ?? false }
+        let isShare = { (text: String) in entryValue(text).map((0.0...1).contains) ?? false }
         let typicalCount = body.count { row in
             let hasLabel = !row[0].looksLikeNumber && row.fields.count > 3
             return row.fields.count > 2 && row.fields.dropFirst().allSatisfy(isShare)
                 && (hasLabel || isShare(row[0]))
         }
         let emptyCount = body.count {
-            $0.fields.count > 3 && $0.fields.prefix(2).map(value) == [0, 0]
+            $0.fields.count > 3 && $0.fields.prefix(2).map(entryValue) == [0, 0]
         }
         let hasZeroDiagonal =
             body.count > 3
-            && body.enumerated().allSatisfy { $1.fields.count > 3 && value($1[$0]) == 0 }
+            && body.enumerated().allSatisfy { $1.fields.count > 3 && entryValue($1[$0]) == 0 }
         let labels = rows.dropFirst().map { $0[0] }
         let isLabeled =
             labels.count > 2 && rows[0].fields.suffix(labels.count).elementsEqual(labels)
@@ -329,26 +329,26 @@ struct AdjacencyMatrix {
     }
 
     /// Returns the reason why the rows are no matrix.
-    static func mistake(in rows: [TableRow]) -> GraphFileError {
+    static func formatError(in rows: [TableRow]) -> GraphFileError {
         if let row = rows.first(where: { $0.fields.contains("...") }) {
             return GraphFileError(
                 "the matrix was printed with '...' in place of some entries: save all of it, as "
                     + "numpy.savetxt does", line: row.line)
         }
         let rows = rows.count > rowLimit ? rows : withOneEntryPerField(rows)
-        let isText = { (text: String) in value(text) == nil }
+        let isText = { (text: String) in entryValue(text) == nil }
         let body = rows.drop { $0.fields.count < 2 || $0.fields.dropFirst().allSatisfy(isText) }
         let margin = body.allSatisfy { isText($0[0]) } ? 1 : 0
         for row in body {
             guard let text = row.fields.dropFirst(margin).first(where: isText) else { continue }
             return GraphFileError(
-                "an entry of an adjacency matrix must be a number, not \(text.excerpt)",
+                "an entry of an adjacency matrix must be a number, not \(text.quotedExcerpt)",
                 line: row.line)
         }
         let widths = body.map { $0.fields.count - margin }
         let width = widths.sorted().dropFirst(widths.count / 2).first ?? 0
         if let row = body.first(where: { $0.fields.count - margin != width }) {
-            let count = (row.fields.count - margin).grouped("entry", plural: "entries")
+            let count = (row.fields.count - margin).groupedWithNoun("entry", plural: "entries")
             return GraphFileError(
                 "this row of the adjacency matrix has \(count), but most rows have \(width)",
                 line: row.line)
@@ -356,7 +356,7 @@ struct AdjacencyMatrix {
         return GraphFileError(
             width == body.count && margin == 1
                 ? "each row of an adjacency matrix needs a name of its own"
-                : "an adjacency matrix must be square, but this one has \(body.count.grouped("row")) "
-                    + "and \(width.grouped("column"))")
+                : "an adjacency matrix must be square, but this one has \(body.count.groupedWithNoun("row")) "
+                    + "and \(width.groupedWithNoun("column"))")
     }
 }

@@ -9,14 +9,14 @@ enum BracketedRows {
         var titles: [TableRow] = []
         var lists: [ArraySlice<Token>] = []
         while let line = scanner.nextLine() {
-            if let literal = line[...].literal {
+            if let literal = line[...].collectionLiteralContents {
                 // In a line such as '[a] b', the brackets belong to a name.
-                guard line[0].kind != .open || line.last?.kind != .word || line.count > 4,
-                    !literal.contains(where: { $0.kind == .sign && $0.text != "-" })
+                guard line[0].kind != .openingBracket || line.last?.kind != .word || line.count > 4,
+                    !literal.contains(where: { $0.kind == .relationSymbol && $0.text != "-" })
                 else { return nil }
                 lists.append(literal)
-            } else if lists.isEmpty && titles.count < RowFileParser.titleLimit,
-                !line.contains(where: { $0.kind == .open })
+            } else if lists.isEmpty && titles.count < RowFileParser.maximumTitleRowCount,
+                !line.contains(where: { $0.kind == .openingBracket })
             {
                 // An assignment may have its value on the next line.
                 if line.last?.text != "=" { titles.append(row(of: line[...])) }
@@ -31,12 +31,12 @@ enum BracketedRows {
     }
 
     private static func rows(in list: ArraySlice<Token>) -> [TableRow] {
-        if list.contains(where: { $0.kind == .open }) {
-            return list.split { $0.kind == .close }.map(row).filter { !$0.fields.isEmpty }
+        if list.contains(where: { $0.kind == .openingBracket }) {
+            return list.split { $0.kind == .closingBracket }.map(row).filter { !$0.fields.isEmpty }
         }
-        if list.first?.text.tuple != nil {
+        if list.first?.text.tupleComponents != nil {
             return list.filter { $0.kind == .word }.map {
-                TableRow(fields: $0.text.tuple?.parts ?? [$0.text], line: $0.line)
+                TableRow(fields: $0.text.tupleComponents?.parts ?? [$0.text], line: $0.line)
             }
         }
         // In MATLAB, a row ends with a semicolon or with its line.

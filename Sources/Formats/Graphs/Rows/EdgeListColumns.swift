@@ -3,12 +3,12 @@ struct EdgeListColumns {
     private(set) var source = 0
     private(set) var target = 1
     /// The column that says `Directed` or `Undirected`, as Gephi's does; nil if there is none.
-    private(set) var type: Int?
+    private(set) var directionColumn: Int?
     /// The column with the unit of a number; nil if there is none.
     private var unit: Int?
     private(set) var header: TableRow?
     /// The index of the first row with a link.
-    private(set) var start = 0
+    private(set) var firstLinkRowIndex = 0
 
     init(of rows: [TableRow]) {
         let hasSeparator = rows.first?.separator != nil
@@ -16,8 +16,8 @@ struct EdgeListColumns {
         }
         if let table, let columns = table.header.linkColumns {
             (source, target) = columns
-            (header, start) = (table.header, table.body.startIndex)
-            type = table.header.fields.firstIndex {
+            (header, firstLinkRowIndex) = (table.header, table.body.startIndex)
+            directionColumn = table.header.fields.firstIndex {
                 ["type", "directed", "direction"].contains($0.lowercased())
             }
             unit = table.header.fields.firstIndex {
@@ -26,15 +26,18 @@ struct EdgeListColumns {
             return
         }
         // A title fills one cell, or consists of words above numbered nodes.
-        start = rows.prefix(Table.headerDepth).firstIndex { $0.filled.count > 1 } ?? 0
-        while start < min(Table.headerDepth, rows.count - 1), rows[start].filled.count > 1,
-            Self.isHeader(rows[start], above: rows[(start + 1)...])
+        firstLinkRowIndex =
+            rows.prefix(Table.headerSearchRowCount).firstIndex { $0.nonEmptyIndices.count > 1 } ?? 0
+        while firstLinkRowIndex < min(Table.headerSearchRowCount, rows.count - 1),
+            rows[firstLinkRowIndex].nonEmptyIndices.count > 1,
+            Self.isHeader(rows[firstLinkRowIndex], above: rows[(firstLinkRowIndex + 1)...])
         {
-            header = rows[start]
-            start += 1
+            header = rows[firstLinkRowIndex]
+            firstLinkRowIndex += 1
         }
-        guard start < rows.count else { return }
-        var columns = (hasSeparator ? header ?? rows[start] : rows[start]).filled
+        guard firstLinkRowIndex < rows.count else { return }
+        var columns = (hasSeparator ? header ?? rows[firstLinkRowIndex] : rows[firstLinkRowIndex])
+            .nonEmptyIndices
         if let header, hasSeparator, columns.count > 2,
             ["id", "#", "no", "nr", "index", "edge", "link", "edge_id", "link_id"].contains(
                 header[columns[0]].lowercased())
@@ -43,18 +46,18 @@ struct EdgeListColumns {
         }
         // A gap in the first row is a missing node, unless the column is empty throughout.
         guard columns.count > 1 else { return }
-        let sample = rows[start...].prefix(Table.headerDepth)
-        if header == nil { columns = Set(sample.flatMap(\.filled)).sorted() }
+        let sample = rows[firstLinkRowIndex...].prefix(Table.headerSearchRowCount)
+        if header == nil { columns = Set(sample.flatMap(\.nonEmptyIndices)).sorted() }
         (source, target) = (columns[0], columns[1])
     }
 
     /// Returns the other fields of `row`, named by their heading or else by their number, and the
     /// members of its dictionary.
     func attributes(in row: TableRow) -> [NeighborList.Attribute] {
-        guard row.fields.count > 2 || row.dictionary.utf8.count > 2 else { return [] }
+        guard row.fields.count > 2 || row.pythonDictionary.utf8.count > 2 else { return [] }
         // With a separator, the dictionary has been split like the rest of the line.
         let start = row.fields.dropFirst(2).firstIndex { $0.hasPrefix("{") } ?? row.fields.count
-        let dictionary = row.dictionary + row.fields.dropFirst(start).joined(separator: ",")
+        let dictionary = row.pythonDictionary + row.fields.dropFirst(start).joined(separator: ",")
         var scanner = ListScanner(Array(dictionary.utf8))
         let columns = (0..<start).filter { $0 != source && $0 != target }
         return columns.map { column in
@@ -92,14 +95,15 @@ struct EdgeListColumns {
                 && TableRow.sourceWords.contains(text.lowercased())
         }
         let candidates = rows.indices.lazy.filter { index in
-            (isExpected || index < Table.headerDepth || rows[index].fields.contains(where: isPlain))
+            (isExpected || index < Table.headerSearchRowCount
+                || rows[index].fields.contains(where: isPlain))
                 && rows[index].linkColumns != nil
         }
         var count = 0
         for index in candidates {
             if isNamedHeader(at: index, in: rows) { return index }
             count += 1
-            if count == Table.headerDepth { break }
+            if count == Table.headerSearchRowCount { break }
         }
         return nil
     }
@@ -130,8 +134,8 @@ struct EdgeListColumns {
     /// Returns true if `row` is unlike the rows below it, and names none of their nodes.
     private static func isHeader(_ row: TableRow, above rows: ArraySlice<TableRow>) -> Bool {
         let (columns, sample) = (
-            row.filled,
-            rows.prefix(2 * Table.headerDepth).suffix(Table.headerDepth).suffix(
+            row.nonEmptyIndices,
+            rows.prefix(2 * Table.headerSearchRowCount).suffix(Table.headerSearchRowCount).suffix(
                 max(1, rows.count - 3))
         )
         let names = [row[columns[0]], row[columns[1]]]

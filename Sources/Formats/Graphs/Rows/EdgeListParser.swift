@@ -41,8 +41,8 @@ struct EdgeListParser {
         try removeKeywords()
         if !isFormatGiven { try refuseOtherTables() }
         let columns = EdgeListColumns(of: rows)
-        if columns.header == nil { try checkTitles(count: columns.start) }
-        rows.removeFirst(columns.start)
+        if columns.header == nil { try checkTitles(count: columns.firstLinkRowIndex) }
+        rows.removeFirst(columns.firstLinkRowIndex)
         if let header = columns.header {
             rows.removeAll { $0.fields == header.fields }
         } else {
@@ -63,7 +63,7 @@ struct EdgeListParser {
 
     private mutating func readLinks(in columns: EdgeListColumns) throws(GraphFileError) {
         let areWhole = rows.allSatisfy { row in
-            [columns.source, columns.target].allSatisfy { row[$0].wholeNumber != nil }
+            [columns.source, columns.target].allSatisfy { row[$0].wholeNumberText != nil }
         }
         for row in rows {
             var names = [row[columns.source], row[columns.target]]
@@ -84,11 +84,13 @@ struct EdgeListParser {
                     "'\(error)' is an error of the spreadsheet: correct the cell there",
                     line: row.line)
             }
-            if areWhole { names = names.map { $0.wholeNumber ?? $0 } }
-            let type = columns.type.map { row[$0].lowercased() }
+            if areWhole { names = names.map { $0.wholeNumberText ?? $0 } }
+            let type = columns.directionColumn.map { row[$0].lowercased() }
             builder.line = row.line
-            let (source, target) = (try builder.node(names[0]), try builder.node(names[1]))
-            try builder.link(source, target, isDirected: type == "directed" || type == "true")
+            let (source, target) = (
+                try builder.findOrAddNode(names[0]), try builder.findOrAddNode(names[1])
+            )
+            try builder.addLink(source, target, isDirected: type == "directed" || type == "true")
             for (name, text) in columns.attributes(in: row) {
                 builder.setLinkAttribute(name, to: text)
             }
@@ -146,11 +148,12 @@ struct EdgeListParser {
                 guard !name.hasSuffix(":"), words.count == 1 || !name.contains(",") else {
                     throw Self.severalArrows(in: row)
                 }
-                nodes.append(try builder.node(name))
+                nodes.append(try builder.findOrAddNode(name))
             }
             for (index, sign) in signs.enumerated() {
                 let (from, to) = sign.forward ? (index, index + 1) : (index + 1, index)
-                try builder.link(nodes[from], nodes[to], isDirected: sign.forward != sign.backward)
+                try builder.addLink(
+                    nodes[from], nodes[to], isDirected: sign.forward != sign.backward)
                 for (name, text) in attributes { builder.setLinkAttribute(name, to: text) }
             }
         }
@@ -165,7 +168,8 @@ struct EdgeListParser {
         in row: TableRow, after words: ArraySlice<String>
     ) -> [NeighborList.Attribute] {
         let weight = words.drop { $0 == ":" }.joined()
-        let pairs = row.fields.drop { !$0.hasPrefix("[") }.joined(separator: " ") + row.dictionary
+        let pairs =
+            row.fields.drop { !$0.hasPrefix("[") }.joined(separator: " ") + row.pythonDictionary
         var scanner = ListScanner(Array(pairs.utf8))
         return [("weight", weight)] + (scanner.nextLine() ?? [])[...].attributes
     }
@@ -198,7 +202,7 @@ struct EdgeListParser {
     /// Splits rows such as `(0, 1)  2.5`, in which SciPy prints a sparse matrix.
     private mutating func splitCoordinates() {
         for (index, row) in rows.enumerated().reversed() {
-            guard row.fields.count == 2, let tuple = row[0].tuple, tuple.prefix.isEmpty,
+            guard row.fields.count == 2, let tuple = row[0].tupleComponents, tuple.prefix.isEmpty,
                 tuple.parts.count == 2, Double(row[1]) != nil
             else { return }
             rows[index].fields = tuple.parts + [row[1]]
@@ -244,7 +248,7 @@ struct EdgeListParser {
         }
         let isWide = { [count = rows.count] (row: TableRow) in
             row.fields.allSatisfy(\.looksLikeNumber)
-                && (row.fields.count > count + 2 || AdjacencyMatrix.value(row[2]) == nil)
+                && (row.fields.count > count + 2 || AdjacencyMatrix.entryValue(row[2]) == nil)
         }
         if rows.count <= 2 && rows.allSatisfy(isWide) {
             throw GraphFileError(
@@ -253,13 +257,14 @@ struct EdgeListParser {
                 line: first.line)
         }
         if rows.contains(where: { $0[1] == "{}" || $0[1].hasPrefix("{'") }) {
-            throw GraphFormat.refusal(
-                "a multiline adjacency list", reader: "read_multiline_adjlist")
+            throw GraphFormat.unsupportedFormatError(
+                "a multiline adjacency list", networkxReader: "read_multiline_adjlist")
         }
         if first.fields.prefix(2).map({ $0.lowercased() }) == ["id", "label"],
             !first.fields.contains(where: { $0.lowercased() == "source" })
         {
-            throw GraphFormat.refusal("a table of nodes", advice: "export the table of edges")
+            throw GraphFormat.unsupportedFormatError(
+                "a table of nodes", advice: "export the table of edges")
         }
     }
 
@@ -288,7 +293,7 @@ struct EdgeListParser {
             "the line is taken for the numbers of nodes and links, not for a link", line: first.line
         )
         guard names.count < nodeCount else { return }
-        for number in start..<(start + nodeCount) { _ = try builder.node("\(number)") }
+        for number in start..<(start + nodeCount) { _ = try builder.findOrAddNode("\(number)") }
     }
 
     /// Throws if white space does not tell the nodes from the rest of a line.
@@ -330,7 +335,7 @@ struct EdgeListParser {
         guard hasName || Set(extras.map(\.count)).count > 2 && !areNodes.contains(false) else {
             return
         }
-        builder.warnings.append(.doubt(readAs: .edgeList, not: .neighborList))
+        builder.warnings.append(.ambiguousFormat(readAs: .edgeList, not: .neighborList))
     }
 
     /// Warns of rows such as `0 localhost 5000`, which describe one node each.
@@ -338,7 +343,8 @@ struct EdgeListParser {
         let sample = rows.prefix(1_000)
         guard sample.count > 1, columns.header?.linkColumns == nil,
             sample.allSatisfy({
-                ($0[columns.source].wholeNumber == nil) != ($0[columns.target].wholeNumber == nil)
+                ($0[columns.source].wholeNumberText == nil)
+                    != ($0[columns.target].wholeNumberText == nil)
             }),
             case let sources = Set(sample.map { Array($0[columns.source].utf8) }),
             sources.count == sample.count,
@@ -365,7 +371,7 @@ struct EdgeListParser {
     /// final period or the width of their letters.
     private mutating func warnAboutSimilarNames() {
         var spellings: [String: String] = [:]
-        for name in builder.names.prefix(10_000) {
+        for name in builder.nodeNames.prefix(10_000) {
             var key = String.UnicodeScalarView()
             for scalar in name.unicodeScalars.dropLast(name.hasSuffix(".") ? 1 : 0)
             where scalar != " " {
@@ -373,7 +379,9 @@ struct EdgeListParser {
                 key.append(isWide ? UInt8(scalar.value - 0xFEE0).ascii : scalar)
             }
             if let other = spellings.updateValue(name, forKey: String(key).lowercased()) {
-                return warn("\(other.excerpt) and \(name.excerpt) look alike, but are two nodes")
+                return warn(
+                    "\(other.quotedExcerpt) and \(name.quotedExcerpt) look alike, but are two nodes"
+                )
             }
         }
     }

@@ -22,35 +22,38 @@ struct KeyedLists {
 
     private(set) var lists: [NeighborList] = []
     /// The rows above the first list.
-    private(set) var titles: [TableRow] = []
+    private(set) var titleRows: [TableRow] = []
     /// The sign after the nodes; empty if a bracket follows them.
     private let sign: String
     /// True if a comma or a bracket shows that several neighbours may follow the sign.
     private var hasListSyntax = false
     /// True if a line has several arrows, as a path has, and as a linked list has.
-    private(set) var isChained = false
+    private(set) var hasChainedArrows = false
     /// True if some neighbour is the key of a dictionary, which may also be a setting.
-    private(set) var hasMembers = false
+    private(set) var hasNestedKeys = false
 
     /// True if no edge list looks like this.
-    var isUnmistakable: Bool { sign == ":" }
+    var hasColonAfterNodes: Bool { sign == ":" }
 
     /// True if the lines cannot be single links with an arrow.
-    var isMarked: Bool { EdgeListParser.arrows[sign] == nil || hasListSyntax && !isChained }
+    var hasListNotation: Bool {
+        EdgeListParser.arrows[sign] == nil || hasListSyntax && !hasChainedArrows
+    }
 
-    var direction: ListedGraph.Direction {
-        EdgeListParser.arrows[sign].map { $0.backward ? .bothWays : .oneWay } ?? .byEvidence
+    var direction: NeighborListGraph.Direction {
+        EdgeListParser.arrows[sign].map { $0.backward ? .bothWays : .oneWay }
+            ?? .inferredFromConnectivity
     }
 
     /// Reads the lists; nil if the text has another form.
     init?(_ bytes: [UInt8]) throws(GraphFileError) {
         guard var entries = try Self.entries(in: bytes) else { return nil }
-        while entries.count > 1, titles.count < RowFileParser.titleLimit,
+        while entries.count > 1, titleRows.count < RowFileParser.maximumTitleRowCount,
             Self.isTitle(entries[0], above: entries.dropFirst())
         {
             let title = entries.removeFirst()
             let words = title.items.filter { $0.kind == .word }.map(\.text)
-            if !words.isEmpty { titles.append(TableRow(fields: words, line: title.line)) }
+            if !words.isEmpty { titleRows.append(TableRow(fields: words, line: title.line)) }
         }
         guard let nested = Self.nested(entries), let first = nested.first,
             nested.allSatisfy({ $0.sign == first.sign || $0.items.isEmpty }),
@@ -58,13 +61,13 @@ struct KeyedLists {
         else { return nil }
         sign = first.sign
         hasListSyntax = nested.contains { entry in
-            entry.items.first?.kind == .open
+            entry.items.first?.kind == .openingBracket
                 || entry.items.dropLast().contains { $0.kind == .comma && $0.depth == 0 }
         }
         let keys = Set(nested.compactMap(\.key))
         for entry in nested {
             let neighbors = neighbors(in: entry.items[...], keys: keys).filter {
-                $0.name.utf8.count > 5 || !NeighborList.fillers.contains($0.name)
+                $0.name.utf8.count > 5 || !NeighborList.noNeighborPlaceholders.contains($0.name)
                     || keys.contains($0.name)
             }
             lists.append(
@@ -83,23 +86,25 @@ struct KeyedLists {
         var entries: [Entry] = []
         var opensBlock = false
         while let line = scanner.nextLine() {
-            if entries.count < RowFileParser.titleLimit, let members = members(of: line[...]) {
+            if entries.count < RowFileParser.maximumTitleRowCount,
+                let members = members(of: line[...])
+            {
                 var rest = scanner
                 guard let next = rest.nextLine() else { return members }
-                if line[0].kind == .open {
+                if line[0].kind == .openingBracket {
                     throw GraphFileError(
                         "expected nothing after the dictionary", line: next[0].line)
                 }
             }
             if line.count == 1 && line[0].text == "---" { continue }
             let entry = Self.entry(of: line[...])
-            guard scanner.depth == 0 else {
+            guard scanner.bracketDepth == 0 else {
                 guard entry.sign == ":" || line[0].text == "{" else { return nil }
                 throw GraphFileError("a bracket is not closed", line: entry.line)
             }
             opensBlock = opensBlock || entry.sign == ":" && entry.items.isEmpty
             guard
-                entry.key != nil || entries.count < RowFileParser.titleLimit || opensBlock
+                entry.key != nil || entries.count < RowFileParser.maximumTitleRowCount || opensBlock
                     || line.count == 1 && entries.last?.key != nil
             else { return nil }
             entries.append(entry)
@@ -109,9 +114,10 @@ struct KeyedLists {
 
     /// Returns the members of the dictionary that the line is; nil if it is none.
     private static func members(of line: ArraySlice<Token>) -> [Entry]? {
-        guard let tokens = line.literal else { return nil }
+        guard let tokens = line.collectionLiteralContents else { return nil }
         var signs: [Int] = []
-        for index in tokens.indices where tokens[index].depth == 1 && tokens[index].kind == .sign {
+        for index in tokens.indices
+        where tokens[index].depth == 1 && tokens[index].kind == .relationSymbol {
             guard index > signs.last.map({ $0 + 1 }) ?? tokens.startIndex,
                 [":", "=", "=>"].contains(tokens[index].text), tokens[index - 1].kind == .word
             else { return nil }
@@ -135,9 +141,10 @@ struct KeyedLists {
         guard var word = words.first else { return entry }
         let rest = tokens[words.endIndex...]
         let halves = word.text.utf8.split(separator: 0x3A).map { String(Substring($0)) }
-        if let next = rest.first, next.kind == .sign {
+        if let next = rest.first, next.kind == .relationSymbol {
             (entry.sign, entry.items) = (next.text, Array(rest.dropFirst()))
-        } else if words.count == 1, rest.first?.kind == .open, rest.literal != nil,
+        } else if words.count == 1, rest.first?.kind == .openingBracket,
+            rest.collectionLiteralContents != nil,
             rest.last?.kind != .word
         {
             entry.items = Array(rest)
@@ -180,7 +187,7 @@ struct KeyedLists {
             }
             if let blockIndent, entry.indent > blockIndent {
                 let member =
-                    entry.key.map { [token(.word, $0), token(.sign, ":")] } ?? []
+                    entry.key.map { [token(.word, $0), token(.relationSymbol, ":")] } ?? []
                 result[result.count - 1].items += member + entry.items + [token(.comma, ",")]
                 continue
             }
@@ -210,17 +217,18 @@ struct KeyedLists {
         var neighbors: [NeighborList.Neighbor] = []
         var rest = items
         let hasCommas = items.contains { $0.kind == .comma }
-        while let start = rest.firstIndex(where: { $0.kind == .word || $0.kind == .sign }) {
+        while let start = rest.firstIndex(where: { $0.kind == .word || $0.kind == .relationSymbol })
+        {
             let words = rest[start...].prefix { $0.kind == .word }
             rest = rest[max(words.endIndex, start + 1)...]
             guard let last = words.last else {
-                isChained = isChained || items[start].text != "-" || items.count > 1
+                hasChainedArrows = hasChainedArrows || items[start].text != "-" || items.count > 1
                 continue
             }
             var names: [String] = []
             for word in words {
                 // A weight may follow in parentheses.
-                if !names.isEmpty, let tuple = word.text.tuple, tuple.prefix.isEmpty,
+                if !names.isEmpty, let tuple = word.text.tupleComponents, tuple.prefix.isEmpty,
                     tuple.parts.count == 1
                 {
                     names[names.count - 1] += " " + word.text
@@ -233,12 +241,13 @@ struct KeyedLists {
                 phrase.utf8.count <= GraphBuilder.maximumNameLength
                 && (keys.contains(phrase)
                     || hasListSyntax && sign != "" && names.count < 5
-                        && (hasCommas || items.first?.kind != .open))
+                        && (hasCommas || items.first?.kind != .openingBracket))
             neighbors += (isOneName ? [phrase] : names).map { NeighborList.Neighbor($0) }
-            let isMember = rest.first?.kind == .sign && [":", "=", "=>"].contains(rest.first?.text)
-            hasMembers = hasMembers || isMember
+            let isMember =
+                rest.first?.kind == .relationSymbol && [":", "=", "=>"].contains(rest.first?.text)
+            hasNestedKeys = hasNestedKeys || isMember
             if isMember { rest = rest.dropFirst() }
-            if rest.first?.kind == .open {
+            if rest.first?.kind == .openingBracket {
                 let inner = rest.dropFirst().prefix { $0.depth > last.depth }
                 neighbors[neighbors.count - 1].attributes = inner.attributes
                 rest = rest[inner.endIndex...]
@@ -288,14 +297,14 @@ struct KeyedLists {
     /// Splits the tuples and phrases that are several nodes.
     private mutating func splitGroups() {
         let keys = Set(lists.map(\.node))
-        let areKeysTuples = lists.first?.node.tuple != nil
+        let areKeysTuples = lists.first?.node.tupleComponents != nil
         for index in lists.indices {
             lists[index].neighbors = lists[index].neighbors.flatMap { neighbor in
                 guard neighbor.name.utf8.count <= GraphBuilder.maximumNameLength + 2,
                     neighbor.name.utf8.contains(where: " (".utf8.contains),
                     !keys.contains(neighbor.name)
                 else { return [neighbor] }
-                if let tuple = neighbor.name.tuple, tuple.prefix.isEmpty, !areKeysTuples {
+                if let tuple = neighbor.name.tupleComponents, tuple.prefix.isEmpty, !areKeysTuples {
                     return tuple.parts.map { NeighborList.Neighbor($0) }
                 }
                 let words = neighbor.name.split(separator: " ").map(String.init)

@@ -1,7 +1,7 @@
 /// A scanner for lists as people type them and as programs print them: `a: b, c` or `{0: [1, 2]}`.
 struct ListScanner {
     struct Token {
-        enum Kind { case word, sign, comma, open, close }
+        enum Kind { case word, relationSymbol, comma, openingBracket, closingBracket }
 
         let kind: Kind
         var text: String
@@ -21,7 +21,7 @@ struct ListScanner {
     private var line = 1
     private var lineStart = 0
     /// The number of open brackets; positive after a line whose bracket is never closed.
-    private(set) var depth = 0
+    private(set) var bracketDepth = 0
 
     /// Creates a scanner for UTF-8 whose lines end with LF.
     init(_ bytes: [UInt8]) { self.bytes = bytes }
@@ -34,7 +34,7 @@ struct ListScanner {
             let next = peek()
             if next == "\n" {
                 (position, line, lineStart) = (position + 1, line + 1, position + 1)
-                if depth == 0 && !tokens.isEmpty { break }
+                if bracketDepth == 0 && !tokens.isEmpty { break }
             } else if next <= " " || next == ")" || next == "(" && endOfTuple == nil {
                 position += 1
             } else if next == "#" || next == "/" && peek(1) == "/"
@@ -53,9 +53,10 @@ struct ListScanner {
     private mutating func readToken() -> Token {
         let start = position
         let (kind, text) = readText()
-        if kind == .close { depth = max(0, depth - 1) }
-        defer { if kind == .open { depth += 1 } }
-        return Token(kind: kind, text: text, line: line, column: start - lineStart, depth: depth)
+        if kind == .closingBracket { bracketDepth = max(0, bracketDepth - 1) }
+        defer { if kind == .openingBracket { bracketDepth += 1 } }
+        return Token(
+            kind: kind, text: text, line: line, column: start - lineStart, depth: bracketDepth)
     }
 
     private mutating func readText() -> (kind: Token.Kind, text: String) {
@@ -73,15 +74,17 @@ struct ListScanner {
         } while peek() > " " && peek() != ")" && punctuation == nil
         let word = String(decoding: bytes[start..<position], as: UTF8.self)
         // numpy prints a number in a list as np.int64(3).
-        if word.hasPrefix("np."), let inner = word.tuple?.parts.first { return (.word, inner) }
-        return (EdgeListParser.arrows[word] == nil ? .word : .sign, word)
+        if word.hasPrefix("np."), let inner = word.tupleComponents?.parts.first {
+            return (.word, inner)
+        }
+        return (EdgeListParser.arrows[word] == nil ? .word : .relationSymbol, word)
     }
 
     /// The token at the position, unless that is a word.
     private var punctuation: (kind: Token.Kind, text: String)? {
         switch peek() {
-        case "[", "{": return (.open, String(peek()))
-        case "]", "}": return (.close, String(peek()))
+        case "[", "{": return (.openingBracket, String(peek()))
+        case "]", "}": return (.closingBracket, String(peek()))
         case ",", ";": return (.comma, String(peek()))
         case ":":
             // An address such as 'fe80::' or 'host:80' is one word.
@@ -89,10 +92,10 @@ struct ListScanner {
             let isSign =
                 peek(1) <= " " && before != ":" || "[{(\"'".unicodeScalars.contains(peek(1))
                 || " )\"'".unicodeScalars.contains(before) && peek(1) != ":"
-            return isSign ? (.sign, ":") : nil
+            return isSign ? (.relationSymbol, ":") : nil
         case "<", "-", "=", "\u{E2}":
             return Self.tightSigns.first { bytes[position...].starts(with: $0.utf8) }
-                .map { (.sign, $0) }
+                .map { (.relationSymbol, $0) }
         default: return nil
         }
     }
@@ -140,17 +143,21 @@ struct ListScanner {
 extension ArraySlice<ListScanner.Token> {
     /// The tokens between the brackets if the line is one value, as in `[…]`, `graph = {…}` or
     /// `array([…])`; nil otherwise.
-    var literal: Self? {
-        let assignment = firstIndex { $0.depth == 0 && $0.kind == .sign && $0.text == "=" }
-        let open = assignment.flatMap { self[$0...].firstIndex { $0.kind == .open } }
+    var collectionLiteralContents: Self? {
+        let assignment = firstIndex {
+            $0.depth == 0 && $0.kind == .relationSymbol && $0.text == "="
+        }
+        let open = assignment.flatMap { self[$0...].firstIndex { $0.kind == .openingBracket } }
         let name = first?.text.prefix(20).lowercased() ?? ""
         let isCall =
             name == "map" || name == "%"
             || ["array(", "matrix(", "tensor(", "dict("].contains { name.contains($0) }
-        guard let start = open ?? firstIndex(where: { $0.kind == .open }),
+        guard let start = open ?? firstIndex(where: { $0.kind == .openingBracket }),
             open != nil || start == startIndex || isCall,
-            let end = self[start...].firstIndex(where: { $0.kind == .close && $0.depth == 0 }),
-            !self[end...].contains(where: { $0.kind == .open })
+            let end = self[start...].firstIndex(where: {
+                $0.kind == .closingBracket && $0.depth == 0
+            }),
+            !self[end...].contains(where: { $0.kind == .openingBracket })
         else { return nil }
         return self[(start + 1)..<end]
     }
@@ -159,7 +166,7 @@ extension ArraySlice<ListScanner.Token> {
     var attributes: [NeighborList.Attribute] {
         indices.dropFirst().dropLast().compactMap { index in
             let (name, value) = (self[index - 1], self[index + 1])
-            return self[index].kind == .sign && name.kind == .word && value.kind == .word
+            return self[index].kind == .relationSymbol && name.kind == .word && value.kind == .word
                 ? (name.text, value.text) : nil
         }
     }
@@ -167,7 +174,7 @@ extension ArraySlice<ListScanner.Token> {
 
 extension String {
     /// The pieces of text such as `(b, 3)` or `b(3)`, without quotes; nil for other text.
-    var tuple: (prefix: String, parts: [String])? {
+    var tupleComponents: (prefix: String, parts: [String])? {
         guard utf8.last?.ascii == ")", let open = utf8.firstIndex(of: 0x28) else { return nil }
         let parts = utf8[open...].dropFirst().dropLast().split(separator: 0x2C).map { part in
             String(decoding: part.filter { !"'\"".utf8.contains($0) }, as: UTF8.self)

@@ -13,7 +13,7 @@ struct NeighborList {
     }
 
     /// The words that stand for no neighbour, pad a row or end it.
-    static let fillers: Set = [
+    static let noNeighborPlaceholders: Set = [
         "", "-", "-1", "None", "none", "NULL", "null", "nil", "NaN", "nan", "set()", "()", "~", "/",
     ]
 
@@ -27,8 +27,8 @@ struct NeighborList {
 
     /// Creates the list of a row that begins with its node.
     init(_ fields: [String], line: Int) {
-        let names = fields.map { $0.wholeNumber ?? $0 }
-        let neighbors = names.dropFirst().filter { !Self.fillers.contains($0) }
+        let names = fields.map { $0.wholeNumberText ?? $0 }
+        let neighbors = names.dropFirst().filter { !Self.noNeighborPlaceholders.contains($0) }
         self.init(node: names.first ?? "", neighbors: neighbors.map { Neighbor($0) }, line: line)
     }
 
@@ -80,7 +80,8 @@ extension [NeighborList] {
     }
 
     private static func weighted(_ text: String) -> NeighborList.Neighbor? {
-        var parts = text.tuple.map { ($0.prefix.isEmpty ? [] : [$0.prefix]) + $0.parts } ?? []
+        var parts =
+            text.tupleComponents.map { ($0.prefix.isEmpty ? [] : [$0.prefix]) + $0.parts } ?? []
         if parts.isEmpty, let mark = text.utf8.lastIndex(where: " :=,/".utf8.contains) {
             parts = [text.utf8[..<mark], text.utf8[mark...].dropFirst()].map {
                 String(decoding: $0, as: UTF8.self).withSingleSpaces

@@ -16,9 +16,9 @@ struct NodeSection {
     }
 
     /// The rows with a node each.
-    let nodes: [TableRow]
+    let nodeRows: [TableRow]
     /// The rows below the nodes.
-    let rest: [TableRow]
+    let remainingRows: [TableRow]
     let evidence: Evidence
 
     /// Finds the section at the start of `rows`; nil if there is none.
@@ -31,9 +31,9 @@ struct NodeSection {
             self = section
             return
         }
-        let sizeRows = rows.prefix(2).prefix { $0.sizes != nil }
+        let sizeRows = rows.prefix(2).prefix { $0.declaredCounts != nil }
         for start in (0...sizeRows.count).reversed() {
-            let sizes = sizeRows.prefix(start).flatMap { $0.sizes ?? [] }
+            let sizes = sizeRows.prefix(start).flatMap { $0.declaredCounts ?? [] }
             guard start < 2 || sizes.count == 2,
                 let section = NodeSection(rows[start...], sizes: sizes)
             else { continue }
@@ -81,7 +81,7 @@ struct NodeSection {
         } else {
             return nil
         }
-        (self.nodes, self.rest) = (nodes, Array(rest))
+        (self.nodeRows, self.remainingRows) = (nodes, Array(rest))
     }
 
     /// Returns true if `row` is one of `words`, in any letter case and with any signs.
@@ -111,8 +111,8 @@ struct NodeSection {
     }
 
     /// The lines of the section, for a message.
-    var lines: String {
-        let (first, last) = (nodes[0].line, nodes[nodes.count - 1].line)
+    var lineRangeDescription: String {
+        let (first, last) = (nodeRows[0].line, nodeRows[nodeRows.count - 1].line)
         return first == last ? "line \(first)" : "lines \(first) to \(last)"
     }
 
@@ -120,7 +120,7 @@ struct NodeSection {
     static func add(_ nodes: [TableRow], to builder: inout GraphBuilder) throws(GraphFileError) {
         for row in nodes {
             builder.line = row.line
-            let node = try builder.node(row[0])
+            let node = try builder.findOrAddNode(row[0])
             if row.fields.count == 3 {
                 builder.setPosition(x: Double(row[1]), y: Double(row[2]), of: node)
             }

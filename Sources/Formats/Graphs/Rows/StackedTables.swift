@@ -8,7 +8,7 @@
 ///     ams,fra
 struct StackedTables {
     /// The rows of the edge list, with its header first.
-    private(set) var links: [TableRow]
+    private(set) var linkRows: [TableRow]
     /// The rows with a node each.
     private var nodes: [TableRow] = []
     private var nodeHeader: TableRow?
@@ -18,7 +18,8 @@ struct StackedTables {
 
     /// Divides `rows`; nil if they are one table, perhaps below titles.
     init?(in rows: [TableRow]) {
-        let top = rows.prefix(RowFileParser.titleLimit + 1).firstIndex(where: Self.isNodeHeader)
+        let top = rows.prefix(RowFileParser.maximumTitleRowCount + 1).firstIndex(
+            where: Self.isNodeHeader)
         guard
             let start = EdgeListColumns.headerIndex(in: rows, isExpected: top != nil)
                 ?? top.flatMap({ Self.endOfNodes(in: rows[$0...]) })
@@ -27,18 +28,21 @@ struct StackedTables {
             EdgeListColumns.isNodeHeading($0[0]) && Self.describesNodes($0)
         }
         guard start > 0 || end != nil else { return nil }
-        links = Array(rows[start..<(end ?? rows.count)])
-        if end != nil, let last = links.last, Self.isSectionHeading(last) { links.removeLast() }
+        linkRows = Array(rows[start..<(end ?? rows.count)])
+        if end != nil, let last = linkRows.last, Self.isSectionHeading(last) {
+            linkRows.removeLast()
+        }
         let others = (rows[..<start] + rows[(end ?? rows.count)...]).filter {
             !Self.isSectionHeading($0)
         }
-        let columns = EdgeListColumns(of: links)
-        let names = links.dropFirst(columns.start).flatMap {
+        let columns = EdgeListColumns(of: linkRows)
+        let names = linkRows.dropFirst(columns.firstLinkRowIndex).flatMap {
             [$0[columns.source], $0[columns.target]]
         }
         let ends = Set(names.filter(Self.isName))
         if !readNodeTable(in: others, ends: ends) {
-            let body = Array(others.drop { $0.filled.count == 1 && !Self.has(ends, $0[0]) })
+            let body = Array(
+                others.drop { $0.nonEmptyIndices.count == 1 && !Self.has(ends, $0[0]) })
             guard !body.isEmpty else { return nil }
             warnings = others.dropLast(body.count).map(GraphFileError.ignoredTitle)
             readRowsWithoutHeader(body, columns: columns, ends: ends)
@@ -55,12 +59,12 @@ struct StackedTables {
         guard let nodeHeader else { return try NodeSection.add(nodes, to: &builder) }
         for row in nodes {
             builder.line = row.line
-            let node = try builder.node(row[key])
+            let node = try builder.findOrAddNode(row[key])
             var attributes = NodeAttributes()
             for (heading, text) in zip(nodeHeader.fields, row.fields) {
                 attributes.set(heading, to: text)
             }
-            attributes.place(node, in: &builder)
+            attributes.applyPosition(node, in: &builder)
             builder.setLabel(attributes.label ?? attributes.name ?? "", of: node)
         }
     }
@@ -79,7 +83,8 @@ struct StackedTables {
             return false
         }
         (nodeHeader, nodes, key) = (header, Array(body), column)
-        warnings = rows[..<index].filter { $0.filled.count > 1 }.map(GraphFileError.ignoredTitle)
+        warnings = rows[..<index].filter { $0.nonEmptyIndices.count > 1 }.map(
+            GraphFileError.ignoredTitle)
         return true
     }
 
@@ -90,7 +95,7 @@ struct StackedTables {
         let firsts = Set(rows.map { $0[0] }.filter(Self.isName))
         let pairs = rows.map { [$0[columns.source], $0[columns.target]] }
         let canBeLinks =
-            rows.allSatisfy { $0.fields.count <= links[0].fields.count }
+            rows.allSatisfy { $0.fields.count <= linkRows[0].fields.count }
             && !pairs.joined().contains("")
             && (ends.isEmpty || pairs.joined().contains { Self.has(ends, $0) })
         let listsAllNodes =
@@ -100,11 +105,11 @@ struct StackedTables {
         {
             nodes = rows
         } else if canBeLinks {
-            links.insert(contentsOf: rows, at: 1)
+            linkRows.insert(contentsOf: rows, at: 1)
             warnings.append(
                 GraphFileError(
                     "the rows above this header are read as links: move it to the top, or put one "
-                        + "such as 'id,x,y' above nodes", line: links[0].line))
+                        + "such as 'id,x,y' above nodes", line: linkRows[0].line))
         } else if rows.count == 1 {
             warnings.append(.ignoredTitle(rows[0]))
         } else {

@@ -6,7 +6,7 @@ extension TableReader {
     /// Creates a reader for an edge list, with the separator that splits most of its first rows.
     init(edgeList bytes: [UInt8]) {
         self.init(bytes.withPlainTypography, dialect: Self.edgeList)
-        detectSeparator { $0.filled.count > 1 && !$0[0].isPartOfSpacedLine }
+        detectSeparator { $0.nonEmptyIndices.count > 1 && !$0[0].isPartOfSpacedLine }
         if separator != nil && separator != "\t" && isSeparatorInNames { separateAtWhiteSpace() }
         if separator == nil, let mark = separatorBelowNames {
             detectSeparator { $0.separator == mark }
@@ -51,7 +51,7 @@ extension TableReader {
             if let line = row.lineOfOpenQuote {
                 throw GraphFileError("the quotation mark is not closed", line: line)
             }
-            row.removePadding()
+            row.removeTrailingEmptyFields()
             // The rule below the header of a Markdown table, or below a title.
             let isRule = row.fields.allSatisfy { $0.utf8.allSatisfy("-:=+".utf8.contains) }
             if !isRule { rows.append(row) }
@@ -63,7 +63,7 @@ extension TableReader {
 extension TableRow {
     /// The one to three whole numbers of a first row such as `5 4`, whatever separates the fields
     /// below it; nil if the row has anything else.
-    var sizes: [Int]? {
+    var declaredCounts: [Int]? {
         guard fields.count <= 3 else { return nil }
         let words = fields.flatMap { $0.utf8.split(separator: 0x20, maxSplits: 3) }
         let numbers = words.compactMap { Int(Substring($0)) }
@@ -79,7 +79,7 @@ extension String {
 
     /// The text of a whole number without its point; nil for other text. numpy and pandas write
     /// whole numbers as `1.0` or `1.000e+00`.
-    var wholeNumber: String? {
+    var wholeNumberText: String? {
         if utf8.allSatisfy(\.isASCIIDigit) { return self }
         guard utf8.contains(0x2E) || utf8.dropFirst().contains(0x2B) else { return nil }
         return Double(self).flatMap { Int(exactly: $0) }.map { String($0) }

@@ -45,7 +45,7 @@ final class BackgroundShrinker: Sendable {
 
     /// Starts shrinking `run`, which has failed.
     init(_ run: ClusterRun) {
-        DispatchQueue(label: "minimal run").submit(group: work) { [shared] in
+        DispatchQueue(label: "minimal run").asyncWithSignalStack(group: work) { [shared] in
             let outcome =
                 if let realNodes = run.nodes {
                     Self.shrink(realNodes: realNodes, shared)

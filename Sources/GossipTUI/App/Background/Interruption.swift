@@ -43,7 +43,7 @@ final class Interruption: Sendable {
         let budget = WorkBudget()
         let handover = Handover<Value>()
         let workIsDone = DispatchSemaphore(value: 0)
-        DispatchQueue(label: "lesson", qos: .userInitiated).submit {
+        DispatchQueue(label: "lesson", qos: .userInitiated).asyncWithSignalStack {
             let result = Result<Value, any Error> { try work(budget) }
             handover.result.withLock { $0 = result }
             workIsDone.signal()

@@ -39,7 +39,8 @@ extension ParetoPlan {
 
         // Of each axis, the plan keeps only the name and a title for the screen.
         let titledAxes = axes.map { axis in
-            ParetoPlan.Axis(name: axis.name, title: SearchSpace.name(of: axis.name, for: base))
+            ParetoPlan.Axis(
+                name: axis.name, title: SearchSpace.libraryName(of: axis.name, for: base))
         }
         self.init(
             baseScenario: base, scenarios: [own] + combinations.filter { $0 != own },
@@ -86,7 +87,7 @@ extension ParetoPlan {
     private static func scenario(_ settings: [SettingText], base: Scenario) -> Scenario? {
         do {
             let parsed = try settings.map { setting in
-                let parse = Setting.reader(of: setting.name)
+                let parse = Setting.parser(of: setting.name)
                 return try parse(setting.value)
             }
             return try GivenSettings(parsed).scenario(base: base)

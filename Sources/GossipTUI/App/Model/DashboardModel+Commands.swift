@@ -73,7 +73,7 @@ extension DashboardModel {
         let separatorColumns = "; ".count
         let marginColumns = 1
         let neededColumns =
-            marginColumns + notice.text.columns + separatorColumns + withReason.columns
+            marginColumns + notice.text.displayWidth + separatorColumns + withReason.displayWidth
         return neededColumns > state.columns ? withoutReason : withReason
     }
 

@@ -71,7 +71,7 @@ extension DashboardModel {
         guard let attempts = shown.attempts else { return }
 
         // `attempts` has graded the saved solution again, and has kept it only if it still works.
-        let hasSavedSolution = record.best != nil
+        let hasSavedSolution = record.bestSolution != nil
         let isSolvedNow = attempts.best != nil
         guard hasSavedSolution, !isSolvedNow else { return }
 
@@ -121,7 +121,7 @@ extension DashboardModel {
             // This is nil unless the chapter is a puzzle.
             let attempts = PuzzleAttempts(
                 at: chapter, result, from: attempt, record, known: knownGrades, within: budget)
-            let mistake = chapter.mistakes(in: result).first?.text(in: lessonName)
+            let mistake = chapter.mistakes(in: result).first?.diagnostic(in: lessonName)
             return ChapterFindings(result: result, mistake: mistake, attempts: attempts)
         }
         shown.result = findings.result
@@ -151,7 +151,7 @@ extension DashboardModel {
 
     /// Returns the text that the screen shows for an `error` in the lesson's `file`.
     static func errorText(for error: any Error, in file: String) -> String {
-        if let error = error as? LessonError { return error.text(in: file) }
+        if let error = error as? LessonError { return error.diagnostic(in: file) }
         let firstLine = "\(error)".prefix { !$0.isNewline }
         return String(firstLine)
     }

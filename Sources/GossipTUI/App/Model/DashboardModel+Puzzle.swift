@@ -77,12 +77,12 @@ extension DashboardModel {
         case .puzzle(.undo): return .undo
         case .share: return .share
         // Go back to the attempt without moves.
-        case .puzzle(.reset): return .move { puzzle, _ in puzzle.untouched }
+        case .puzzle(.reset): return .move { puzzle, _ in puzzle.emptyAttempt }
         case .puzzle(.add(let moves)):
-            return .move { puzzle, current in try puzzle.attempt(current.line + "," + moves) }
+            return .move { puzzle, current in try puzzle.attempt(current.movesText + "," + moves) }
         // The puzzle does not allow the action. The error tells the user what it allows.
         case .puzzle(.explainAllowedMoves):
-            return .move { puzzle, _ in throw ValidationError(puzzle.restriction) }
+            return .move { puzzle, _ in throw ValidationError(puzzle.disallowedMoveMessage) }
         // A setting that would start a new run. The attempt gets the setting, but keeps its seed.
         case .restart(let scenario):
             return .move { puzzle, current in
@@ -134,19 +134,19 @@ extension DashboardModel {
     private mutating func saveAttempt(of shown: ChapterState, reusing knownGrades: [Grade]) {
         guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return }
         let current = attempts.current
-        let line = current.attempt.line
+        let line = current.attempt.movesText
 
         updateRecord(of: shown) { record in
-            record.attempt = line
+            record.latestAttempt = line
 
-            let isUnsavedBest = current == attempts.best && line != record.best
+            let isUnsavedBest = current == attempts.best && line != record.bestSolution
             guard isUnsavedBest else { return }
 
             // Another dashboard that shares the file may have saved a better solution meanwhile.
-            let savedGrade = Grade.of(record.best, in: shown.chapter, known: knownGrades)
+            let savedGrade = Grade.of(record.bestSolution, in: shown.chapter, known: knownGrades)
             if current.beats(savedGrade, in: puzzle) {
                 record.isDone = true
-                record.best = line
+                record.bestSolution = line
             }
         }
 

@@ -29,7 +29,7 @@ final class ModelThread: Sendable {
     func begin(_ input: DashboardInput) {
         // Withdraw any request to interrupt the previous turn.
         interruption.request(false)
-        queue.submit { [self] in
+        queue.asyncWithSignalStack { [self] in
             let latest = model.withLock { $0.update(input) }
             pendingReport.withLock { $0 = latest }
             reportIsReady.signal()
@@ -51,7 +51,7 @@ final class ModelThread: Sendable {
 
         // The queue is serial, so the signal comes after the turn.
         let end = DispatchSemaphore(value: 0)
-        queue.submit { end.signal() }
+        queue.asyncWithSignalStack { end.signal() }
         return end.wait(timeout: .now() + limit) == .success
     }
 

@@ -159,7 +159,7 @@ struct Clusters: Sendable {
     private mutating func switchClientsOn() {
         // These clients send each value when the previous one has spread. They ignore the rate,
         // except that 0 means off, so the default rate serves as well as any other.
-        let anyPositiveRate = Scenario.opening.workload.rate
+        let anyPositiveRate = Scenario.dashboardBase.workload.rate
         first.apply(.change(.rate(anyPositiveRate)))
     }
 

@@ -336,7 +336,7 @@ extension ParetoFront.Point {
         wanted.workload.rate = scenario.workload.rate
         wanted.workload.valueSize = scenario.workload.valueSize
         wanted.broadcastProtocol = scenario.broadcastProtocol
-        let isTopologySearched = SearchSpace.includes("topology", for: scenario)
+        let isTopologySearched = SearchSpace.isSearchable("topology", for: scenario)
         if isTopologySearched { wanted.overlay = scenario.overlay }
         return wanted
     }

@@ -80,7 +80,7 @@ struct Autoplay {
 
     /// Returns the time to read `texts`, with the numbers that they quote from the run filled in.
     private func readingTime(of texts: [Prose], in shown: ChapterState) -> Duration {
-        let characterCount = texts.map { $0.text(shown.readings) }.joined().count
+        let characterCount = texts.map { $0.singleLineText(shown.readings) }.joined().count
         return max(Self.minReadingTime, Self.timePerCharacter * characterCount)
     }
 }

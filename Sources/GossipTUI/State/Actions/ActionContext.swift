@@ -73,7 +73,7 @@ struct ActionContext {
 
         // Simulated nodes need their own names only where the default names would be misread, as
         // in a loaded graph that calls its first node "n3".
-        return cluster.snapshot.scenario.unambiguous(list)
+        return cluster.snapshot.scenario.disambiguatingNodeNames(list)
     }
 
     /// An example of the command `partition` whose nodes exist: n3 and n4, or else n0.

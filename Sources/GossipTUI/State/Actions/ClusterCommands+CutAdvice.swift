@@ -27,7 +27,7 @@ extension ClusterCommands {
         }
         let line = context.typedPartitionCommand(of: nodes)
         guard line.count <= Self.maxAdviceLength else { return nil }
-        return "to cut \(nodes.count.grouped("node")) off from the rest, type \(line)"
+        return "to cut \(nodes.count.groupedWithNoun("node")) off from the rest, type \(line)"
     }
 
     /// Guesses the nodes that the user wanted to cut off: those that the topology no longer

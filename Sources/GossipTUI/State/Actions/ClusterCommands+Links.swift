@@ -40,7 +40,7 @@ extension ClusterCommands {
     private func toggleLink(_ one: NodeID, _ other: NodeID) -> ActionResult {
         let isNew = !snapshot.hasLink(between: one, and: other)
         do {
-            let edited = try snapshot.scenario.setting(link: (one, other), isPresent: isNew)
+            let edited = try snapshot.scenario.editing(link: (one, other), isPresent: isNew)
             let ends = "\(snapshot.names[one]) and \(snapshot.names[other])"
             let words = isNew ? "linked \(ends); do it again to unlink" : "unlinked \(ends)"
             let remark = snapshot.isTopologyUnused ? "; this protocol does not use the links" : ""

@@ -37,7 +37,7 @@ extension MessageAction {
         let isLink = word.contains(">")
         let isNumberWithUnit = word.first?.isNumber == true && word.last?.isLetter == true
         guard !isLink, isNumberWithUnit else { return nil }
-        self = .alter(.delay(try MessageCommand.delay(word)))
+        self = .alter(.delay(try MessageCommand.parseDelay(word)))
     }
 
     /// Creates the action of `:messages` with a scope, as in `all`, or with nodes, as in `n1 n4`.
@@ -57,7 +57,7 @@ extension MessageAction {
                 )
             }
             // A word is one node, or a range such as `n1-n4` with its ends in either order.
-            let ends = try resolver.ends(of: word).map(\.index)
+            let ends = try resolver.endpoints(of: word).map(\.index)
             let lowest = ends.min() ?? 0
             let highest = ends.max() ?? 0
             for index in lowest...highest { nodes.insert(NodeID(index)) }

@@ -14,7 +14,7 @@ extension ParetoPlan {
     /// x4` for memberlist's `gossip_interval`, `gossip_nodes` and `retransmit_mult`.
     func label(of scenario: Scenario) -> String {
         words(for: scenario) { axis, value in
-            if axis.name.hasSuffix("-fanout") { return Int(value)?.of("node") ?? value }
+            if axis.name.hasSuffix("-fanout") { return Int(value)?.withNoun("node") ?? value }
             return axis.name == "retransmit-mult" ? "x\(value)" : value
         }
     }

@@ -73,7 +73,7 @@ struct ParetoPlan: Hashable {
     /// Returns the values of the command-line options that describe `scenario`, without those that
     /// the search varies.
     private func fixedOptions(of scenario: Scenario) -> [SettingValue] {
-        scenario.options.filter { option in !axes.contains { $0.name == option.name } }
+        scenario.settingValues.filter { option in !axes.contains { $0.name == option.name } }
             .map(\.value)
     }
 

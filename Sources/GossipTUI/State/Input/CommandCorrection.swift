@@ -78,7 +78,7 @@ struct CommandCorrection {
         var endings = [".", "?"]
         // An error may already end with its command's standard example: "; an example is …".
         if let syntax = CommandSyntax.named(typedWord) {
-            endings.insert(CommandSyntax.ending(with: syntax.example), at: 0)
+            endings.insert(CommandSyntax.errorSuffix(showing: syntax.example), at: 0)
         }
 
         guard let ending = endings.first(where: errorText.hasSuffix) else { return errorText }

@@ -37,7 +37,7 @@ extension CommandGuesser {
         candidates += command.choices
 
         // For a setting, try the values that the settings menu offers, the larger half first.
-        let menuValues = Setting.named(name)?.steps ?? []
+        let menuValues = Setting.named(name)?.menuSteps ?? []
         candidates += menuValues.dropFirst(menuValues.count / 2)
         candidates += menuValues
 

@@ -68,7 +68,7 @@ struct CommandGuesser {
         // The verb may be misspelt or abbreviated. The name of a topology, such as `heap`, is a
         // valid line by itself, so it counts as a command here.
         let names = TypedCommand.all.map(\.name)
-        let respelling = verb.nearest(among: names + Overlay.choices)
+        let respelling = verb.closestMatch(among: names + Overlay.choices)
         let mayBeAbbreviation = verb.count >= Self.minAbbreviationLength
         let completion = mayBeAbbreviation ? names.first { $0.hasPrefix(verb) } : nil
         return [respelling, completion].compactMap(\.self)
@@ -85,7 +85,7 @@ struct CommandGuesser {
         if arguments.isEmpty, TypedCommand.named(verb) == nil {
             lines += ["preset", "view", "select"].map { "\($0) \(verb)" }
             // `BareWord.names` has the topologies, presets, kinds of gossip and protocols.
-            if BareWord.names.contains(verb) { lines.append("protocol \(verb)") }
+            if BareWord.allNames.contains(verb) { lines.append("protocol \(verb)") }
         }
 
         for command in likelyCommandNames {
@@ -112,7 +112,7 @@ struct CommandGuesser {
         // `loss 5` may mean `loss 5%`.
         if command == "loss" { spellings.append("\(typed)%") }
         // The argument may be a misspelling of one of the command's fixed choices.
-        if let choice = typed.nearest(among: TypedCommand.named(command)?.choices ?? []) {
+        if let choice = typed.closestMatch(among: TypedCommand.named(command)?.choices ?? []) {
             spellings.append(choice)
         }
 

@@ -106,7 +106,7 @@ struct CommandLine: Hashable {
     private static func accepts(_ character: Character) -> Bool {
         let deleteCharacter: Character = "\u{7f}"
         if character.isASCII { return character >= " " && character != deleteCharacter }
-        return character.isLetter && String(character).columns == 1
+        return character.isLetter && String(character).displayWidth == 1
     }
 
     /// Returns pasted text as a single line of accepted characters.

@@ -23,7 +23,7 @@ struct Parameter: Hashable {
     static let allCases: [Parameter] = {
         // `Setting.all` begins with the preset, which chooses a whole scenario by its name.
         let preset = Parameter(
-            name: "preset", group: "scenario", steps: Setting.all[0].steps, restartsRun: true)
+            name: "preset", group: "scenario", steps: Setting.all[0].menuSteps, restartsRun: true)
         let ofScenario = [preset] + menuSettings.map(Parameter.init)
         return ofScenario + [
             Parameter(name: "speed", group: "run", steps: Speed.all.map(\.label)),
@@ -36,7 +36,9 @@ struct Parameter: Hashable {
     /// The settings after the preset that the menu can step through, in its order.
     private static var menuSettings: [Setting] {
         // The seed has no list of steps, but the menu can count it up and down.
-        let steppable = Setting.all.dropFirst().filter { !$0.steps.isEmpty || $0.name == "seed" }
+        let steppable = Setting.all.dropFirst().filter {
+            !$0.menuSteps.isEmpty || $0.name == "seed"
+        }
 
         // The topology comes first, directly below the preset.
         let topologyFirst =
@@ -132,7 +134,7 @@ struct Parameter: Hashable {
 extension Parameter {
     init(_ setting: Setting) {
         self.init(
-            name: setting.name, group: setting.group.rawValue, steps: setting.steps,
+            name: setting.name, group: setting.group.rawValue, steps: setting.menuSteps,
             restartsRun: !setting.isLive)
     }
 }
@@ -172,7 +174,7 @@ extension Parameter {
         case "latency" where Int(value) != nil: "\(value) ms"
         case "nemesis-interval": "\(value) s"
         case "loss", "gossip-factor", "silent-nodes": Double(value).map(Self.percentage) ?? value
-        case "mcache-len", "mcache-gossip": Int(value)?.of("heartbeat") ?? value
+        case "mcache-len", "mcache-gossip": Int(value)?.withNoun("heartbeat") ?? value
         case "gossip-fanout", "dissemination-fanout": value == "1" ? "1 node" : "\(value) nodes"
         case "value-size", "idontwant-threshold", "flood-publish-limit":
             Int(value).map { "\($0) bytes" } ?? value
@@ -183,7 +185,7 @@ extension Parameter {
     /// Returns `share` in per cent, to at most two decimals: 0.125 gives `12.5 %`.
     private static func percentage(_ share: Double) -> String {
         let hundredthsOfPercent = (share * 10_000).rounded()
-        return (hundredthsOfPercent / 100).plain + " %"
+        return (hundredthsOfPercent / 100).compactText + " %"
     }
 }
 

@@ -74,7 +74,7 @@ extension TypedCommand {
             .display(.glyphs(try choice($0, of: "set of symbols")))
         },
         // A `BareWord` names a rival in one word, such as the topology `heap`.
-        TypedCommand(name: "race", choices: BareWord.names) { arguments in
+        TypedCommand(name: "race", choices: BareWord.allNames) { arguments in
             try race(of: arguments.scenario, against: arguments.words)
         },
         TypedCommand(name: "select", choices: [], example: "n3") { arguments in
@@ -178,7 +178,8 @@ extension TypedCommand {
     ) -> ValidationError {
         ValidationError(
             "there is no \(noun) '\(text)'"
-                + text.suggestion(among: names, or: ": use one of \(names.joined(separator: ", "))")
+                + text.didYouMeanSuffix(
+                    among: names, or: ": use one of \(names.joined(separator: ", "))")
         )
     }
 }

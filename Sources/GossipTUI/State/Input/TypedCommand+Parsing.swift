@@ -55,7 +55,7 @@ extension TypedCommand {
         if let action = try command.parse(arguments) { return action }
 
         do {
-            switch try CommandEffect(of: line, in: scenario, nodes: nodes) {
+            switch try CommandEffect(line: line, in: scenario, resolver: nodes) {
             case .commands(let commands): return commandAction(applying: commands)
             case .edit(let edited):
                 return try changeAction(from: scenario, to: edited, typed: words)
@@ -101,12 +101,12 @@ extension TypedCommand {
     /// Ask only about a line that has failed to parse, because 'at' and '@' may be parts of names
     /// in a correct line.
     private static func errorAboutTypedTime(in line: String) -> ValidationError? {
-        guard let time = (try? TimedText(line))?.time else { return nil }
+        guard let time = (try? TimedCommandText(line))?.time else { return nil }
         return ValidationError("a typed command takes effect at once: remove '\(time.text)'")
     }
 
     private static func unknownCommand(_ name: String) -> ValidationError {
-        let advice = name.suggestion(
+        let advice = name.didYouMeanSuffix(
             among: all.map(\.name) + Overlay.choices, or: ": press : and Tab for a list")
         return ValidationError("there is no command '\(name)'" + advice)
     }

@@ -34,7 +34,7 @@ struct TypedCommand: Sendable {
 
         /// The words after the name, read as a list of nodes: `n1 n4` or `n1,n4`.
         var nodeReferences: [NodeReference] {
-            CommandWord.split(line, signs: ",").dropFirst().map(\.text).filter { $0 != "," }
+            CommandWord.split(line, punctuation: ",").dropFirst().map(\.text).filter { $0 != "," }
                 .map(NodeReference.init)
         }
     }

@@ -20,8 +20,8 @@ extension LessonMode {
         case .left, "h": next.step = nil  // Back to the lessons.
         case .right, "l", .control("i"):
             // Enter the lesson's steps at the chapter where the user left off. Ctrl-I is Tab.
-            let index = state.preferences.catalog.progress.resumption(of: lesson)
-            next.step = selection.step ?? lesson.steps.firstIndex { $0.index == index }
+            let index = state.preferences.catalog.progress.chapterIndexToResume(in: lesson)
+            next.step = selection.step ?? lesson.steps.firstIndex { $0.chapterIndex == index }
         case .up, "k", .down, "j":
             let offset = (key == .up || key == "k") ? -1 : 1
             if let step = selection.step {

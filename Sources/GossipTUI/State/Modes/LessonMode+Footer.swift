@@ -121,11 +121,13 @@ extension LessonMode {
             if let key = boundKey(for: action, in: state) { entries.append(Entry(key, word)) }
         }
 
-        if puzzle.changes.contains(.links) { offer(.cluster(.pickLinkEnd), "or drag: link") }
-        if puzzle.changes.contains(.drops) {
+        if puzzle.allowedChanges.contains(.links) { offer(.cluster(.pickLinkEnd), "or drag: link") }
+        if puzzle.allowedChanges.contains(.drops) {
             offer(.message(.alter(.drop)), puzzle.dragDropsMessage ? "or drag: drop" : "drop")
         }
-        if puzzle.changes.contains(.crashes) { offer(.cluster(.killOrRestart), "or click: crash") }
+        if puzzle.allowedChanges.contains(.crashes) {
+            offer(.cluster(.killOrRestart), "or click: crash")
+        }
         if !state.menu.parameters.isEmpty { offer(.menu(.open), "settings") }
         return entries
     }
@@ -141,8 +143,8 @@ extension LessonMode {
         let previousKey: Key = chapterState.selectsWithArrows ? "p" : .left
         let nextKey: Key = chapterState.selectsWithArrows ? "n" : .right
         let hasMovesOnNodes =
-            puzzle.dragDropsMessage || puzzle.changes.contains(.links)
-            || puzzle.changes.contains(.crashes)
+            puzzle.dragDropsMessage || puzzle.allowedChanges.contains(.links)
+            || puzzle.allowedChanges.contains(.crashes)
 
         var entries: [Entry] = []
         if !chapterState.isLast { entries.append(Entry(nextKey, isSolved ? "next" : "skip")) }

@@ -87,7 +87,9 @@ extension LessonMode {
         return question.choices.indices.contains(index) ? .lesson(.answer(index)) : nil
     }
 
-    private var restartChapterAction: Action { .lesson(.openChapter(chapterState.step.index)) }
+    private var restartChapterAction: Action {
+        .lesson(.openChapter(chapterState.step.chapterIndex))
+    }
 
     /// The action that starts the next chapter; nil in the last chapter.
     private var nextChapterAction: Action? {

@@ -44,7 +44,8 @@ extension LessonMode {
         // The key that picks an end of a link on the main screen picks a node of any pair here.
         let pickNode = Action.cluster(.pickLinkEnd)
         if action == pickNode {
-            let usesPairs = puzzle.changes.contains(.links) || puzzle.changes.contains(.drops)
+            let usesPairs =
+                puzzle.allowedChanges.contains(.links) || puzzle.allowedChanges.contains(.drops)
             return usesPairs ? action : .puzzle(.explainAllowedMoves)
         }
 

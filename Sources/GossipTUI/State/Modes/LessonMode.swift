@@ -39,10 +39,10 @@ struct LessonMode: ModeBehavior, Hashable {
         }
         traits.commandsAreMoves = true
         traits.selectsMessages = true
-        traits.click = puzzle.changes.contains(.crashes) ? .crash : .nothing
+        traits.click = puzzle.allowedChanges.contains(.crashes) ? .crash : .nothing
         // A drag from node to node either drops a message between them, or changes their link.
         traits.drag = puzzle.dragDropsMessage ? .drop : .link
-        traits.cutsAcrossLinks = puzzle.changes.contains(.links)
+        traits.cutsAcrossLinks = puzzle.allowedChanges.contains(.links)
         // The map marks the messages that the user has dropped in this attempt at the puzzle.
         let currentAttempt = attempts.current.attempt
         traits.drops = currentAttempt.drops
@@ -117,7 +117,7 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Returns the settings that a puzzle lets the user change; none outside a puzzle.
     func parameters(in state: DashboardState) -> [Parameter] {
-        let allowedChanges = chapterState.puzzle?.changes ?? []
+        let allowedChanges = chapterState.puzzle?.allowedChanges ?? []
         return allowedChanges.compactMap { Setting.named($0.name) }.map(Parameter.init)
     }
 

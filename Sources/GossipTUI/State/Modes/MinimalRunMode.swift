@@ -25,7 +25,7 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     var traits: ModeTraits { ModeTraits(isUserRun: false) }
 
     /// The speed at which the run starts.
-    var speed: Speed { .slowest(showing: run.length, within: Self.maxPlaybackTime) }
+    var speed: Speed { .slowest(showing: run.operationTime, within: Self.maxPlaybackTime) }
 
     func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
         // The keys for a new run return to the user's own run, and start that one again.

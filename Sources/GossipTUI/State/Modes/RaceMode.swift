@@ -138,7 +138,7 @@ extension Scenario {
         scenario.workload.rate = 0  // `Clusters.endRace` raises it.
 
         // After the race, the clients send a value, wait until it has spread, and pause.
-        scenario.workload.pauseAfterSpread = Scenario.playground.workload.pauseAfterSpread
+        scenario.workload.pauseAfterSpread = Scenario.interactiveDefault.workload.pauseAfterSpread
         scenario.workload.valueInterval = nil  // An interval would override `pauseAfterSpread`.
         scenario.workload.timeLimit = practicallyEndless
         return scenario

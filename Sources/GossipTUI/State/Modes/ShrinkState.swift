@@ -18,7 +18,7 @@ enum ShrinkState: Hashable {
         /// The progress in words: `24 runs in 35 s of up to 2 min`.
         var words: String {
             let time = "\(seconds) s of up to 2 min"
-            return runCount.map { "\($0.grouped("run")) in \(time)" } ?? time
+            return runCount.map { "\($0.groupedWithNoun("run")) in \(time)" } ?? time
         }
     }
 

@@ -14,7 +14,7 @@ import Text
 /// the cluster no longer `suits` the steady load. A pace that the user has chosen is left alone.
 enum SteadyLoad {
     /// The load with which the dashboard opens.
-    private static let opening = Scenario.playground.workload
+    private static let opening = Scenario.interactiveDefault.workload
     private static let steady: Workload = {
         var workload = opening
         workload.pace = .interval(.milliseconds(20))

@@ -111,7 +111,7 @@ struct Race: Hashable {
 
     /// Returns the command-line options of `scenario` without their dashes: `batch-interval 50ms`.
     private static func optionPhrases(of scenario: Scenario) -> [String] {
-        scenario.options
+        scenario.settingValues
             .map { option in option.value.arguments(of: option.name).joined(separator: " ") }
             .filter { !$0.isEmpty }
             .map { String($0.trimmingPrefix("--")) }

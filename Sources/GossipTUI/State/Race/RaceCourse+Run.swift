@@ -35,7 +35,7 @@ extension RaceCourse {
         var elapsed: TimeSpan { time ?? timeToLatestArrival }
 
         /// The rounds or else the time to the last node, as text; nil if some nodes lack the value.
-        var result: String? { roundCount?.grouped("round") ?? time?.textWithUnit }
+        var result: String? { roundCount?.groupedWithNoun("round") ?? time?.textWithUnit }
     }
 }
 

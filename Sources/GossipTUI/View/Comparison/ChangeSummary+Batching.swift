@@ -114,7 +114,7 @@ extension ChangeSummary {
             }
             let count = isChallenge ? cost.messagesPerOperation : cost.messagesPerValue
             let roundsBelowTen = count < 9.95  // 9.94 shows as "9.9", and 9.96 as "10".
-            let number = isChallenge || roundsBelowTen ? count.withOneDecimal : count.whole
+            let number = isChallenge || roundsBelowTen ? count.withOneDecimal : count.withNoDecimals
             let style: Style = side == .baseline ? .faint : .bar
             return Bar(label: names[side], length: count, number: number, style: style)
         }

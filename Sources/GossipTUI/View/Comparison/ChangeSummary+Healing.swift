@@ -72,10 +72,10 @@ extension ChangeSummary {
         }
 
         let count = unrepaired.incomplete.count
-        let values = "\(count.grouped("value")) from the cut"
+        let values = "\(count.groupedWithNoun("value")) from the cut"
         return [
             "\(values) \(count == 1 ? "has" : "have") not reached every node yet.",
-            "\(count.grouped("value is", plural: "values are")) still overdue.",
+            "\(count.groupedWithNoun("value is", plural: "values are")) still overdue.",
         ]
     }
 

@@ -72,7 +72,7 @@ extension ChangeSummary {
         // "Also": besides the far side. "Still": although a repair has reached some missed node.
         let isPartlyRepaired = shown.mainArrivalMap?.hasRepairedLateNode ?? false
         let misses = isPartlyRepaired ? "still misses" : "also misses"
-        let fact = "The flood \(misses) \(missedCount.grouped("node")) on the origin's side"
+        let fact = "The flood \(misses) \(missedCount.groupedWithNoun("node")) on the origin's side"
         return ["\(fact), because all paths there cross the cut.", "\(fact)."]
     }
 }

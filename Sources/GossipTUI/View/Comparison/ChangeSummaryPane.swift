@@ -51,7 +51,7 @@ struct ChangeSummaryPane: Pane {
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        content.titles.first { $0.columns <= columns } ?? "comparison"
+        content.titles.first { $0.displayWidth <= columns } ?? "comparison"
     }
 
     /// Returns the content in a single line, for a screen that has no room for the pane.
@@ -125,18 +125,18 @@ struct ChangeSummaryPane: Pane {
     ///     label        bar         text
     private func barLines(columns: Int) -> [StyledText] {
         guard let longest = content.bars.map(\.length).max() else { return [] }
-        let textColumns = content.bars.map(\.text.columns).reduce(0, max)
+        let textColumns = content.bars.map(\.text.displayWidth).reduce(0, max)
         let gapColumns = 2  // One blank at each side of the bar.
         let labelAndBarColumns = columns - textColumns - gapColumns
 
         // A label can be long if it names several settings. It may shrink the bar to
         // `shortestBarColumns`, and may in any case take two fifths of the line.
         let labelLimit = max(columns * 2 / 5, labelAndBarColumns - Self.shortestBarColumns)
-        let labelColumns = min(labelLimit, content.bars.map(\.label.columns).reduce(0, max))
+        let labelColumns = min(labelLimit, content.bars.map(\.label.displayWidth).reduce(0, max))
         let barColumns = max(0, labelAndBarColumns - labelColumns)
 
         let heading =
-            content.headings.first { $0.columns <= columns } ?? content.headings.last ?? ""
+            content.headings.first { $0.displayWidth <= columns } ?? content.headings.last ?? ""
         let fullBarLength = content.fullBarLength ?? longest
         let bars = content.bars.map { bar -> StyledText in
             let share = bar.length / fullBarLength

@@ -32,7 +32,7 @@ struct ComparisonHeading {
         let columnsBeforeFigures = columns - figures.columns
 
         // Take the longest name that leaves two blanks, or else cut the shortest to leave one.
-        let uncrowdedName = names.first { $0.columns + 2 <= columnsBeforeFigures }
+        let uncrowdedName = names.first { $0.displayWidth + 2 <= columnsBeforeFigures }
         let name = uncrowdedName ?? shortestName.shortened(to: max(0, columnsBeforeFigures - 1))
 
         let style: Style = side == .changed ? .bar : .comparison
@@ -43,7 +43,7 @@ struct ComparisonHeading {
     private func longestFigures(beside name: String, within columns: Int) -> StyledText {
         // The changed side's name stands out by its colour, so one blank is enough.
         let gap = side == .changed ? 1 : 2
-        let freeColumns = columns - name.columns - gap
+        let freeColumns = columns - name.displayWidth - gap
         let forms = figureForms
         return forms.first { $0.columns <= freeColumns } ?? forms.last ?? .empty
     }
@@ -99,7 +99,7 @@ struct ComparisonHeading {
     /// for example because the control run has reached its limit of values.
     private var countedValues: String {
         let omitsLaterValues = comparison.controlRunResult?.takesNoMoreValues ?? false
-        return (omitsLaterValues ? "first " : "") + compared.valueCount.grouped("value")
+        return (omitsLaterValues ? "first " : "") + compared.valueCount.groupedWithNoun("value")
     }
 
     /// ` from n0`, with its leading blank; nil unless all values began at the same node.

@@ -51,6 +51,6 @@ struct FloodScale {
     func label(_ length: Int64) -> String {
         let units = Double(length) / Double(lengthPerUnit)
         let isWhole = length % lengthPerUnit == 0
-        return units < 10 && !isWhole ? units.withOneDecimal : units.whole
+        return units < 10 && !isWhole ? units.withOneDecimal : units.withNoDecimals
     }
 }

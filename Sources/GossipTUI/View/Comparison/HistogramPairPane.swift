@@ -61,7 +61,7 @@ struct HistogramPairPane: Pane {
 
     func title(within columns: Int) -> String {
         let note = needsGossipNote ? ", with gossip" : ""
-        return measure.title(within: columns - note.columns) + note
+        return measure.title(within: columns - note.displayWidth) + note
     }
 
     /// True if the title ends in ", with gossip", to warn that gossip (anti-entropy) has affected

@@ -70,7 +70,7 @@ extension OriginPlot {
             // A bin must be wide enough for the top label, and for a count such as `●×21`.
             func minColumnsPerBin(of binning: Binning) -> Int {
                 let countColumns = "●×\(originCount)".count
-                return max(scale.label(binning.top).columns, countColumns) + 1
+                return max(scale.label(binning.top).displayWidth, countColumns) + 1
             }
 
             // 1. Try the exact axis.
@@ -82,7 +82,8 @@ extension OriginPlot {
             // 2. If it does not fit, make room for "up to", and take the smallest round step whose
             //    bins fit. The round steps are 1, 2, 5, 10, 20 and so on.
             if !isExact {
-                space = Space(columns: columns, longestName: max(longestName, Self.upTo.columns))
+                space = Space(
+                    columns: columns, longestName: max(longestName, Self.upTo.displayWidth))
                 for step in Int64.roundNumbers {
                     let longestRoundedUp = (longest + step - 1) / step * step
                     binning = Binning(top: longestRoundedUp, step: step)

@@ -63,7 +63,7 @@ struct OriginPlot {
             let axis = Axis(
                 lengths: floods.map(scale.length), scale: scale,
                 originCount: winnerAndLoser.map(\.profile.floods.count).max() ?? 0,
-                longestName: names.map(\.columns).max() ?? 0, columns: columns)
+                longestName: names.map(\.displayWidth).max() ?? 0, columns: columns)
         else { return nil }
         self.axis = axis
 

@@ -86,7 +86,7 @@ struct PartitionSides {
     private static func name(of members: [NodeID], _ names: NodeNames) -> String {
         guard let first = members.first else { return "" }
         let list = names.naming("\(NodeGroup.nodes(NodeSet(members)))")
-        let isShort = list.columns <= maxListColumns || members.count == 1
+        let isShort = list.displayWidth <= maxListColumns || members.count == 1
         return isShort ? list : "\(names[first])'s side"
     }
 

@@ -27,7 +27,7 @@ extension ScenarioDifference {
     /// The labels of the two sides.
     var sideLabels: Pair<SideLabel> {
         Self.cache.value(for: self) {
-            let differing = settings
+            let differing = differingSettings
             let parts = Pair { side in labelParts(for: differing, on: side) }
             let differsInSeveralSettings = choiceCount(among: differing) > 1
 
@@ -52,14 +52,14 @@ extension ScenarioDifference {
     /// Returns true if `setting` is a setting of the protocol that differs as part of a larger
     /// choice.
     private func isDetail(_ setting: Setting, among differing: [Setting]) -> Bool {
-        guard setting.isOfProtocol else { return false }
+        guard setting.dependsOnProtocol else { return false }
 
         // A change of rule counts as one choice, which covers all settings of the protocol.
         if changesRule { return true }
         // The setting belongs to a feature, such as gossip, that is on for only one side.
         if scenarios.differs(in: setting.isActive) { return true }
         // The setting takes its default from another one, its `leader`, which differs too.
-        return differing.contains { $0.name == setting.leader }
+        return differing.contains { $0.name == setting.leadingSettingName }
     }
 
     /// Returns the number of independent choices in which the sides differ: one if the rules

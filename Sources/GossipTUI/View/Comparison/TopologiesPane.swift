@@ -42,11 +42,11 @@ struct TopologiesPane: Pane {
                 "topologies ── +\(wait) batch wait per hop", "+\(wait) batch wait per hop",
             ]
         }
-        return titles.first { $0.columns <= columns } ?? "topologies"
+        return titles.first { $0.displayWidth <= columns } ?? "topologies"
     }
 
     func summary(within columns: Int) -> StyledText {
-        .metric(verdicts.first { $0.columns <= columns } ?? "")
+        .metric(verdicts.first { $0.displayWidth <= columns } ?? "")
     }
 
     /// The wordings of the verdict, longest first. A warning takes its place if the protocol
@@ -129,7 +129,7 @@ struct TopologiesPane: Pane {
         let spareColumns = columns - heading.columns
         if spareColumns >= Self.minColumnsBesideTable {
             let longHeading = "  worst latency"
-            let barHeading = longHeading.columns <= spareColumns ? longHeading : "  latency"
+            let barHeading = longHeading.displayWidth <= spareColumns ? longHeading : "  latency"
             var text = [heading + .label(barHeading)]
             for (index, line) in zip(shown, lines) {
                 text.append(line + (indent + bar(index, columns: spareColumns - indent.columns)))

@@ -48,7 +48,8 @@ extension TopologyExplanation {
         }
 
         let count = values[side].heldUpValueCount
-        let fact = "\(count.grouped("value has", plural: "values have")) not reached every node."
+        let fact =
+            "\(count.groupedWithNoun("value has", plural: "values have")) not reached every node."
         return ["On \(names[side]), \(fact)", "Some nodes lack values."]
     }
 

@@ -97,7 +97,8 @@ struct TopologyExplanation {
 
     /// Returns the sentence that gives the `hops` from `origin` to the last node in each graph.
     private func distances(from origin: String, hops: Pair<Int>) -> [String] {
-        let start = "From \(origin), \(names.baseline) needs \(hops.baseline.grouped("hop"))"
+        let start =
+            "From \(origin), \(names.baseline) needs \(hops.baseline.groupedWithNoun("hop"))"
         let end = "and \(names.changed) \(hops.changed.grouped)"
         let counts = Pair { "\(titles[$0]) \(hops[$0])" }
 
@@ -146,7 +147,7 @@ struct TopologyExplanation {
     private func farthestNodes(hops: Pair<Int>) -> [String] {
         // An inexact profile covers only some origins, so the true diameter may be larger.
         let bound = graphs.both.allSatisfy(\.profile.isExact) ? "" : "at least "
-        let baselineHops = hops.baseline.grouped("hop")
+        let baselineHops = hops.baseline.groupedWithNoun("hop")
         let start = "The farthest nodes are \(bound)\(baselineHops) apart"
         guard hops.baseline != hops.changed else {
             return ["\(start) on both topologies.", "At worst: \(baselineHops) on both."]

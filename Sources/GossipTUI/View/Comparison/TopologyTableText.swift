@@ -66,9 +66,9 @@ struct TopologyTableText {
             self.heading = heading
             self.topologies = topologies
             let entries = [heading] + topologies
-            nameWidth = entries.map(\.name.columns).reduce(0, max)
+            nameWidth = entries.map(\.name.displayWidth).reduce(0, max)
             figureWidths = heading.figures.indices.map { index in
-                gap + entries.map { $0.figures[index].columns }.reduce(0, max)
+                gap + entries.map { $0.figures[index].displayWidth }.reduce(0, max)
             }
         }
 
@@ -77,7 +77,7 @@ struct TopologyTableText {
 
     /// Returns the table in the widest form that fits, or else in the narrowest form.
     func lines(within columns: Int) -> (heading: StyledText, rows: [StyledText]) {
-        let room = columns - Self.currentMarker.columns
+        let room = columns - Self.currentMarker.displayWidth
         var draft = makeDraft(in: Self.widestForm)
         for form in Self.narrowerForms {
             if draft.nameWidth + draft.widthOfAllFigures <= room { break }
@@ -124,7 +124,8 @@ struct TopologyTableText {
         }
         let time = profile.worstLatency.map { time in
             time < .seconds(10)
-                ? "\(time.wholeMilliseconds)\(bound) ms" : "\(time.inSeconds.whole)\(bound) s"
+                ? "\(time.wholeMilliseconds)\(bound) ms"
+                : "\(time.inSeconds.withNoDecimals)\(bound) s"
         }
 
         // The messages per value may depend on where it starts, so they are a range. Nodes that

@@ -94,14 +94,14 @@ struct TopologyVerdict: Equatable {
             return ["\(opening): its slowest path takes \(times).", "\(shortOpening): \(times)."]
         }
 
-        let counts = "\(hops.grouped("hop")), not \(loserHops.grouped)"
+        let counts = "\(hops.groupedWithNoun("hop")), not \(loserHops.grouped)"
         guard winner.profile.isExact else {
             return [
                 "\(opening): the longest path found has \(counts).", "\(winnerName): \(counts).",
             ]
         }
         return [
-            "\(opening): no node is more than \(hops.grouped("hop")) from another, "
+            "\(opening): no node is more than \(hops.groupedWithNoun("hop")) from another, "
                 + "against \(loserHops.grouped).",
             "\(shortOpening): at most \(counts).", "\(shortOpening): \(counts).",
         ]
@@ -122,13 +122,13 @@ struct TopologyVerdict: Equatable {
 
         let both =
             hasEqualLinks
-            ? "Both need \(hops.grouped("hop")) at worst" : "Both are equally fast at worst"
+            ? "Both need \(hops.groupedWithNoun("hop")) at worst" : "Both are equally fast at worst"
         guard protocolFloods, lowCount < highCount else {
             return ["\(both).", "At worst, it is a tie."]
         }
         let name = cheaper.overlay.title
         return [
-            "\(both), but \(name) sends \(lowCount.grouped("message")), not \(highCount.grouped).",
+            "\(both), but \(name) sends \(lowCount.groupedWithNoun("message")), not \(highCount.grouped).",
             "A tie at worst; \(name) is cheaper.",
         ]
     }
@@ -153,7 +153,7 @@ struct TopologyVerdict: Equatable {
         let one = names[longest.origin]
         let other = names[longest.farthest]
         return [
-            "From \(one) to \(other) it is \(longest.hopCount.grouped("hop")).",
+            "From \(one) to \(other) it is \(longest.hopCount.groupedWithNoun("hop")).",
             "Farthest: \(one), \(other).",
         ]
     }
@@ -172,7 +172,7 @@ struct TopologyVerdict: Equatable {
         let example = exceptions.count > 1 ? "such as \(node)" : node
         let margin =
             hasEqualLinks
-            ? "\(loserFlood.hopCount.grouped("hop")) against \(winnerFlood.hopCount.grouped)"
+            ? "\(loserFlood.hopCount.groupedWithNoun("hop")) against \(winnerFlood.hopCount.grouped)"
             : "\(loserFlood.time.wholeMilliseconds) ms against \(winnerFlood.time.wholeMilliseconds)"
 
         guard areAllFromMiddle(exceptions.map(\.loser)) else {
@@ -203,7 +203,8 @@ struct TopologyVerdict: Equatable {
 
     /// `25 origins`, or `8 sampled origins`.
     private var loserOriginsText: String {
-        loser.profile.floods.count.grouped(loser.profile.isExact ? "origin" : "sampled origin")
+        loser.profile.floods.count.groupedWithNoun(
+            loser.profile.isExact ? "origin" : "sampled origin")
     }
 }
 

@@ -74,7 +74,7 @@ struct ChapterText {
         let texts = choiceTexts(of: question)
 
         // A lesson's file need not say which choice is right.
-        guard let rightChoice = question.answer else {
+        guard let rightChoice = question.correctChoiceIndex else {
             var lines = wrapped(question.text, to: width)
             if let choice = chapterState.choice {
                 lines.append(StyledText("Your answer: \(texts[choice])", .plain))
@@ -102,7 +102,7 @@ struct ChapterText {
     }
 
     private func choiceTexts(of question: Chapter.Question) -> [String] {
-        question.choices.map { $0.text.text(chapterState.readings) }
+        question.choices.map { $0.text.singleLineText(chapterState.readings) }
     }
 
     private func explanation(width: Int) -> [StyledText] {
@@ -118,7 +118,7 @@ extension Prose {
     /// Returns the lines in `style`, with faint headers of tables. `readings` are the measured
     /// values that fill the placeholders of the text.
     func styledLines(width: Int, _ readings: Readings, _ style: Style) -> [StyledText] {
-        layout(width: width, readings).map { line in
+        visibleLines(width: width, readings).map { line in
             var styled = StyledText(line.text, line.isHeader ? .faint : style)
             styled.isContinued = line.isContinued
             return styled

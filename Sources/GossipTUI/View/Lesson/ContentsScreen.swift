@@ -88,7 +88,7 @@ struct ContentsScreen {
     private func line(of lesson: Lesson, isSelected: Bool, columns: Int) -> StyledText {
         let doneCount = lesson.chapters.count { catalog.isDone($0, of: lesson) }
         let progress = "\(doneCount)/\(lesson.chapters.count)".rightAligned(to: 6)
-        let titleColumns = max(0, columns - progress.columns)
+        let titleColumns = max(0, columns - progress.displayWidth)
 
         // If a step is selected, that step has the highlight instead of its course.
         let isStepSelected = selection.step != nil

@@ -37,7 +37,7 @@ struct LessonBanner {
     }
 
     private var title: [LargeText] {
-        lines(of: chapter.title, or: "Chapter \(chapterState.step.index + 1)")
+        lines(of: chapter.title, or: "Chapter \(chapterState.step.chapterIndex + 1)")
     }
 
     /// Returns the right answer, or the word for a solved puzzle; nil until then.
@@ -50,13 +50,13 @@ struct LessonBanner {
         }
         // The lesson's file says which choice is right, but the run may fail to show that result.
         let runConfirmsAnswer = chapterState.result?.confirms(question) ?? false
-        guard runConfirmsAnswer, let rightChoice = question.answer else { return nil }
+        guard runConfirmsAnswer, let rightChoice = question.correctChoiceIndex else { return nil }
         return lines(ofChoice: rightChoice)
     }
 
     /// Returns a choice of the question, with the run's `readings` in place of its placeholders.
     private func lines(ofChoice index: Int) -> [LargeText] {
-        let text = chapter.question?.choices[index].text.text(chapterState.readings)
+        let text = chapter.question?.choices[index].text.singleLineText(chapterState.readings)
         return lines(of: text ?? "", or: "Answer \(index + 1)")
     }
 

@@ -70,10 +70,10 @@ struct LessonHelp {
             entries.append((keyMap.label(for: action), words))
         }
 
-        if puzzle.changes.contains(.links) {
+        if puzzle.allowedChanges.contains(.links) {
             add(.cluster(.pickLinkEnd), "at two nodes, or a drag: add or remove a link")
         }
-        if puzzle.changes.contains(.drops) {
+        if puzzle.allowedChanges.contains(.drops) {
             // A drag drops a message only in a puzzle in which it cannot change a link.
             let selectNextMessage = Action.message(.move(1))
             let words =
@@ -82,10 +82,12 @@ struct LessonHelp {
                 : "drop the message that \(keyMap.label(for: selectNextMessage)) selects"
             add(.message(.alter(.drop)), words)
         }
-        if puzzle.changes.contains(.crashes) {
+        if puzzle.allowedChanges.contains(.crashes) {
             add(.cluster(.killOrRestart), "or a click: crash or restore a node")
         }
-        let hasSettings = puzzle.changes.contains { if case .setting = $0 { true } else { false } }
+        let hasSettings = puzzle.allowedChanges.contains {
+            if case .setting = $0 { true } else { false }
+        }
         if hasSettings { add(.menu(.open), "the menu of settings") }
         return entries
     }

@@ -66,7 +66,7 @@ struct LogLine {
         switch entry.event {
         case .sent: return .label("is sent")
         case .delivered:
-            let (verb, _) = entry.event.words(names)
+            let (verb, _) = entry.event.verbAndObject(names)
             return .label(verb)
         case .invoked: return .label("gets a request")
         case .completed: return answer?.words ?? .label("replies")
@@ -76,7 +76,7 @@ struct LogLine {
 
     /// The event's own verb and object, such as `learns` and `1240 from n3`.
     private var usualText: StyledText {
-        let (verb, object) = entry.event.words(names)
+        let (verb, object) = entry.event.verbAndObject(names)
         return switch entry.event {
         case .sent(let message), .delivered(let message):
             StyledText(verb + " ", style)

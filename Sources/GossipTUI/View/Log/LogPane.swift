@@ -50,7 +50,7 @@ struct LogPane: Pane {
         }
 
         let lines = newestRows(max(0, area.rows))
-        let timeColumns = lines.map(\.time.columns).max() ?? 0
+        let timeColumns = lines.map(\.time.displayWidth).max() ?? 0
         let locationColumns = lines.map(\.location.columns).max() ?? 0
         let texts = lines.map { line in
             StyledText.faint(line.time.padded(to: timeColumns + 2))

@@ -60,10 +60,11 @@ struct MapHeadline {
         guard areEnoughArrivalsRecorded else { return nil }
 
         let time = snapshot.nominalDuration(of: firstArrivals).numberAndUnit
-        let rounds = snapshot.roundCount(of: firstArrivals).map { ", \($0.grouped("round"))" } ?? ""
+        let rounds =
+            snapshot.roundCount(of: firstArrivals).map { ", \($0.groupedWithNoun("round"))" } ?? ""
         let heading = "time to the last node, value \(firstArrivals.value)"
         var headline = ProtocolState.Headline(
-            heading.columns <= columns
+            heading.displayWidth <= columns
                 ? heading : "time to last node, value \(firstArrivals.value)",
             time.number, time.unit + rounds,
             notes: [route(of: firstArrivals)])
@@ -78,7 +79,7 @@ struct MapHeadline {
     /// Returns the way to the last node, which explains its time: the hops, and any wait for
     /// gossip or another repair.
     private func route(of firstArrivals: ValueArrivals) -> String {
-        let hops = firstArrivals.lastHopCount.grouped("hop")
+        let hops = firstArrivals.lastHopCount.groupedWithNoun("hop")
         let route = "\(hops) from \(snapshot.label(of: firstArrivals.origin))"
         guard let last = firstArrivals.arrivals.last else { return route }
 
@@ -89,7 +90,7 @@ struct MapHeadline {
 
         let means = snapshot.scenario.broadcastProtocol.repair == .antiEntropy ? "gossip" : "repair"
         let long = "\(route), and a wait for \(means)"
-        return long.columns <= columns ? long : "\(hops) and a wait for \(means)"
+        return long.displayWidth <= columns ? long : "\(hops) and a wait for \(means)"
     }
 
     // MARK: The maximum over all values
@@ -136,7 +137,7 @@ struct MapHeadline {
         // maximum can differ from `toLastNode`. The headline then agrees with the histogram.
         if measure == .delivery, let toAnyNode = maximum(.delivery), toAnyNode != toLastNode {
             let time = toAnyNode.numberAndUnit
-            let deliveries = statistics.deliveryLatencies.count.grouped(
+            let deliveries = statistics.deliveryLatencies.count.groupedWithNoun(
                 "delivery", plural: "deliveries")
             return ProtocolState.Headline(
                 "max time to a node", time.number, time.unit,
@@ -145,7 +146,7 @@ struct MapHeadline {
 
         let time = toLastNode.numberAndUnit
         let completeCount = statistics.propagation.count
-        let values = completeCount.grouped("value")
+        let values = completeCount.groupedWithNoun("value")
         let note =
             snapshot.missingValues.isEmpty
             ? "the slowest of \(values)" : "of the \(values) that reached all"

@@ -29,7 +29,9 @@ struct MessageCostText {
     /// Returns the line with the cost, and a second line with a detail if one fits.
     func lines(within columns: Int) -> [StyledText] {
         let (line, details) = wording
-        guard let detail = details.first(where: { $0.columns <= columns }) else { return [line] }
+        guard let detail = details.first(where: { $0.displayWidth <= columns }) else {
+            return [line]
+        }
         return [line, .label(detail)]
     }
 
@@ -44,7 +46,7 @@ struct MessageCostText {
     /// The messages per operation, with the limits of the challenges.
     private var operationCost: Wording {
         let bounds = ChallengeLimits.all.map {
-            "\($0.messagesPerOperation.whole) in \($0.shortName)"
+            "\($0.messagesPerOperation.withNoDecimals) in \($0.shortName)"
         }
         let limits = "limit \(bounds.joined(separator: ", "))"
         guard let cost = OperationCost(snapshot) else {
@@ -84,7 +86,7 @@ struct MessageCostText {
     /// The duplicates per node, with the messages per value.
     private var duplicateCost: Wording {
         guard let messagesPerValue else { return (snapshot.duplicatesText, []) }
-        return (snapshot.duplicatesText, ["\(messagesPerValue.whole) messages per value"])
+        return (snapshot.duplicatesText, ["\(messagesPerValue.withNoDecimals) messages per value"])
     }
 
     /// The messages per value, with the size of a batch or with the outcomes of the messages.
@@ -96,7 +98,7 @@ struct MessageCostText {
         else { return (.label("messages per value: –"), []) }
         let messageCount = Int(mean.rounded())
         let line =
-            StyledText.metric(mean.whole)
+            StyledText.metric(mean.withNoDecimals)
             + .label(messageCount == 1 ? " message per value" : " messages per value")
 
         // Real programs may pass values on in a form that hides which messages were useful.

@@ -72,7 +72,7 @@ struct MinimalRunPane: Pane {
 
         // An event without an instant is a *summary* of other events. Its `time` is a label, which
         // does not widen the column of times.
-        let timeColumns = events.filter { $0.instant != nil }.map(\.time.columns).max() ?? 0
+        let timeColumns = events.filter { $0.instant != nil }.map(\.time.displayWidth).max() ?? 0
         let blankTime = String(repeating: " ", count: timeColumns)
         let markerAndGapColumns = 4
         let textColumns = max(Self.minTextColumns, columns - timeColumns - markerAndGapColumns)
@@ -87,7 +87,7 @@ struct MinimalRunPane: Pane {
 
             // A summary's label that is too wide for the time column becomes part of the text.
             let time = event.time.rightAligned(to: timeColumns)
-            let timeFits = time.columns <= timeColumns
+            let timeFits = time.displayWidth <= timeColumns
             let words = timeFits ? event.text : "\(event.time)  \(event.text)"
 
             let marker = StyledText(isCurrent ? "▶ " : "  ", .pass)
@@ -109,7 +109,7 @@ struct MinimalRunPane: Pane {
 
         // Some runs have a verdict in one word, such as `INVALID`.
         let verdictPrefix = run.verdictWord.map { "\($0): " } ?? ""
-        let result = verdictPrefix + run.result
+        let result = verdictPrefix + run.verdictReason
         var lines: [StyledText] = [.empty]
         lines += paragraph(result, .fail)
         for evidence in run.evidence { lines += paragraph(evidence, .label) }

@@ -93,7 +93,7 @@ struct InFlightPane: Pane {
         let names = snapshot.names
         let route = names[message.source] + glyphs.arrow + names[message.destination]
         let lastName = names[NodeID(max(0, snapshot.scenario.nodeCount - 1))]
-        return route.padded(to: 2 * lastName.columns + glyphs.arrow.columns)
+        return route.padded(to: 2 * lastName.displayWidth + glyphs.arrow.displayWidth)
     }
 
     /// Returns the width of the progress bar in a line of `columns`; 0 for no bar.
@@ -118,7 +118,7 @@ struct InFlightPane: Pane {
 
         /// Returns `word` followed by `values`, which get the columns that it leaves.
         func phrase(_ word: String, _ values: Message.Payload) -> String {
-            let list = payloadText(values, columns: max(0, columns - word.columns - 1))
+            let list = payloadText(values, columns: max(0, columns - word.displayWidth - 1))
             return "\(word) \(list)".shortened(to: columns)
         }
 
@@ -153,7 +153,7 @@ struct InFlightPane: Pane {
             return "\(messages.grouped) messages, 1 of \(messagesPerShown.grouped) shown"
         }
         let values = snapshot.messages.reduce(0) { $0 + $1.content.valueCount }
-        return "\(messages.grouped("message")), \(values.grouped("value"))"
+        return "\(messages.groupedWithNoun("message")), \(values.groupedWithNoun("value"))"
     }
 
     private func timeLeft(of message: InFlightMessage) -> String {

@@ -33,7 +33,7 @@ extension MessageDetails {
     /// ends in an ellipsis if there is more.
     func jsonLines(columns: Int, rows: Int) -> [String] {
         // `visible` replaces the control characters that a real node may have written.
-        var rest = json.visible[...]
+        var rest = json.terminalEscaped[...]
         var lines: [String] = []
         while !rest.isEmpty, lines.count < rows {
             var line = Self.prefix(of: rest, within: columns)
@@ -54,7 +54,7 @@ extension MessageDetails {
     private static func prefix(of text: Substring, within columns: Int) -> Substring {
         var width = 0
         return text.prefix { character in
-            width += String(character).columns
+            width += String(character).displayWidth
             return width <= columns
         }
     }

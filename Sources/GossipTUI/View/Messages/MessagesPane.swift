@@ -43,8 +43,8 @@ struct MessagesPane: Pane {
 
     func title(within columns: Int) -> String {
         let count = cluster.snapshot.messages.count + cluster.snapshot.omittedMessageCount
-        let full = "\(title) · \(count.grouped("message")) in flight"
-        return full.columns <= columns ? full : title
+        let full = "\(title) · \(count.groupedWithNoun("message")) in flight"
+        return full.displayWidth <= columns ? full : title
     }
 
     func summary(within columns: Int) -> StyledText {
@@ -165,8 +165,9 @@ struct MessagesPane: Pane {
         var more = ""
         if window.hasEarlier { more += " ↑ earlier " }
         if window.hasLater { more += " ↓ later " }
-        guard more.columns < area.columns else { return }
-        canvas.write(more, column: area.endColumn - more.columns - 1, row: area.row, style: .label)
+        guard more.displayWidth < area.columns else { return }
+        canvas.write(
+            more, column: area.endColumn - more.displayWidth - 1, row: area.row, style: .label)
     }
 
     /// Returns the legend of the arrows, with as many entries in each line as fit.

@@ -24,7 +24,7 @@ extension SequenceChart {
         }
 
         var abbreviations: [String: String] = [:]
-        for (name, candidates) in zip(names, candidatesOfNames) where name.columns > columns {
+        for (name, candidates) in zip(names, candidatesOfNames) where name.displayWidth > columns {
             abbreviations[name] = candidates.first { nameCounts[$0] == 1 }
         }
         return abbreviations
@@ -33,11 +33,11 @@ extension SequenceChart {
     /// Returns the forms of `name` that fit, best first; only the name itself if it fits. In five
     /// columns, `New York` has `NY`, `New`, `New Y`, `ork` and ` York`.
     private static func shortForms(of name: String, within columns: Int) -> [String] {
-        guard name.columns > columns else { return [name] }
+        guard name.displayWidth > columns else { return [name] }
         let words = name.split(separator: " ")
         let initials = words.count > 1 ? [String(words.compactMap(\.first))] : []
         let parts = [name.prefix(3), name.prefix(columns), name.suffix(3), name.suffix(columns)]
-        return (initials + parts.map { String($0) }).filter { $0.columns <= columns }
+        return (initials + parts.map { String($0) }).filter { $0.displayWidth <= columns }
     }
 
     /// Returns the abbreviation of the participant's name, or else the name itself.
@@ -54,7 +54,7 @@ extension SequenceChart {
         let names = participants.map(shortName)
         // `spacing` is the distance between lifelines, so a name of that width touches the next.
         let wouldTouch = zip(participants, names).contains { participant, name in
-            participant != .clients && name.columns >= spacing
+            participant != .clients && name.displayWidth >= spacing
         }
         let isStaggered = rows > 1 && wouldTouch
         let isSelected = participants.map { $0 == selected?.sender || $0 == selected?.receiver }
@@ -66,7 +66,7 @@ extension SequenceChart {
         // Entry i has the columns of the names in row i, each with the space after it.
         var taken = [[Range<Int>]](repeating: [], count: rows)
         for index in selectedFirst {
-            let width = names[index].columns
+            let width = names[index].displayWidth
             let start = startColumn(ofNameAt: index, width: width)
             let cells = start..<start + width + 1
 

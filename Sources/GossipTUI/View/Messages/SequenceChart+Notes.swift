@@ -54,7 +54,7 @@ extension SequenceChart {
 
         for parts in forms {
             let note = parts.filter { !$0.isEmpty }.joined(separator: " ")
-            if note.columns <= columns { return note }
+            if note.displayWidth <= columns { return note }
         }
         return ""
     }
@@ -63,8 +63,8 @@ extension SequenceChart {
     /// label may take the columns of the route, but not those of the status.
     private func labelColumns(between route: String, and status: String, within columns: Int) -> Int
     {
-        let roomWithoutRoute = columns - (status.isEmpty ? 0 : status.columns + 1)
-        let roomWithRoute = roomWithoutRoute - (route.columns + 1)
+        let roomWithoutRoute = columns - (status.isEmpty ? 0 : status.displayWidth + 1)
+        let roomWithRoute = roomWithoutRoute - (route.displayWidth + 1)
         if roomWithRoute >= Self.guaranteedLabelColumns { return roomWithRoute }
         return min(roomWithoutRoute, Self.guaranteedLabelColumns)
     }

@@ -54,7 +54,7 @@ struct SequenceChart {
         self.filterValue = filterValue
         self.snapshot = snapshot
         self.glyphs = glyphs
-        timeColumns = records.last?.sentAt.timestamp.columns ?? 0
+        timeColumns = records.last?.sentAt.timestamp.displayWidth ?? 0
         firstLifelineColumn = timeColumns + Self.margin
 
         // The lifelines share the columns between the times and the notes.
@@ -194,9 +194,10 @@ struct SequenceChart {
         // A cell of the shaft stays visible on each side of the label.
         let labelRoom = length - 2
         let label = record.label(within: min(Self.maxLabelColumns, labelRoom))
-        guard label.columns <= labelRoom else { return }
+        guard label.displayWidth <= labelRoom else { return }
         canvas.write(
-            label, column: shaftColumn + (length - label.columns) / 2, row: row, style: look.style)
+            label, column: shaftColumn + (length - label.displayWidth) / 2, row: row,
+            style: look.style)
     }
 
     // MARK: Forecasts

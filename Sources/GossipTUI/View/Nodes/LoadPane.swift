@@ -70,7 +70,7 @@ struct LoadPane: Pane {
         }
         let mean = Double(counts.reduce(0, +)) / Double(counts.count)
         return .metric("\(snapshot.names[NodeID(busiest)]) \(most.grouped)")
-            + .label(" · mean ") + .metric(mean.whole)
+            + .label(" · mean ") + .metric(mean.withNoDecimals)
             + .label(" · max/mean ") + .metric((Double(most) / mean).withTwoDecimals)
     }
 
@@ -96,9 +96,11 @@ struct LoadPane: Pane {
         for bar in bars.indices {
             let name = snapshot.names[NodeID(bar * nodesPerBar)]
             let column = bar * barColumns
-            guard column >= firstFreeColumn, column + name.columns <= plot.columns else { continue }
+            guard column >= firstFreeColumn, column + name.displayWidth <= plot.columns else {
+                continue
+            }
             canvas.write(name, column: plot.column + column, row: plot.endRow, style: .label)
-            firstFreeColumn = column + name.columns + 1
+            firstFreeColumn = column + name.displayWidth + 1
         }
     }
 

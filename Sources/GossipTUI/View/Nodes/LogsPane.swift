@@ -38,7 +38,7 @@ struct LogsPane: Pane {
 
     var title: String { "logs ── the newest keys, and the last offset at each node" }
 
-    func title(within columns: Int) -> String { title.columns <= columns ? title : "logs" }
+    func title(within columns: Int) -> String { title.displayWidth <= columns ? title : "logs" }
 
     func summary(within columns: Int) -> StyledText {
         guard let newest = logs.last else { return .faint("no messages yet") }
@@ -93,7 +93,7 @@ struct LogsPane: Pane {
         let headingEntries = headings.map { TableEntry(text: $0, style: .faint) }
         let table = [headingEntries] + shown.map(lastOffsets(of:))
         let widths = headingEntries.indices.map { column in
-            (table.map { $0[column].text.columns }.max() ?? 0) + Self.gap
+            (table.map { $0[column].text.displayWidth }.max() ?? 0) + Self.gap
         }
         let offsetsStart = columns - widths.reduce(0, +)
 

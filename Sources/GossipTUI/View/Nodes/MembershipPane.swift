@@ -34,7 +34,7 @@ struct MembershipPane: Pane {
             isReordered ? "by side" : "views by row",
         ]
         let titles = notesFromLongest.map { "membership ── \($0)" }
-        return titles.first { $0.columns <= columns } ?? "membership"
+        return titles.first { $0.displayWidth <= columns } ?? "membership"
     }
 
     func summary(within columns: Int) -> StyledText {

@@ -78,7 +78,7 @@ struct NodePane: Pane {
     /// broadcast no values, returns the number of the node's replies instead.
     private func holdings(within columns: Int) -> StyledText {
         if let answers = snapshot.answers {
-            return .label(answers.counts[node.index].grouped("reply", plural: "replies"))
+            return .label(answers.counts[node.index].groupedWithNoun("reply", plural: "replies"))
         }
 
         // Some runs have no values at all, while others have none yet.
@@ -106,9 +106,11 @@ struct NodePane: Pane {
     private func heldText(_ heldCount: Int, of total: Int) -> StyledText {
         let has = StyledText.label("has ")
         if heldCount < total {
-            return has + .metric(heldCount.grouped) + .label(" of \(total.grouped("value"))")
+            return has + .metric(heldCount.grouped)
+                + .label(" of \(total.groupedWithNoun("value"))")
         }
-        return has + .metric("all") + .label(total > 1 ? " \(total.grouped("value"))" : " values")
+        return has + .metric("all")
+            + .label(total > 1 ? " \(total.groupedWithNoun("value"))" : " values")
     }
 
     // MARK: Peers
@@ -134,7 +136,8 @@ struct NodePane: Pane {
 
         let others = snapshot.neighbors(of: node, outside: mesh)
         if !others.isEmpty {
-            lines.append(.label("\(others.count.grouped("other peer")): ") + .metric(list(others)))
+            lines.append(
+                .label("\(others.count.groupedWithNoun("other peer")): ") + .metric(list(others)))
         }
         return lines
     }

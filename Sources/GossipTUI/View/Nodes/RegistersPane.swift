@@ -47,7 +47,9 @@ struct RegistersPane: Pane {
             + (isMoving ? ", once a second" : "")
     }
 
-    func title(within columns: Int) -> String { title.columns <= columns ? title : "registers" }
+    func title(within columns: Int) -> String {
+        title.displayWidth <= columns ? title : "registers"
+    }
 
     func summary(within columns: Int) -> StyledText {
         guard let last = shown.last else { return .faint("none yet") }
@@ -110,7 +112,7 @@ struct RegistersPane: Pane {
             // The column must hold the node's name, and the steps on any one key.
             let cells = Dictionary(grouping: operation.steps, by: \.key).values.map(text)
             let widestCell = cells.map(\.columns).max() ?? 0
-            let width = max(widestCell, names[operation.node].columns) + Self.gap
+            let width = max(widestCell, names[operation.node].displayWidth) + Self.gap
             roomLeft -= width
             if roomLeft < 0 { break }
             newestFirst.append(Column(operation: operation, width: width))

@@ -77,14 +77,14 @@ struct UplinkCopyList {
             let values = InFlightPane.payloadText(copy.message.content.payload, columns: 8)
             return haveSameContent ? name : "\(name) \(values)"
         }
-        let nameColumns = (names.map(\.columns).max() ?? 0) + 1
+        let nameColumns = (names.map(\.displayWidth).max() ?? 0) + 1
         let barRoom = area.columns - nameColumns - Self.statusColumns
         let cellCount = min(max(Self.minBarCells, barRoom), Self.maxBarCells)
 
         return zip(shown, names).map { copy, name in
             let start = .metric(name.padded(to: nameColumns)) + bar(of: copy, cellCount: cellCount)
             let forms = statusForms(of: copy)
-            let fitting = forms.first { start.columns + 1 + $0.columns <= area.columns }
+            let fitting = forms.first { start.columns + 1 + $0.displayWidth <= area.columns }
             return start + StyledText(" \(fitting ?? forms[forms.count - 1])", style(of: copy))
         }
     }

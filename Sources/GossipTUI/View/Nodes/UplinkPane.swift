@@ -45,7 +45,7 @@ struct UplinkPane: Pane {
         // The title is about one node, so it needs no "per node" after the bandwidth.
         let limits = snapshot.scenario.network.bandwidthPhrase?.replacing(" per node", with: "")
         let long = limits.map { "\(name), \($0)" } ?? name
-        return long.columns <= columns ? long : name
+        return long.displayWidth <= columns ? long : name
     }
 
     func summary(within columns: Int) -> StyledText {
@@ -94,7 +94,7 @@ struct UplinkPane: Pane {
     private func totals(of uplink: Uplink) -> [StyledText] {
         guard !uplink.copies.isEmpty else { return [] }
         let count = uplink.earlierCount + uplink.copies.count + uplink.laterCount
-        let copies = count.grouped("copy", plural: "copies")
+        let copies = count.groupedWithNoun("copy", plural: "copies")
         let time = " in \(Self.durationText(uplink.end - uplink.start))"
 
         // Of a long period, the uplink lists only some copies, and just counts the earlier and the

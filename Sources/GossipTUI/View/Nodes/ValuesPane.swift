@@ -44,7 +44,7 @@ struct ValuesPane: Pane {
     func title(within columns: Int) -> String {
         // The name is shortened to `values` before a shorter note is tried.
         let titles = titleNotes.flatMap { ["value sets ── \($0)", "values ── \($0)"] }
-        return titles.first { $0.columns <= columns } ?? "value sets"
+        return titles.first { $0.displayWidth <= columns } ?? "value sets"
     }
 
     /// The forms of the note after the pane's name, longest first.

@@ -46,7 +46,7 @@ struct LargeNumber {
     }
 
     /// The width with the unit.
-    var columns: Int { digits(inRow: 0).columns + (unit.isEmpty ? 0 : 1 + unit.columns) }
+    var columns: Int { digits(inRow: 0).displayWidth + (unit.isEmpty ? 0 : 1 + unit.displayWidth) }
 
     func lines(style: Style) -> [StyledText] {
         (0..<Self.rows).map { row in

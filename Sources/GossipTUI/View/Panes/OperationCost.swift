@@ -52,6 +52,6 @@ struct OperationCost {
     /// The cost as text: `27.8`, `1,944`.
     var text: String {
         messagesPerOperation < 100
-            ? messagesPerOperation.withOneDecimal : messagesPerOperation.whole
+            ? messagesPerOperation.withOneDecimal : messagesPerOperation.withNoDecimals
     }
 }

@@ -37,7 +37,7 @@ struct ProtocolChartPane: Pane {
 
     var title: String { "\(name) ── \(chart.subtitle)" }
 
-    func title(within columns: Int) -> String { title.columns <= columns ? title : name }
+    func title(within columns: Int) -> String { title.displayWidth <= columns ? title : name }
 
     func summary(within columns: Int) -> StyledText {
         let notes = chart.notes.map { note -> StyledText in

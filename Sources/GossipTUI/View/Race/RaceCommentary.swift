@@ -52,7 +52,7 @@ struct RaceCommentary {
         if let rounds = run.roundCount, let fewest = heat.runs.compactMap(\.roundCount).min(),
             rounds > fewest
         {
-            return (rounds - fewest).grouped("round")
+            return (rounds - fewest).groupedWithNoun("round")
         }
         return time - best < .milliseconds(1) ? "<1 ms" : (time - best).textWithUnit
     }
@@ -161,7 +161,7 @@ struct RaceCommentary {
             } else if let runnerUp {
                 Self.decisiveFigures(of: heat.runs[leaders[0]], and: heat.runs[runnerUp])
             } else {
-                runs.map { $0.hopCount.grouped("hop") }
+                runs.map { $0.hopCount.groupedWithNoun("hop") }
             }
         return figures.attributed(to: sides.map { names[$0] })
     }
@@ -177,7 +177,7 @@ struct RaceCommentary {
         // This tests `second.count / first.count >= second.milliseconds / first.milliseconds`,
         // multiplied out, so that nothing is divided by zero.
         let leadsByHops = second.count * first.milliseconds >= second.milliseconds * first.count
-        if leadsByHops { return [leader, runnerUp].map { $0.hopCount.grouped("hop") } }
+        if leadsByHops { return [leader, runnerUp].map { $0.hopCount.groupedWithNoun("hop") } }
 
         // Times per hop that read the same once rounded would explain nothing.
         if first.timeText == second.timeText { return [leader, runnerUp].compactMap(\.result) }

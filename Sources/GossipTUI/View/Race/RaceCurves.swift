@@ -40,8 +40,8 @@ struct RaceCurves {
 
         // The legend follows the title in the upper edge if it fits, and otherwise takes a row.
         // It has a blank on each side, and stays clear of the corner.
-        let titleEnd = "╭ ".columns + title.columns + " ─".columns
-        let edge = frame.leftColumns(frame.columns - "─╮".columns).droppingColumns(titleEnd)
+        let titleEnd = "╭ ".displayWidth + title.displayWidth + " ─".displayWidth
+        let edge = frame.leftColumns(frame.columns - "─╮".displayWidth).droppingColumns(titleEnd)
         let legends = [chart.legend(gap: "  "), chart.legend(gap: " ")]
         if let legend = legends.first(where: { $0.columns + 2 <= edge.columns }) {
             canvas.writeLine(.label(" ") + legend + .label(" "), in: edge)
@@ -63,7 +63,7 @@ struct RaceCurves {
     private func title(within columns: Int) -> String {
         if measure == .reached { return "nodes reached" }
         let long = "nodes still missing, logarithmic"
-        return long.columns <= columns ? long : "nodes missing"
+        return long.displayWidth <= columns ? long : "nodes missing"
     }
 
     /// Returns the share of live nodes after each round or, without rounds, after each arrival.

@@ -58,9 +58,9 @@ struct RaceLane {
     private func title(status: String, columns: Int, hasWon: Bool, edgeStyle: Style) -> StyledText {
         let blanksAroundName = 2
         let nameRoom = columns - blanksAroundName
-        let nameRoomBesideStatus = nameRoom - " ── \(status) ".columns
+        let nameRoomBesideStatus = nameRoom - " ── \(status) ".displayWidth
 
-        let fitsWhole = name.columns <= nameRoomBesideStatus
+        let fitsWhole = name.displayWidth <= nameRoomBesideStatus
         let canShortenName = name.contains(" ") && columns >= Self.minColumnsForShortenedName
         guard fitsWhole || canShortenName else { return nameText(within: nameRoom) }
 
@@ -79,9 +79,9 @@ struct RaceLane {
         guard let run else { return .empty }
         let result = result
         let heading = StyledText.label("this value")
-        let hops = StyledText.label(run.hopCount.grouped("hop"))
-        let longCost = StyledText.label(run.messageCount?.grouped("message") ?? "")
-        let shortCost = StyledText.label(run.messageCount?.grouped("msg") ?? "")
+        let hops = StyledText.label(run.hopCount.groupedWithNoun("hop"))
+        let longCost = StyledText.label(run.messageCount?.groupedWithNoun("message") ?? "")
+        let shortCost = StyledText.label(run.messageCount?.groupedWithNoun("msg") ?? "")
 
         let formsFromLongest: [[StyledText]] = [
             [heading, result, hops, longCost], [heading, result, hops, shortCost],

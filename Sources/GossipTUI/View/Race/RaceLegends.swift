@@ -42,7 +42,7 @@ struct RaceLegends {
         switch lane.legend {
         case .belowPicture(let area): area
         case .upperEdge:
-            lane.frame.line(0).inset(columns: 2).droppingColumns(name.columns + statusColumns)
+            lane.frame.line(0).inset(columns: 2).droppingColumns(name.displayWidth + statusColumns)
         }
     }
 

@@ -62,7 +62,7 @@ struct RaceMetrics {
         for (side, frame) in frames.enumerated() {
             let longTitle = "\(race.names[side]) ── time to the last node"
             let title =
-                longTitle.columns + Self.titleMargin <= frame.columns
+                longTitle.displayWidth + Self.titleMargin <= frame.columns
                 ? longTitle : "\(race.names[side]) ── latency"
             // A frame below another gets the corners `├` and `┤`, which join the two.
             let isInTopRow = frame.row == frames[0].row
@@ -101,7 +101,7 @@ struct RaceMetrics {
             "\(name) ── \(valueCount.grouped) values, from \(rate) requests a second; less is better",
             "\(name) ── \(valueCount.grouped) values, less is better", name,
         ]
-        return titles.first { $0.columns <= columns } ?? name
+        return titles.first { $0.displayWidth <= columns } ?? name
     }
 
     /// Draws the latency histogram of the cluster with the index `side`.

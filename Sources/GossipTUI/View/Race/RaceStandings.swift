@@ -76,7 +76,7 @@ struct RaceStandings {
     private var winsSentence: String {
         let winners = ranking.filter { winCounts[$0] > 0 }
         guard !winners.isEmpty else {
-            return tieCount > 0 ? "\(tieCount.grouped("tie")) so far." : ""
+            return tieCount > 0 ? "\(tieCount.groupedWithNoun("tie")) so far." : ""
         }
 
         var parts: [String] = winners.map { side in
@@ -84,7 +84,7 @@ struct RaceStandings {
             return side == winners[0]
                 ? "\(names[side]) was first \(times)" : "\(names[side]) \(times)"
         }
-        if tieCount > 0 { parts.append("with \(tieCount.grouped("tie"))") }
+        if tieCount > 0 { parts.append("with \(tieCount.groupedWithNoun("tie"))") }
         return parts.joined(separator: ", ") + "."
     }
 
@@ -105,7 +105,7 @@ struct RaceStandings {
         guard let first = sides.first else { return "" }
 
         let figures = sides.map { side in
-            let count = side == first ? counts[side].grouped("value") : counts[side].grouped
+            let count = side == first ? counts[side].groupedWithNoun("value") : counts[side].grouped
             return "\(count) in \(names[side])"
         }
         return "Nodes lack \(figures.joined(separator: ", "))."
@@ -115,7 +115,7 @@ struct RaceStandings {
     private var unscoredSentence: String {
         guard unscoredCount > 0 else { return "" }
         let noun = hasWinsOrTies || hasLosses ? "more value" : "value"
-        return "Faults left \(unscoredCount.grouped(noun)) unscored."
+        return "Faults left \(unscoredCount.groupedWithNoun(noun)) unscored."
     }
 
     /// The reason for the lead, for some races whose runner-up spreads values by gossip alone.

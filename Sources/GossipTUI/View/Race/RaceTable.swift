@@ -29,7 +29,7 @@ struct RaceTable {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         var rows = allRows
-        let titleColumns = rows.map(\.title.columns).max() ?? 0
+        let titleColumns = rows.map(\.title.displayWidth).max() ?? 0
         let valueColumns = columnsPerValue(within: area.columns - titleColumns - ratioColumns)
 
         let headingNames = shortNames(within: valueColumns)
@@ -55,7 +55,7 @@ struct RaceTable {
 
     /// Returns the width of each cluster's values, if all clusters together have `columns`.
     private func columnsPerValue(within columns: Int) -> Int {
-        let longestName = names.map(\.columns).max() ?? 0
+        let longestName = names.map(\.displayWidth).max() ?? 0
         let wanted = max(Self.usualValueColumns, longestName)
         let available = columns / names.count - Self.tickColumns
         return max(Self.minValueColumns, min(wanted, available))
@@ -72,7 +72,7 @@ struct RaceTable {
 
         let usable = choices.first { choice in
             let areDistinct = Set(choice).count == choice.count
-            return areDistinct && choice.allSatisfy { $0.columns <= columns }
+            return areDistinct && choice.allSatisfy { $0.displayWidth <= columns }
         }
         return usable ?? Race.placeholders(count: names.count)
     }
@@ -87,16 +87,18 @@ struct RaceTable {
         for (side, value) in row.values.enumerated() {
             let isBetter = bestSides.contains(side)
             let style = isBetter ? .best : usualStyle
-            let text = value.map { row.hasDecimals ? $0.withTwoDecimals : $0.whole } ?? "—"
+            let text = value.map { row.hasDecimals ? $0.withTwoDecimals : $0.withNoDecimals } ?? "—"
             let mark = isBetter ? tick : "  "
-            line += .sign(" ", .label, count: valueColumns - text.columns)
+            line += .sign(" ", .label, count: valueColumns - text.displayWidth)
             line += StyledText(text, style) + StyledText(mark, .best)
         }
 
         if hasRatios, let first = row.values[0], let second = row.values[1], second > 0 {
             // With two decimals, a ratio of 100 or more would leave no space before it.
             let ratio = first / second
-            let text = ratio < 100 ? ratio.withTwoDecimals : ratio.whole.shortened(to: ratioColumns)
+            let text =
+                ratio < 100
+                ? ratio.withTwoDecimals : ratio.withNoDecimals.shortened(to: ratioColumns)
             line += .label(text.rightAligned(to: ratioColumns))
         }
         return line

@@ -33,7 +33,7 @@ struct CommandLineRow {
     private var cursorColumn: Int { Self.textColumn + line.cursor - hiddenCount }
 
     private var suggestionColumn: Int {
-        let columnAfterText = Self.textColumn + line.text.columns - hiddenCount
+        let columnAfterText = Self.textColumn + line.text.displayWidth - hiddenCount
         let columnAfterCursor = cursorColumn + 1
         return max(columnAfterText, columnAfterCursor) + Self.gap
     }

@@ -78,7 +78,7 @@ struct FailureBox {
 
     /// Returns the file and the line of the mistake, without the folder if space is tight.
     private func title(within columns: Int) -> String {
-        if failure.place.columns + 2 <= columns { return " \(failure.place) " }
+        if failure.place.displayWidth + 2 <= columns { return " \(failure.place) " }
         let lineSuffix = failure.line > 0 ? ":\(failure.line)" : ""
         return " \(failure.path.pathParts.name)\(lineSuffix) "
     }

@@ -100,7 +100,7 @@ struct Header {
     /// The actual speed, if the machine cannot keep up; nil if it can.
     private var slowdownWarning: StyledText? {
         guard let speed = clock.actualSpeed else { return nil }
-        let factor = speed >= 10 ? speed.whole : speed.withTwoDecimals
+        let factor = speed >= 10 ? speed.withNoDecimals : speed.withTwoDecimals
         return StyledText(" actual x\(factor)", .warning)
     }
 

@@ -43,7 +43,7 @@ struct HelpOverlay {
 
         // The box is as wide as its text, or as its title if that is wider.
         let title = title(canScroll: layout.framedHeight > canvas.rows)
-        let columnsForTitle = min(canvas.columns, title.columns + Self.titleMargin)
+        let columnsForTitle = min(canvas.columns, title.displayWidth + Self.titleMargin)
         let columns = max(layout.framedWidth, columnsForTitle)
         let rows = min(canvas.rows, layout.framedHeight)
         let box = Rect(

@@ -15,7 +15,7 @@ struct NoticeLine {
     /// nil if the screen has none.
     func draw(on canvas: inout Canvas, endingAt row: Int, over timeline: TimelineBar?) {
         let width = max(0, canvas.columns - 1)
-        let splitsIntoParagraphs = text.columns > width && paragraphs.count > 1
+        let splitsIntoParagraphs = text.displayWidth > width && paragraphs.count > 1
         let parts = splitsIntoParagraphs ? paragraphs : [text]
         let lines = parts.flatMap { $0.wrapped(to: width, style: .notice) }
 

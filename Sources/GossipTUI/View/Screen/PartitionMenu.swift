@@ -49,7 +49,7 @@ struct PartitionMenu {
     private static func grid(_ bindings: [KeyBinding], within columns: Int) -> (
         lines: [StyledText], entryColumns: Int
     ) {
-        let labelColumns = bindings.map(\.label.columns).max() ?? 0
+        let labelColumns = bindings.map(\.label.displayWidth).max() ?? 0
         let entries = bindings.map {
             StyledText($0.label.padded(to: labelColumns), .key)
                 + StyledText("  \($0.summary)", .plain)
@@ -82,7 +82,7 @@ struct PartitionMenu {
         let hasRoomForText = area.columns >= Self.borderColumns + 2 && area.rows > Self.borderRows
         guard hasRoomForText else { return }
         let title = "partitions ── or type \(command)"
-        let fits = title.columns <= PaneFrame.titleColumns(in: area)
+        let fits = title.displayWidth <= PaneFrame.titleColumns(in: area)
         canvas.drawFrame(area, title: fits ? title : "partitions")
         canvas.write(lines, in: PaneFrame.contentArea(of: area))
     }

@@ -35,7 +35,7 @@ extension Screen {
     /// would paint over it.
     private var mayCoverPicture: Bool {
         // A notice that wraps grows upwards from the row above the footer.
-        let hasLongNotice = (state.notice.text?.columns ?? 0) >= state.columns
+        let hasLongNotice = (state.notice.text?.displayWidth ?? 0) >= state.columns
         let hasMessageBox = state.run.selectedMessage != nil
         // A failed run has a box too, but then time stands still, and no message moves.
         let hasBoxForRejectedSave = state.run.cluster.fileStatus.rejectedSave != nil

@@ -64,7 +64,7 @@ extension Screen {
     // MARK: Small screens
 
     private func drawSummaryLines(of layout: ScreenLayout, on canvas: inout Canvas) {
-        let nameColumns = layout.summaryLines.map { name(of: $0.pane).columns }.max() ?? 0
+        let nameColumns = layout.summaryLines.map { name(of: $0.pane).displayWidth }.max() ?? 0
         for line in layout.summaryLines {
             let heading = StyledText(name(of: line.pane).padded(to: nameColumns + 2), .title)
             let area = canvas.bounds.line(line.row).inset(columns: 1)

@@ -61,7 +61,7 @@ struct TimelineMarks {
     /// Returns the key of `action` as a mark; `|` if its name needs more than one cell.
     private func keyMark(of action: Action) -> Cell {
         let label = preferences.keys.label(for: action)
-        let glyph = label.columns == 1 ? label.unicodeScalars.first : nil
+        let glyph = label.displayWidth == 1 ? label.unicodeScalars.first : nil
         return Cell(glyph: glyph ?? "|", style: .key)
     }
 }

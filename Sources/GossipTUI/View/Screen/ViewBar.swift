@@ -64,5 +64,5 @@ struct ViewBar {
     }
 
     /// Returns the width of a view's name with its brackets or spaces.
-    private func columns(of view: ViewKind) -> Int { name(of: view).columns + 2 }
+    private func columns(of view: ViewKind) -> Int { name(of: view).displayWidth + 2 }
 }

@@ -25,7 +25,7 @@ extension PathCause {
         let timeOfCopies = hop.times[.upload] * Int64(copyCount)
         let copiesExplainQueue = timeOfCopies * 4 > hop.times[.queue] * 3
         return copiesExplainQueue
-            ? "\(source) first sent the value to \(copyCount.grouped("other peer"))"
+            ? "\(source) first sent the value to \(copyCount.groupedWithNoun("other peer"))"
             : "\(source) was still sending earlier messages"
     }
 

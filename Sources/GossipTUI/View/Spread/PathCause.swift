@@ -130,7 +130,7 @@ struct PathCause {
 
         switch part {
         case .validation:
-            let nodes = spans.count.grouped("node")
+            let nodes = spans.count.groupedWithNoun("node")
             let ending = spans.count > 1 ? " each." : "."
             return ": \(nodes) checked the value for \(millisecondsText(mean)) ms\(ending)"
         case .waiting: return "\(opening) \(causeOfWait(before: hop))."
@@ -143,7 +143,8 @@ struct PathCause {
             // No link is singled out if each takes at least 90 % of the slowest link's time.
             let areLinksAlike = spans.allSatisfy { $0 * 10 >= hop.times[.flight] * 9 }
             if areLinksAlike {
-                return ": \(path.hops.count.grouped("link")) of \(millisecondsText(mean)) ms."
+                return
+                    ": \(path.hops.count.groupedWithNoun("link")) of \(millisecondsText(mean)) ms."
             }
             return
                 "\(opening) the message from \(name(hop.source)) to \(name(hop.destination)) took "

@@ -33,8 +33,8 @@ struct PathChart {
         let times = groups.map { cause.millisecondsText(HopTimes(sumOf: $0.map(\.times)).total) }
 
         // The bars get the width between the labels and the times, less a space on each side.
-        let labelColumns = (labels.map(\.columns).max() ?? 0) + 1
-        let timeColumns = (times.map(\.columns).max() ?? 0) + 1
+        let labelColumns = (labels.map(\.displayWidth).max() ?? 0) + 1
+        let timeColumns = (times.map(\.displayWidth).max() ?? 0) + 1
         let barColumns = max(1, columns - labelColumns - timeColumns)
         let bars = staggeredBars(of: groups, within: barColumns)
 
@@ -52,7 +52,7 @@ struct PathChart {
         let unit = " ms"
         let zero = "0".rightAligned(to: labelColumns + 1)
         let total = cause.millisecondsText(path.times.total) + unit
-        return (rows, .faint(zero + total.rightAligned(to: barColumns - 1 + unit.columns)))
+        return (rows, .faint(zero + total.rightAligned(to: barColumns - 1 + unit.displayWidth)))
     }
 
     /// Divides the hops evenly: 5 hops in 2 groups give hops 0-1 and 2-4.

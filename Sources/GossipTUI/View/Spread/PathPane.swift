@@ -35,7 +35,7 @@ struct PathPane: Pane {
         let value = "value \(path.value)"
         let neutral = "path to \(node) ── \(value)"
         func fitting(_ long: String, else short: String) -> String {
-            long.columns <= columns ? long : short
+            long.displayWidth <= columns ? long : short
         }
 
         // The user has chosen the node. The close key returns to the node that got the value last.

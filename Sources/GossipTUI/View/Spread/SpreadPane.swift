@@ -37,7 +37,7 @@ struct SpreadPane: Pane {
             isTreeLarge
             ? ["the new nodes of each hop", "hop by hop"]
             : ["each node below the node that told it", "who told whom"]
-        return notes.map { "\(name) ── \($0)" }.first { $0.columns <= columns } ?? name
+        return notes.map { "\(name) ── \($0)" }.first { $0.displayWidth <= columns } ?? name
     }
 
     /// Returns the number of new nodes at each hop: `new nodes by hop: 1 2 4 8 10`.

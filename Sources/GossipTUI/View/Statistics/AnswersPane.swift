@@ -40,11 +40,11 @@ struct AnswersPane: Pane {
         }
 
         let names = nodeIndices.map { snapshot.names[NodeID($0)] }
-        let nameColumns = (names.map(\.columns).max() ?? 0) + 2
+        let nameColumns = (names.map(\.displayWidth).max() ?? 0) + 2
         let entries = names.indices.map { node in
             let start = StyledText.label(names[node].padded(to: nameColumns)) + latestRead(of: node)
             return StyledText.joining([
-                start, .label(answers.counts[node].grouped("reply", plural: "replies")),
+                start, .label(answers.counts[node].groupedWithNoun("reply", plural: "replies")),
             ])
         }
 

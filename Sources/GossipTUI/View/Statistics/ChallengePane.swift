@@ -38,7 +38,8 @@ struct ChallengePane: Pane {
             "Fly.io's 3d asks for low latency, 3e for few messages",
             "3d: low latency, 3e: few messages",
         ]
-        return descriptions.map { "\(title) ── \($0)" }.first { $0.columns <= columns } ?? title
+        return descriptions.map { "\(title) ── \($0)" }.first { $0.displayWidth <= columns }
+            ?? title
     }
 
     func summary(within columns: Int) -> StyledText { .label(text.abridged(to: columns)) }

@@ -46,9 +46,9 @@ struct KindTable {
         let shown = kindRows(atMost: rowsBelowHeading)
         let heading = Cells(kind: "kind", messages: "messages", bytes: "bytes")
         let allCells = [heading] + shown.map(\.cells)
-        let kindColumns = allCells.map(\.kind.columns).reduce(Self.minCellColumns, max)
-        let messageColumns = allCells.map(\.messages.columns).reduce(Self.minCellColumns, max)
-        let byteColumns = allCells.map(\.bytes.columns).reduce(Self.minCellColumns, max)
+        let kindColumns = allCells.map(\.kind.displayWidth).reduce(Self.minCellColumns, max)
+        let messageColumns = allCells.map(\.messages.displayWidth).reduce(Self.minCellColumns, max)
+        let byteColumns = allCells.map(\.bytes.displayWidth).reduce(Self.minCellColumns, max)
         func line(_ cells: Cells, _ style: Style) -> StyledText {
             let numbers =
                 cells.messages.rightAligned(to: Self.gap + messageColumns)
@@ -88,7 +88,7 @@ struct KindTable {
             let byteCount = group.reduce(0) { $0 + $1.byteCount }
             let cells = Cells(
                 kind: name.shortened(to: Self.maxNameColumns), messages: messageCount.grouped,
-                bytes: byteCount.scaled("B"))
+                bytes: byteCount.withSIPrefix("B"))
             return (cells, byteCount)
         }
     }

@@ -14,7 +14,7 @@ extension LatencyMeasure {
     /// `descriptions` of a measure are ordered longest first.
     func title(within columns: Int, note: String = "") -> String {
         let subjects = [descriptions[0] + note] + descriptions
-        return subjects.map { "latency ── \($0)" }.first { $0.columns <= columns } ?? "latency"
+        return subjects.map { "latency ── \($0)" }.first { $0.displayWidth <= columns } ?? "latency"
     }
 }
 

@@ -115,7 +115,7 @@ extension LatencyPane {
     }
 
     private func deliveries(in count: Backlog.Count) -> String {
-        count.deliveryCount.grouped("delivery", plural: "deliveries")
+        count.deliveryCount.groupedWithNoun("delivery", plural: "deliveries")
     }
 
     // MARK: Figures for comparison
@@ -164,11 +164,11 @@ extension LatencyPane {
         let detailed = groups.map(\.text).joined(separator: ", ")
         let isFinal = snapshot.phase == .finished || groups.allSatisfy(\.state.hasStopped)
         let brief =
-            "\(count.grouped("value is", plural: "values are")) \(isFinal ? "missing" : "held up")"
+            "\(count.groupedWithNoun("value is", plural: "values are")) \(isFinal ? "missing" : "held up")"
 
         // A value that has died out, with no message lost and no link cut, gets the milder style.
         let hasDiedOutByItself = largest.state == .diedOut(isCutOff: false)
         let style: Style = hasDiedOutByItself ? .warning : .fail
-        return StyledText(detailed.columns <= width ? detailed : brief, style)
+        return StyledText(detailed.displayWidth <= width ? detailed : brief, style)
     }
 }

@@ -44,7 +44,8 @@ extension LatencyPane {
     private func lineWithMean(
         of latencies: LatencyHistogram, after start: StyledText, width: Int
     ) -> StyledText? {
-        let mean = StyledText.label("mean ") + .metric(latencies.meanMilliseconds?.whole ?? "—")
+        let mean =
+            StyledText.label("mean ") + .metric(latencies.meanMilliseconds?.withNoDecimals ?? "—")
         let lines = [[50, 95, 99], [50, 95], [95]].map { percents in
             start + .joining([mean, quantiles(percents, of: latencies)])
         }

@@ -20,7 +20,7 @@ extension TradeOffPane {
             return line(about: selected, within: columns)
         }
         if search.isSearching { return .joining([progressBar], within: columns) }
-        let hint = hints.first { $0.columns <= columns }
+        let hint = hints.first { $0.displayWidth <= columns }
         return .joining([.faint(hint ?? "")], within: columns)
     }
 

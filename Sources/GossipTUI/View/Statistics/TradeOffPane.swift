@@ -97,7 +97,7 @@ struct TradeOffPane: Pane {
         let milliseconds = tradeOff.x
         return [
             .metric(messages.withTwoDecimals) + .label(" messages\(suffix)"),
-            .metric(milliseconds.whole) + .label(" ms"),
+            .metric(milliseconds.withNoDecimals) + .label(" ms"),
         ]
     }
 

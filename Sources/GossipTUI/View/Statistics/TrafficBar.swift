@@ -64,7 +64,7 @@ struct TrafficBar {
             $0.symbol + .metric(" \(number(counts[$0]))") + .label(" \($0.rawValue)")
         }
         if !limits.isEmpty {
-            let numbers = limits.map(\.whole).joined(separator: " and ")
+            let numbers = limits.map(\.withNoDecimals).joined(separator: " and ")
             entries.append(Self.mark + .label(" \(numbers) allowed"))
         }
         return entries

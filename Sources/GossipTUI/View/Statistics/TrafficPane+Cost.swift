@@ -84,7 +84,7 @@ extension TrafficPane {
         let outcomes = statistics.traffic.outcomes
         guard spreadsValues, snapshot.areOutcomesKnown, outcomes.total > 0 else { return .empty }
         let percent = 100 * Double(outcomes[.useful]) / Double(outcomes.total)
-        return .metric("\(percent.whole) %") + .label(" useful")
+        return .metric("\(percent.withNoDecimals) %") + .label(" useful")
     }
 
     /// True if the protocol has values, and the workload spreads them. Otherwise no message can

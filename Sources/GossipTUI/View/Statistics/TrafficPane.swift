@@ -112,10 +112,10 @@ struct TrafficPane: Pane {
     private var payload: [StyledText] {
         let traffic = statistics.traffic
         let perOperation = traffic.bytesPerOperation.map {
-            StyledText.metric($0.whole) + .label("/op")
+            StyledText.metric($0.withNoDecimals) + .label("/op")
         }
         let perMessage = traffic.bytesPerMessage.map {
-            StyledText.metric($0.whole) + .label("/msg")
+            StyledText.metric($0.withNoDecimals) + .label("/msg")
         }
         let bytes = StyledText.joining([perOperation, perMessage].compactMap(\.self), by: ", ")
 

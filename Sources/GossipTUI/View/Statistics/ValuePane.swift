@@ -123,7 +123,7 @@ struct ValuePane: Pane {
             + .label(" nodes after ") + .metric("\(latency.wholeMilliseconds) ms")
 
         let roundCount = isComplete ? snapshot.roundCount(of: arrivals) : nil
-        let rounds = StyledText.label(roundCount?.grouped("round") ?? "")
+        let rounds = StyledText.label(roundCount?.groupedWithNoun("round") ?? "")
         let origin = StyledText.label("from \(snapshot.label(of: arrivals.origin))")
         // Later parts are dropped if they do not fit, but the progress always stays.
         return .joining(

@@ -8,7 +8,7 @@ extension EDNReader {
     private static let types = [":invoke", ":ok", ":fail", ":info"].map { Array($0.utf8) }
 
     /// Reads the next line. Returns its entry, with `index` entries before it; nil if it has none.
-    mutating func nextLoggedEntry(at index: Int) throws(HistoryError) -> HistoryEntries.Entry? {
+    mutating func nextLoggedEntry(at index: Int) throws(HistoryError) -> HistoryEntryPairer.Entry? {
         entryStart = position
         let end = bytes[position...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.count
         position = end + 1
@@ -17,7 +17,7 @@ extension EDNReader {
 
     private func entry(
         in line: ArraySlice<UInt8>, at index: Int
-    ) throws(HistoryError) -> HistoryEntries.Entry? {
+    ) throws(HistoryError) -> HistoryEntryPairer.Entry? {
         let words = line.split { $0 <= 0x20 }
         guard
             let type = words.firstIndex(where: { word in
@@ -28,10 +28,10 @@ extension EDNReader {
         var reader = EDNReader(Array(line[words[type - 1].startIndex...]))
         do {
             var fields: [JSONValue] = []
-            for _ in 0..<3 { fields.append(try reader.required()) }
+            for _ in 0..<3 { fields.append(try reader.readRequiredValue()) }
             // An entry without a value may have plain error text in its place.
             let value = try? reader.next()
-            var entry = HistoryEntries.Entry(fields + [value ?? .null], index: index)
+            var entry = HistoryEntryPairer.Entry(fields + [value ?? .null], index: index)
             let rest = reader.bytes[min(reader.position, reader.bytes.count)...]
             let error = String(decoding: rest, as: UTF8.self).split(whereSeparator: \.isWhitespace)
                 .joined(separator: " ")

@@ -5,7 +5,7 @@ extension EDNReader {
     mutating func readWord() -> JSONValue {
         let start = position
         var isNumber = true
-        while position < bytes.count, !Self.endsWord(bytes[position]) {
+        while position < bytes.count, !Self.isDelimiter(bytes[position]) {
             let byte = bytes[position]
             if byte < UInt8(ascii: "0") || byte > UInt8(ascii: "9") {
                 isNumber = isNumber && byte == UInt8(ascii: "-") && position == start
@@ -36,7 +36,7 @@ extension EDNReader {
         return .string(text)
     }
 
-    static func endsWord(_ byte: UInt8) -> Bool {
+    static func isDelimiter(_ byte: UInt8) -> Bool {
         switch byte {
         case 0...0x20, UInt8(ascii: ","), UInt8(ascii: "\""), UInt8(ascii: ";"),
             UInt8(ascii: "("), UInt8(ascii: ")"), UInt8(ascii: "["), UInt8(ascii: "]"),
@@ -90,7 +90,7 @@ extension EDNReader {
         }
         let start = position
         position += 1
-        while position < bytes.count, !Self.endsWord(bytes[position]) { position += 1 }
+        while position < bytes.count, !Self.isDelimiter(bytes[position]) { position += 1 }
         let name = String(decoding: bytes[start..<position], as: UTF8.self)
         return ["newline": "\n", "space": " ", "tab": "\t", "return": "\r"][name] ?? name
     }

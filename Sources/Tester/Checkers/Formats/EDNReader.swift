@@ -21,7 +21,7 @@ struct EDNReader {
 
     /// Reads the next value; returns nil at the end of the file, or before a closing bracket.
     mutating func next() throws(HistoryError) -> JSONValue? {
-        guard let byte = try nextStart() else { return nil }
+        guard let byte = try peekValueStart() else { return nil }
         switch byte {
         case UInt8(ascii: "{"): return .object(try readMap())
         case UInt8(ascii: "["), UInt8(ascii: "("): return .array(try readList())
@@ -39,21 +39,21 @@ struct EDNReader {
     }
 
     /// Reads a value; throws if there is none.
-    mutating func required() throws(HistoryError) -> JSONValue {
+    mutating func readRequiredValue() throws(HistoryError) -> JSONValue {
         guard let value = try next() else { throw failure("a value is missing") }
         return value
     }
 
     /// Skips tags and metadata. Returns the first byte of the next value; nil at the end of the
     /// file, and before a closing bracket.
-    mutating func nextStart() throws(HistoryError) -> UInt8? {
+    mutating func peekValueStart() throws(HistoryError) -> UInt8? {
         // Few values have a tag.
-        guard let first = try nextByte() else { return nil }
+        guard let first = try peekSignificantByte() else { return nil }
         if first != UInt8(ascii: "#"), first != UInt8(ascii: "^") {
             return Self.closesList(first) ? nil : first
         }
         var isMarked = false
-        while let byte = try nextByte(), !Self.closesList(byte) {
+        while let byte = try peekSignificantByte(), !Self.closesList(byte) {
             if byte == UInt8(ascii: "^") {
                 position += 1
                 try skipValue()
@@ -74,15 +74,15 @@ struct EDNReader {
         switch next {
         case UInt8(ascii: "{"), UInt8(ascii: "\""): return true
         case UInt8(ascii: "#"):
-            guard position + 2 < bytes.count, !Self.endsWord(bytes[position + 2]) else { break }
+            guard position + 2 < bytes.count, !Self.isDelimiter(bytes[position + 2]) else { break }
             return true
-        default: if !Self.endsWord(next) { return false }
+        default: if !Self.isDelimiter(next) { return false }
         }
         throw failure("expected a tag right after '#'")
     }
 
     /// Returns the next byte that is not whitespace or part of a comment; nil at the end.
-    mutating func nextByte() throws(HistoryError) -> UInt8? {
+    mutating func peekSignificantByte() throws(HistoryError) -> UInt8? {
         while position < bytes.count {
             let byte = bytes[position]
             if byte == UInt8(ascii: ";") {
@@ -104,7 +104,7 @@ struct EDNReader {
 
     private mutating func skipValue() throws(HistoryError) {
         try enter()
-        _ = try required()
+        _ = try readRequiredValue()
         depth -= 1
     }
 
@@ -118,31 +118,33 @@ struct EDNReader {
     // MARK: Lists and maps
 
     /// Skips the bracket at `position`. Returns its position.
-    mutating func open() throws(HistoryError) -> Int {
+    mutating func openBracket() throws(HistoryError) -> Int {
         try enter()
         defer { position += 1 }
         return position
     }
 
     /// Skips the closing bracket that matches the bracket at `start`.
-    mutating func close(_ start: Int) throws(HistoryError) {
-        guard try close(bracket: bytes[start]) else { throw unclosed(at: start) }
+    mutating func closeBracket(_ start: Int) throws(HistoryError) {
+        guard try skipClosingBracket(matching: bytes[start]) else {
+            throw unclosedBracketError(at: start)
+        }
     }
 
     /// Returns the error that the text ends before the bracket at `start` is closed.
-    func unclosed(at start: Int) -> HistoryError {
+    func unclosedBracketError(at start: Int) -> HistoryError {
         failure("'\(Unicode.Scalar(bytes[start]))' is not closed", at: start)
     }
 
     /// Skips the closing bracket that matches `bracket`. Returns false at the end of the text.
-    mutating func close(bracket: UInt8) throws(HistoryError) -> Bool {
+    mutating func skipClosingBracket(matching bracket: UInt8) throws(HistoryError) -> Bool {
         let end: Character =
             switch bracket {
             case UInt8(ascii: "["): "]"
             case UInt8(ascii: "("): ")"
             default: "}"
             }
-        guard let byte = try nextByte() else { return false }
+        guard let byte = try peekSignificantByte() else { return false }
         guard byte == end.asciiValue else {
             throw failure("expected '\(end)', found '\(Character(Unicode.Scalar(byte)))'")
         }
@@ -156,29 +158,29 @@ struct EDNReader {
     }
 
     private mutating func readList() throws(HistoryError) -> [JSONValue] {
-        let start = try open()
+        let start = try openBracket()
         var elements: [JSONValue] = []
         // Most lists are steps of transactions, which have three elements.
         elements.reserveCapacity(3)
         while let element = try next() { elements.append(element) }
-        try close(start)
+        try closeBracket(start)
         return elements
     }
 
     private mutating func readMap() throws(HistoryError) -> JSONObject {
-        let start = try open()
+        let start = try openBracket()
         var object = JSONObject()
-        while let key = try nextKey() { object.append(key, try required()) }
-        try close(start)
+        while let key = try nextKey() { object.append(key, try readRequiredValue()) }
+        try closeBracket(start)
         return object
     }
 
     /// Reads the key of a map as text; returns nil at the end of the map.
     mutating func nextKey() throws(HistoryError) -> String? {
-        let isQuoted = try nextByte() == UInt8(ascii: "\"")
+        let isQuoted = try peekSignificantByte() == UInt8(ascii: "\"")
         guard let key = try next() else { return nil }
         // The colon of JSON.
-        if isQuoted, try nextByte() == UInt8(ascii: ":") { position += 1 }
+        if isQuoted, try peekSignificantByte() == UInt8(ascii: ":") { position += 1 }
         return key.plainText
     }
 

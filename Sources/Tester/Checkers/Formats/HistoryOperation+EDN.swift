@@ -4,8 +4,9 @@ extension HistoryOperation {
     /// Appends the latest entry of the operation as a line of Maelstrom's `history.edn`: its
     /// outcome or, if it is open, its request. `writeListed` appends the values of `listed`, if
     /// there are any, with spaces between them.
-    package func writeEntry(
-        into bytes: inout [UInt8], writeListed: (any Sendable, inout [UInt8]) -> Void
+    package func writeEDNEntry(
+        into bytes: inout [UInt8],
+        writeReadValues writeListed: (any Sendable, inout [UInt8]) -> Void
     ) {
         let moment = end ?? begin
         let type =
@@ -17,9 +18,9 @@ extension HistoryOperation {
             }
         bytes += "{:index \(moment.index), :time \(moment.nanoseconds), :type :\(type)".utf8
         bytes += ", :process \(process), :f :\(function), :value ".utf8
-        if let listed {
+        if let compactReadValues {
             bytes.append(UInt8(ascii: "["))
-            writeListed(listed, &bytes)
+            writeListed(compactReadValues, &bytes)
             bytes.append(UInt8(ascii: "]"))
         } else if case .array(let steps) = result, ["txn", "send", "poll"].contains(function) {
             bytes.appendList(steps) { $0.append(edn: $1, isNamed: true) }
@@ -40,7 +41,7 @@ extension [UInt8] {
     /// `[:r 7 nil]`.
     fileprivate mutating func append(edn value: JSONValue, isNamed: Bool = false) {
         switch value {
-        case .string(let name) where isNamed: self += JSONValue.edn(name: name).utf8
+        case .string(let name) where isNamed: self += JSONValue.ednKeywordOrString(for: name).utf8
         case .number(let number): self += number.text.utf8
         case .null, .bool, .string: self += value.scalarEDN.utf8
         case .array(let elements):
@@ -53,7 +54,7 @@ extension [UInt8] {
             append(UInt8(ascii: "{"))
             for (index, member) in object.distinctMembers.enumerated() {
                 if index > 0 { self += ", ".utf8 }
-                self += JSONValue.edn(name: member.key).utf8
+                self += JSONValue.ednKeywordOrString(for: member.key).utf8
                 append(UInt8(ascii: " "))
                 append(edn: member.value)
             }

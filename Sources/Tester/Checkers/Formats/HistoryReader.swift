@@ -27,7 +27,7 @@ package struct HistoryReader {
     private static let lookahead = 3
 
     private var stage = Stage.start
-    private var entries = HistoryEntries()
+    private var entries = HistoryEntryPairer()
     /// The text that has not been read yet.
     private var text: [UInt8] = []
     /// The line and the column at which `text` begins, from 1.
@@ -43,7 +43,7 @@ package struct HistoryReader {
 
     /// The history index of the oldest open invocation. All operations invoked earlier have been
     /// returned.
-    package var oldestIndex: Int { entries.oldestIndex }
+    package var oldestOpenIndex: Int { entries.oldestOpenIndex }
 
     /// Adds the next piece of the text. Returns completed operations, in completion order.
     package mutating func read(_ piece: [UInt8]) throws(HistoryError) -> [HistoryOperation] {
@@ -71,7 +71,7 @@ package struct HistoryReader {
         var start = 0
         while true {
             if case .done = stage { return }
-            let step: (stage: Stage, entry: HistoryEntries.Entry?)
+            let step: (stage: Stage, entry: HistoryEntryPairer.Entry?)
             do {
                 step = try nextStep(&reader)
             } catch {
@@ -93,15 +93,15 @@ package struct HistoryReader {
     /// Reads the next entry or bracket. Returns the stage after it, and the entry.
     private func nextStep(
         _ reader: inout EDNReader
-    ) throws(HistoryError) -> (Stage, HistoryEntries.Entry?) {
+    ) throws(HistoryError) -> (Stage, HistoryEntryPairer.Entry?) {
         switch stage {
         case .start:
             // A table starts with something other than EDN, such as a number or a date.
-            if let first = try reader.nextByte(), !"{[(#^\"".utf8.contains(first) {
+            if let first = try reader.peekSignificantByte(), !"{[(#^\"".utf8.contains(first) {
                 return (.table, nil)
             }
             let list = try reader.openHistory().map { start in
-                (text[start], placed(reader.unclosed(at: start)))
+                (text[start], placed(reader.unclosedBracketError(at: start)))
             }
             return (.entries(list: list), nil)
         case .table:
@@ -110,21 +110,23 @@ package struct HistoryReader {
             }
             if entries.count > 0 { return (.done, nil) }
             let reason = "expected an operation, such as {:type :invoke, :process 0 …}"
-            throw HistoryError(reason, at: 0, in: []).moved(to: (1, 1))
+            throw HistoryError(reason, at: 0, in: []).locatedInFile(textOrigin: (1, 1))
         case .entries(let list):
             if let entry = try reader.nextEntry(at: entries.count) { return (stage, entry) }
             guard let list else {
                 return (.end(mistake: "unmatched closing bracket"), nil)
             }
-            guard try reader.close(bracket: list.bracket) else { throw list.unclosed }
+            guard try reader.skipClosingBracket(matching: list.bracket) else { throw list.unclosed }
             return (.end(mistake: "unexpected text after the history"), nil)
         case .end(let mistake):
-            if try reader.nextByte() != nil { throw reader.failure(mistake) }
+            if try reader.peekSignificantByte() != nil { throw reader.failure(mistake) }
             return (.done, nil)
         case .done: return (.done, nil)
         }
     }
 
     /// Returns an error about `text` with its line and column in the whole file.
-    private func placed(_ error: HistoryError) -> HistoryError { error.moved(to: origin) }
+    private func placed(_ error: HistoryError) -> HistoryError {
+        error.locatedInFile(textOrigin: origin)
+    }
 }

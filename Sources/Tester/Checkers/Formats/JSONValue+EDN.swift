@@ -17,7 +17,7 @@ extension JSONValue {
 
     /// Returns the text as a keyword if it has only letters, digits and `-_?!*.` after a first
     /// letter, and otherwise as a string.
-    package static func edn(name: String) -> String {
+    package static func ednKeywordOrString(for name: String) -> String {
         let isLetter = { (byte: UInt8) in
             (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20)
         }

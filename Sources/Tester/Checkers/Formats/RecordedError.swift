@@ -20,7 +20,7 @@ package struct RecordedError: Sendable {
     }
 
     /// Maelstrom's names for the error codes.
-    package static let names = [
+    package static let namesByCode = [
         0: "timeout", 1: "node-not-found", 10: "not-supported", 11: "temporarily-unavailable",
         12: "malformed-request", 13: "crash", 14: "abort", 20: "key-does-not-exist",
         21: "key-already-exists", 22: "precondition-failed", 30: "txn-conflict",
@@ -29,7 +29,7 @@ package struct RecordedError: Sendable {
     /// The error code, if a node replied with an error.
     package var code: Int? {
         object(after: ":body ")?["code"]?.integer
-            ?? Self.names.first { text.hasPrefix("\($0.value): ") }?.key
+            ?? Self.namesByCode.first { text.hasPrefix("\($0.value): ") }?.key
     }
 
     /// True if the request timed out.
@@ -38,7 +38,7 @@ package struct RecordedError: Sendable {
     }
 
     /// The request and its reply, if Maelstrom refused the reply; nil for other errors.
-    package var refusal: (request: JSONObject, reply: JSONObject)? {
+    package var rejectedExchange: (request: JSONObject, reply: JSONObject)? {
         guard let request = object(after: "the following request:"),
             let reply = object(after: "but instead received")
         else { return nil }

@@ -22,22 +22,22 @@ package struct RecordedHistory: Sendable {
     ///
     /// The members of an entry are the process, the type, the function and the value. A time in
     /// milliseconds may follow, or `"final"`; without times, entries are 10 ms apart.
-    package init(json line: ArraySlice<UInt8>, number: Int = 1) throws(HistoryError) {
+    package init(json line: ArraySlice<UInt8>, lineNumber number: Int = 1) throws(HistoryError) {
         let value: JSONValue
         do {
             value = try JSONValue(parsing: line)
         } catch {
             throw HistoryError(
                 "expected \(error.expected), found \(error.found)",
-                at: line.startIndex + error.offset, in: line, first: number)
+                at: line.startIndex + error.offset, in: line, firstLine: number)
         }
-        let failure = { HistoryError($0, at: line.startIndex, in: line, first: number) }
+        let failure = { HistoryError($0, at: line.startIndex, in: line, firstLine: number) }
         guard case .object(let fields) = value, case .array(let list) = fields["history"] else {
             throw failure("expected an object with a list named 'history'")
         }
-        var entries = HistoryEntries()
+        var entries = HistoryEntryPairer()
         for (index, element) in list.enumerated() {
-            let entry = HistoryEntries.Entry(element.list, index: index)
+            let entry = HistoryEntryPairer.Entry(element.arrayOrEmpty, index: index)
             let mistake =
                 entry.map { entries.add($0) } ?? "expected [process, type, function, value]"
             if let mistake { throw failure("entry \(index) of 'history': \(mistake)") }
@@ -61,7 +61,7 @@ package struct HistoryError: Error, Hashable, CustomStringConvertible {
 
     /// Creates an error about the byte at `index` of `text`, which starts in line `first`.
     /// O(index).
-    init(_ reason: String, at index: Int, in text: ArraySlice<UInt8>, first: Int = 1) {
+    init(_ reason: String, at index: Int, in text: ArraySlice<UInt8>, firstLine first: Int = 1) {
         let before = text[..<min(index, text.endIndex)]
         let lineStart = before.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? text.startIndex
         line = first + before.count { $0 == UInt8(ascii: "\n") }
@@ -71,7 +71,7 @@ package struct HistoryError: Error, Hashable, CustomStringConvertible {
     }
 
     /// Returns the error relative to the whole file, given that its text starts at `origin`.
-    func moved(to origin: (line: Int, column: Int)) -> HistoryError {
+    func locatedInFile(textOrigin origin: (line: Int, column: Int)) -> HistoryError {
         if isInWholeFile { return self }
         var error = self
         error.isInWholeFile = true

@@ -7,9 +7,9 @@ extension Adjacency {
 
         /// Returns true if the anti-dependency `edge` lies on a cycle without adjacent
         /// anti-dependencies.
-        func joinsAntiDependency(_ edge: Edge) -> Bool {
-            components.numbers[2 * Int(edge.source)]
-                == components.numbers[2 * Int(edge.target) + 1]
+        func hasCycleThrough(_ edge: Edge) -> Bool {
+            components.componentOfNode[2 * Int(edge.source)]
+                == components.componentOfNode[2 * Int(edge.target) + 1]
         }
     }
 
@@ -29,7 +29,7 @@ extension Adjacency {
             switch edge.kind {
             case .readWrite:
                 add(source, target + 1)
-            case .link:
+            case .continuation:
                 add(source, target)
                 add(source + 1, target + 1)
             default:
@@ -46,9 +46,10 @@ extension Adjacency {
     ///
     /// Propagates reachability bits in topological order, for 64 anti-dependencies at a time, and
     /// stops after the last source of the batch.
-    func antiDependencies(among antiDependencies: [Edge], kinds: Kinds, order: Components) -> [Edge]
+    func antiDependenciesOnCycles(among antiDependencies: [Edge], kinds: Kinds, order: Components)
+        -> [Edge]
     {
-        let numbers = order.numbers
+        let numbers = order.componentOfNode
         // Edges lead to lower component numbers, so a path back needs a target whose number is at
         // least the source's.
         let possible = antiDependencies.filter {

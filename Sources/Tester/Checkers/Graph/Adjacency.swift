@@ -10,7 +10,7 @@ struct Adjacency {
 
     /// Creates the graph of `edges`. O(nodes + edges).
     init(nodeCount: Int, edges: [Edge]) {
-        let groups = Groups(edges, count: nodeCount) { $0.source }
+        let groups = GroupedLists(edges, count: nodeCount) { $0.source }
         self.nodeCount = nodeCount
         starts = groups.starts
         self.edges = groups.members
@@ -24,17 +24,17 @@ struct Adjacency {
     /// The strongly connected components: maximal sets of nodes that can all reach each other.
     struct Components {
         /// The component of each node. Edges between components lead to lower numbers.
-        fileprivate(set) var numbers: [Int32]
+        fileprivate(set) var componentOfNode: [Int32]
         /// The number of nodes in each component.
         fileprivate(set) var sizes: [Int32] = []
 
         /// Returns true if both ends of the edge are in the same component.
-        func joins(_ edge: Edge) -> Bool {
-            numbers[Int(edge.source)] == numbers[Int(edge.target)]
+        func containsBothEnds(_ edge: Edge) -> Bool {
+            componentOfNode[Int(edge.source)] == componentOfNode[Int(edge.target)]
         }
 
         /// Returns true if the node lies on a cycle.
-        func isOnCycle(_ node: Int32) -> Bool { sizes[Int(numbers[Int(node)])] > 1 }
+        func isOnCycle(_ node: Int32) -> Bool { sizes[Int(componentOfNode[Int(node)])] > 1 }
 
         /// True if there is any cycle.
         var hasCycles: Bool { sizes.contains { $0 > 1 } }
@@ -44,7 +44,7 @@ struct Adjacency {
     ///
     /// Tarjan's algorithm, with an explicit stack instead of recursion.
     func components(_ kinds: Kinds) -> Components {
-        var result = Components(numbers: [Int32](repeating: -1, count: nodeCount))
+        var result = Components(componentOfNode: [Int32](repeating: -1, count: nodeCount))
         var order = [Int32](repeating: 0, count: nodeCount)
         var lowLink = order
         var nextEdge = order
@@ -71,7 +71,7 @@ struct Adjacency {
                         child = edge.target
                         break
                     }
-                    if result.numbers[target] < 0 {
+                    if result.componentOfNode[target] < 0 {
                         lowLink[index] = min(lowLink[index], order[target])
                     }
                 }
@@ -86,7 +86,7 @@ struct Adjacency {
                 guard lowLink[index] == order[index] else { continue }
                 var size: Int32 = 0
                 while let member = stack.popLast() {
-                    result.numbers[Int(member)] = Int32(result.sizes.count)
+                    result.componentOfNode[Int(member)] = Int32(result.sizes.count)
                     size += 1
                     if member == node { break }
                 }

@@ -3,7 +3,7 @@ package struct ConsistencyModel: Hashable, Sendable {
     /// The name in Maelstrom, such as `read-committed`.
     package let name: String
     /// The ordering edges that a forbidden cycle may contain.
-    let time: Cycle.Time
+    let ordering: Cycle.OrderingLevel
     /// The types of all forbidden anomalies.
     private let types: Set<String>
 
@@ -19,15 +19,15 @@ package struct ConsistencyModel: Hashable, Sendable {
     package func implies(_ other: ConsistencyModel) -> Bool { types.isSuperset(of: other.types) }
 
     private init(
-        _ name: String, _ forms: Set<Cycle.Form> = [], _ time: Cycle.Time = .none,
+        _ name: String, _ forms: Set<Cycle.Form> = [], _ time: Cycle.OrderingLevel = .none,
         _ types: Set<String> = []
     ) {
         self.name = name
-        self.time = time
-        let times = Cycle.Time.allCases.filter { $0 <= time }
+        self.ordering = time
+        let times = Cycle.OrderingLevel.allCases.filter { $0 <= time }
         self.types = types.union(
             forms.flatMap { form in
-                times.flatMap { [form.name + $0.suffix, form.cycleExistsName($0)] }
+                times.flatMap { [form.name + $0.anomalySuffix, form.cycleExistsName($0)] }
             })
     }
 
@@ -53,7 +53,7 @@ extension ConsistencyModel {
     private static let every = Set(Cycle.Form.allCases)
 
     /// The best known models, the weakest first.
-    package static let ladder = [
+    package static let commonModels = [
         "read-uncommitted", "read-committed", "snapshot-isolation", "repeatable-read",
         "serializable", "strict-serializable",
     ].compactMap { ConsistencyModel(named: $0) }

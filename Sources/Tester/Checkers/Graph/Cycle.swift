@@ -21,7 +21,7 @@ struct Cycle {
 
         /// Returns Maelstrom's name for a cycle that has parallel edges of other kinds, which make
         /// it look like a less severe form.
-        func cycleExistsName(_ time: Time) -> String {
+        func cycleExistsName(_ time: OrderingLevel) -> String {
             let level =
                 switch self {
                 case .g0: "PL-1"
@@ -29,7 +29,7 @@ struct Cycle {
                 case .gSingle, .gNonadjacent: time == .none ? "PL-SI" : "snapshot-isolation"
                 case .g2: time == .none ? "PL-3" : "serializable"
                 }
-            return time.prefix + level + "-cycle-exists"
+            return time.modelPrefix + level + "-cycle-exists"
         }
 
         /// The name in Maelstrom, without the suffix for ordering edges.
@@ -45,7 +45,7 @@ struct Cycle {
     }
 
     /// The ordering edges that a cycle may contain besides data dependencies.
-    enum Time: CaseIterable, Comparable {
+    enum OrderingLevel: CaseIterable, Comparable {
         case none
         /// Process order: the order in which each client sent its transactions.
         case process
@@ -61,7 +61,7 @@ struct Cycle {
         }
 
         /// The prefix of the consistency models that forbid such cycles.
-        var prefix: String {
+        var modelPrefix: String {
             switch self {
             case .none: ""
             case .process: "strong-session-"
@@ -70,7 +70,7 @@ struct Cycle {
         }
 
         /// The suffix of the anomalies' names in Maelstrom.
-        var suffix: String {
+        var anomalySuffix: String {
             switch self {
             case .none: ""
             case .process: "-process"
@@ -97,7 +97,7 @@ struct Cycle {
     init(_ edges: [DependencyGraph.Edge]) {
         var steps: [Step] = []
         for edge in edges {
-            if edge.kind == .link, let last = steps.last {
+            if edge.kind == .continuation, let last = steps.last {
                 steps[steps.count - 1].version = max(last.version, edge.version)
             } else {
                 steps.append(Step(transaction: edge.source, kind: edge.kind, version: edge.version))
@@ -122,7 +122,7 @@ struct Cycle {
         }
     }
 
-    var time: Time {
+    var ordering: OrderingLevel {
         if steps.contains(where: { $0.kind == .realtime }) { return .realtime }
         return steps.contains { $0.kind == .process } ? .process : .none
     }

@@ -11,11 +11,11 @@ struct CycleSearch {
     /// The cycles of one form.
     struct Finding {
         let form: Cycle.Form
-        let time: Cycle.Time
+        let ordering: Cycle.OrderingLevel
         /// The name in Maelstrom.
         let type: String
         /// The number of strongly connected components with such cycles.
-        let count: Int
+        let componentCount: Int
         /// A short example; nil if the search ran out of budget.
         let example: Cycle?
     }
@@ -25,20 +25,22 @@ struct CycleSearch {
 
     /// The edges between transactions that lie on cycles.
     private let graph: Adjacency
-    private let time: Cycle.Time
+    private let time: Cycle.OrderingLevel
     private let hasRegisters: Bool
     private var walker: CycleWalker
     private var findings: [Finding]
 
     /// Returns the cycles of `graph`, with ordering edges up to `last`.
-    static func findings(in graph: DependencyGraph, upTo last: Cycle.Time) -> [Finding] {
+    static func findings(in graph: DependencyGraph, upTo last: Cycle.OrderingLevel) -> [Finding] {
         let whole = Adjacency(nodeCount: graph.nodeCount, edges: graph.edges)
         let all = whole.components(Kinds.data.union(last.kinds))
         guard all.hasCycles else { return [] }
         let componentGraph = Adjacency(
-            nodeCount: graph.nodeCount, edges: whole.edges.filter { all.joins($0) })
+            nodeCount: graph.nodeCount, edges: whole.edges.filter { all.containsBothEnds($0) })
         let hasProcesses = componentGraph.edges.contains { $0.kind == .process }
-        let times = Cycle.Time.allCases.filter { $0 <= last && ($0 != .process || hasProcesses) }
+        let times = Cycle.OrderingLevel.allCases.filter {
+            $0 <= last && ($0 != .process || hasProcesses)
+        }
         return times.reduce(into: []) { findings, time in
             var search = CycleSearch(
                 graph: componentGraph, time: time, hasRegisters: graph.hasRegisters,
@@ -56,7 +58,7 @@ struct CycleSearch {
         let g0 = graph.components(Cycle.Form.g0.kinds.union(time.kinds))
         var explained: Set<Int32> = []
         if g0.hasCycles {
-            let starts = edges(.writeWrite) { g0.joins($0) }
+            let starts = edges(.writeWrite) { g0.containsBothEnds($0) }
             explained = find(.g0, from: starts, in: all, isCertain: true)
             // A register's overwriter is known only because it read the value, so both forms exist.
             if hasRegisters { explained = [] }
@@ -64,7 +66,7 @@ struct CycleSearch {
         let g1c = graph.components(Cycle.Form.g1c.kinds.union(time.kinds))
         if g1c.hasCycles {
             let starts = edges(.writeRead) {
-                g1c.joins($0) && !explained.contains(all.numbers[Int($0.source)])
+                g1c.containsBothEnds($0) && !explained.contains(all.componentOfNode[Int($0.source)])
             }
             _ = find(.g1c, from: starts, in: all, isCertain: true)
         }
@@ -78,17 +80,17 @@ struct CycleSearch {
 
     private mutating func findAntiDependencyCycles(in all: Components, order g1c: Components) {
         let nonadjacent = graph.nonadjacentComponents(time.kinds)
-        var starts = edges(.readWrite) { nonadjacent.joinsAntiDependency($0) }
+        var starts = edges(.readWrite) { nonadjacent.hasCycleThrough($0) }
         let hasGNonadjacent = !starts.isEmpty
         let (hasGSingle, gSingleComponents) = findGSingle(starts, in: all, order: g1c)
-        starts.removeAll { gSingleComponents.contains(all.numbers[Int($0.source)]) }
+        starts.removeAll { gSingleComponents.contains(all.componentOfNode[Int($0.source)]) }
         // A detour through a cycle without anti-dependencies does not separate two
         // anti-dependencies.
         var explained = find(
             .gNonadjacent, from: starts, in: all, isCertain: !hasGSingle && !g1c.hasCycles)
         explained.formUnion(gSingleComponents)
         starts = edges(.readWrite) {
-            all.joins($0) && !explained.contains(all.numbers[Int($0.source)])
+            all.containsBothEnds($0) && !explained.contains(all.componentOfNode[Int($0.source)])
         }
         let isCertain = !g1c.hasCycles && !hasGNonadjacent
         _ = find(.g2, from: starts, in: all, isCertain: isCertain)
@@ -109,11 +111,11 @@ struct CycleSearch {
         walker.budget = Self.budget
         var best: [Int32: Cycle] = [:]
         for start in starts {
-            let component = components.numbers[Int(start.source)]
-            let cycle = walker.cycle(
+            let component = components.componentOfNode[Int(start.source)]
+            let cycle = walker.findShortestCycle(
                 form, from: start, kinds: form.kinds.union(time.kinds),
                 shorterThan: best[component]?.steps.count ?? .max)
-            if let cycle, cycle.time == time { best[component] = cycle }
+            if let cycle, cycle.ordering == time { best[component] = cycle }
             if walker.budget <= 0 { break }
         }
         let example = best.values.min {
@@ -128,8 +130,10 @@ struct CycleSearch {
     }
 
     private mutating func record(_ form: Cycle.Form, count: Int, _ example: Cycle?) {
-        let type = example.map { name(of: $0, form) } ?? form.name + time.suffix
-        findings.append(Finding(form: form, time: time, type: type, count: count, example: example))
+        let type = example.map { name(of: $0, form) } ?? form.name + time.anomalySuffix
+        findings.append(
+            Finding(form: form, ordering: time, type: type, componentCount: count, example: example)
+        )
     }
 
     /// Searches for cycles with exactly one anti-dependency, and records them. Returns whether any
@@ -143,7 +147,7 @@ struct CycleSearch {
             return (findings.contains { $0.form == .gSingle }, found)
         }
         // The search ran out of budget, so reachability decides which edges lie on such cycles.
-        let fitting = graph.antiDependencies(
+        let fitting = graph.antiDependenciesOnCycles(
             among: starts, kinds: Cycle.Form.gSingle.kinds.union(time.kinds), order: order)
         return (!fitting.isEmpty, find(.gSingle, from: fitting, in: components, isCertain: true))
     }
@@ -165,8 +169,9 @@ struct CycleSearch {
                     kind: step.kind == .readWrite ? step.kind : kind ?? step.kind,
                     version: step.version)
             })
-        let isSame = named.time == time && named.form.implies(form) && form.implies(named.form)
-        let isAsSevere = form == .gSingle && named.form == .gNonadjacent && named.time == time
-        return isSame || isAsSevere ? named.form.name + time.suffix : form.cycleExistsName(time)
+        let isSame = named.ordering == time && named.form.implies(form) && form.implies(named.form)
+        let isAsSevere = form == .gSingle && named.form == .gNonadjacent && named.ordering == time
+        return isSame || isAsSevere
+            ? named.form.name + time.anomalySuffix : form.cycleExistsName(time)
     }
 }

@@ -24,7 +24,7 @@ struct CycleWalker {
 
     /// Returns the shortest cycle of `form` that starts with `first` and has fewer than `limit`
     /// transactions; nil if there is none or the budget runs out.
-    mutating func cycle(
+    mutating func findShortestCycle(
         _ form: Cycle.Form, from first: Edge, kinds: Kinds, shorterThan limit: Int
     ) -> Cycle? {
         round += 1
@@ -50,7 +50,7 @@ struct CycleWalker {
                     reached[target.index] = (round, Int32(edgeIndex), Int32(state.index))
                     if target.node == first.source {
                         if flags == form.finalFlags { return cycle(from: first, to: target) }
-                    } else if edge.kind == .link {
+                    } else if edge.kind == .continuation {
                         layer.append(target)
                     } else {
                         next.append(target)
@@ -80,8 +80,8 @@ extension Cycle.Form {
     /// The kinds of edges that the form may have besides ordering edges.
     var kinds: DependencyGraph.Kinds {
         switch self {
-        case .g0: [.writeWrite, .link]
-        case .g1c, .gSingle: [.writeWrite, .writeRead, .link]
+        case .g0: [.writeWrite, .continuation]
+        case .g1c, .gSingle: [.writeWrite, .writeRead, .continuation]
         case .gNonadjacent, .g2: .data
         }
     }
@@ -103,13 +103,13 @@ extension Cycle.Form {
         case .gNonadjacent:
             // Bit 0: the last edge was an anti-dependency. Bit 1: there was a second
             // anti-dependency.
-            if kind == .link { return flags }
+            if kind == .continuation { return flags }
             guard kind == .readWrite else { return flags & 2 }
             return flags & 1 == 0 ? 3 : nil
         case .g2:
             // 1 once a second anti-dependency has directly followed the first.
             if flags == 1 || kind == .readWrite { return 1 }
-            return kind == .link ? 0 : nil
+            return kind == .continuation ? 0 : nil
         }
     }
 }

@@ -18,10 +18,10 @@ struct DependencyGraph {
         /// The first had ended when the second began.
         static let realtime = Kinds(rawValue: 16)
         /// The continuation of an edge of another kind through an auxiliary node.
-        static let link = Kinds(rawValue: 32)
+        static let continuation = Kinds(rawValue: 32)
 
         /// The data dependencies, which follow from what transactions read and wrote.
-        static let data: Kinds = [.writeWrite, .writeRead, .readWrite, .link]
+        static let data: Kinds = [.writeWrite, .writeRead, .readWrite, .continuation]
     }
 
     struct Edge {
@@ -67,12 +67,12 @@ struct DependencyGraph {
     }
 
     /// Returns true if the graph has an ordering edge of the kinds of `time`.
-    func hasTimeDependencies(_ time: Cycle.Time) -> Bool {
+    func hasOrderingEdges(_ time: Cycle.OrderingLevel) -> Bool {
         !timeKinds.isDisjoint(with: time.kinds)
     }
 
     private mutating func link(_ source: Int32, to target: Int32, version: Int32 = -1) {
-        edges.append(Edge(source: source, target: target, kind: .link, version: version))
+        edges.append(Edge(source: source, target: target, kind: .continuation, version: version))
     }
 
     private mutating func addNode() -> Int32 {
@@ -133,7 +133,7 @@ struct DependencyGraph {
     struct Event {
         let index: Int
         let transaction: Int32
-        let isEnd: Bool
+        let isCompletion: Bool
     }
 
     /// Adds the real-time order: a transaction follows all transactions that completed before it
@@ -144,7 +144,7 @@ struct DependencyGraph {
         var latest: Int32?
         var hasSuccessors = false
         for event in events {
-            if event.isEnd {
+            if event.isCompletion {
                 // Completions without an invocation between them share a node.
                 let node = (hasSuccessors ? nil : latest) ?? addNode()
                 if let latest, latest != node { link(latest, to: node) }

@@ -59,7 +59,7 @@ extension KafkaHistory {
     private var firstArrivals: [Int64?] {
         var times = [Int64?](repeating: nil, count: keys.values.count)
         for message in messages {
-            guard let sender = message.sender, operations[sender].outcome == .ok,
+            guard let sender = message.sendOperation, operations[sender].outcome == .ok,
                 let end = operations[sender].end
             else { continue }
             times[Int(message.key)] = min(times[Int(message.key)] ?? .max, end.nanoseconds)

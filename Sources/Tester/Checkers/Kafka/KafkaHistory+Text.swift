@@ -14,7 +14,7 @@ extension KafkaHistory {
             operations[index].steps.compactMap { step -> Evidence? in
                 switch step {
                 case .send(let entry) where messages[Int(entry.message)].key == key:
-                    return sending(of: entry.message)
+                    return sendEvidence(of: entry.message)
                 case .poll(key, let entries):
                     return evidence(in: index, "polled " + text(of: entries))
                 case .assign(let keys):
@@ -23,7 +23,7 @@ extension KafkaHistory {
                 }
             }
         }
-        return Self.merged(lines.inOrder)
+        return Self.merged(lines.inHistoryOrder)
     }
 
     private static let emptyPoll = "polled nothing"
@@ -61,9 +61,9 @@ extension KafkaHistory {
     }
 
     /// Returns the evidence that a message was sent; nil if no client sent it.
-    func sending(of message: Int32) -> Evidence? {
+    func sendEvidence(of message: Int32) -> Evidence? {
         let message = messages[Int(message)]
-        return message.sender.map { sender in
+        return message.sendOperation.map { sender in
             let offset = message.observations.first { $0.operation == sender }?.offset
             let ending =
                 switch operations[sender].outcome {
@@ -76,11 +76,11 @@ extension KafkaHistory {
     }
 
     /// Returns the evidence that an operation observed a message at an offset.
-    func observation(of message: Int32, at offset: Int) -> Evidence? {
+    func offsetEvidence(of message: Int32, at offset: Int) -> Evidence? {
         let observation = messages[Int(message)].observations.first { $0.offset == offset }
         return observation.flatMap { observation in
-            observation.operation == messages[Int(message)].sender
-                ? sending(of: message)
+            observation.operation == messages[Int(message)].sendOperation
+                ? sendEvidence(of: message)
                 : evidence(
                     in: observation.operation,
                     "polled \(messages[Int(message)].value) at offset \(offset)")
@@ -88,8 +88,8 @@ extension KafkaHistory {
     }
 
     /// Returns the evidence that a message was polled; nil if no client polled it.
-    func reading(of message: Int32) -> Evidence? {
-        messages[Int(message)].reader.map {
+    func pollEvidence(of message: Int32) -> Evidence? {
+        messages[Int(message)].firstPollOperation.map {
             evidence(in: $0, "polled \(messages[Int(message)].value)")
         }
     }

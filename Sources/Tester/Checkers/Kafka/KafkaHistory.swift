@@ -31,11 +31,11 @@ struct KafkaHistory: Sendable {
         let key: Int32
         let value: JSONValue
         /// The operation that sent the message; nil if there is none.
-        var sender: Int?
+        var sendOperation: Int?
         /// The operations whose replies gave it an offset.
         var observations: [(offset: Int, operation: Int)] = []
         /// The first operation that polled the message; nil if there is none.
-        var reader: Int?
+        var firstPollOperation: Int?
     }
 
     private(set) var operations: [Operation] = []
@@ -49,7 +49,9 @@ struct KafkaHistory: Sendable {
     private var latestPolls: [Int32: [Entry]] = [:]
 
     /// True if a client got the result of a send or a poll.
-    var hasSucceeded: Bool { operations.contains { $0.outcome == .ok && !$0.isAssignment } }
+    var hasSuccessfulSendOrPoll: Bool {
+        operations.contains { $0.outcome == .ok && !$0.isAssignment }
+    }
 
     /// Adds a send, a poll, an assign, or a transaction of sends and polls.
     mutating func add(_ operation: HistoryOperation) {
@@ -72,11 +74,11 @@ struct KafkaHistory: Sendable {
 
     /// Returns the number of a key. The number 7 and the string "7" are the same key.
     private mutating func key(of value: JSONValue) -> Int32 {
-        keys.number(of: .string(value.plainText))
+        keys.intern(of: .string(value.plainText))
     }
 
     private mutating func steps(from value: JSONValue, isOk: Bool) -> [Step] {
-        let parts = value.list
+        let parts = value.arrayOrEmpty
         guard let name = parts.first?.string else { return [] }
         if name == "send", parts.count >= 3 {
             let key = key(of: parts[1])
@@ -87,7 +89,7 @@ struct KafkaHistory: Sendable {
         }
         guard name == "poll", isOk, parts.count >= 2, let lists = parts[1].object else { return [] }
         return lists.members.map { member in
-            let key = keys.number(of: .string(member.key))
+            let key = keys.intern(of: .string(member.key))
             return .poll(key: key, entries(in: member.value, of: key))
         }
     }
@@ -113,7 +115,7 @@ struct KafkaHistory: Sendable {
     }
 
     private mutating func message(_ key: Int32, _ value: JSONValue) -> Int32 {
-        let name = UInt64(UInt32(key)) << 32 | UInt64(UInt32(values.number(of: value)))
+        let name = UInt64(UInt32(key)) << 32 | UInt64(UInt32(values.intern(of: value)))
         if let number = numbers[name] { return number }
         numbers[name] = Int32(messages.count)
         messages.append(Message(key: key, value: value))
@@ -131,14 +133,16 @@ struct KafkaHistory: Sendable {
         switch step {
         case .send(let entry):
             let message = Int(entry.message)
-            messages[message].sender = operation
+            messages[message].sendOperation = operation
             guard let offset = entry.offset else { return }
             _ = isNew(offset, of: entry.message)
             messages[message].observations.append((offset, operation))
         case .poll(_, let entries):
             for entry in entries {
                 let message = Int(entry.message)
-                if messages[message].reader == nil { messages[message].reader = operation }
+                if messages[message].firstPollOperation == nil {
+                    messages[message].firstPollOperation = operation
+                }
                 // Most polls repeat known messages.
                 if let offset = entry.offset, isNew(offset, of: entry.message) {
                     messages[message].observations.append((offset, operation))

@@ -8,7 +8,7 @@ package enum Validity: Comparable, Sendable {
     case valid
 
     /// The verdict in capitals, such as `VALID`.
-    package var word: String { "\(self)".uppercased() }
+    package var uppercasedName: String { "\(self)".uppercased() }
 
     /// Maelstrom's exit status for this verdict.
     package var exitStatus: Int32 { self == .valid ? 0 : self == .invalid ? 1 : 2 }
@@ -38,7 +38,7 @@ package struct Findings: Sendable {
     package var defect: String?
     /// A short description of the failure that does not depend on its extent; nil if there is no
     /// failure, or if the types of `anomalies` describe it.
-    package var fault: String?
+    package var failureKind: String?
     /// The stable latencies in whole milliseconds, ascending; empty unless the workload has them.
     package var stableLatencies: [Int] = []
     /// The first lost value; nil if there is none.
@@ -47,18 +47,18 @@ package struct Findings: Sendable {
     /// Creates the findings of a checker.
     package init(
         _ validity: Validity, reason: String, results: JSONObject = [:],
-        anomalies: [Anomaly] = [], notes: [String] = [], fault: String? = nil
+        anomalies: [Anomaly] = [], notes: [String] = [], failureKind fault: String? = nil
     ) {
         self.validity = validity
         self.results = results
         self.anomalies = anomalies
         self.reason = reason
         self.notes = notes
-        self.fault = fault
+        self.failureKind = fault
     }
 
     /// The most severe anomaly that makes the history invalid; nil if there is none.
-    package var firstAnomaly: Anomaly? { anomalies.first(where: \.isForbidden) }
+    package var worstForbiddenAnomaly: Anomaly? { anomalies.first(where: \.isForbidden) }
 
     /// Returns the findings on a history that cannot be judged, for this reason.
     package static func unknown(because reason: String, _ anomalies: [Anomaly] = []) -> Findings {
@@ -165,7 +165,7 @@ package struct Evidence: Hashable, Sendable {
 
 extension [Evidence] {
     /// The lines in history order.
-    package var inOrder: [Evidence] { sorted { $0.moment.index < $1.moment.index } }
+    package var inHistoryOrder: [Evidence] { sorted { $0.moment.index < $1.moment.index } }
 }
 
 /// A checker that takes the operations of one run, one at a time.
@@ -175,7 +175,7 @@ package protocol HistoryChecker: Sendable {
     ///
     /// Operations may come in any order.
     @discardableResult
-    mutating func add(_ operation: HistoryOperation) -> Remark?
+    mutating func add(_ operation: HistoryOperation) -> ReplyMistake?
 
     /// Frees the state that is needed only for concurrent operations. Every operation invoked
     /// before the history entry `index` must have completed.
@@ -204,7 +204,7 @@ extension HistoryChecker {
 }
 
 /// A mistake of a node, and how to fix it.
-package struct Remark: Hashable, Sendable {
+package struct ReplyMistake: Hashable, Sendable {
     /// The mistake, as the rest of a sentence that starts with the node's name.
     package let finding: String
     /// A sentence or two that say what would be right.

@@ -55,7 +55,7 @@ package struct HistoryOperation: Sendable {
     package var node: Int?
     /// The values that a read returned, in a compact form that its checker knows. Used instead of
     /// `result`, because full lists would make each read slower than the last.
-    package var listed: (any Sendable)?
+    package var compactReadValues: (any Sendable)?
 
     /// Creates an operation. If `end` is nil, the operation is open.
     package init(

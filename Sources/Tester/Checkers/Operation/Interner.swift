@@ -10,7 +10,7 @@ package struct Interner: Sendable {
     package init() {}
 
     /// Returns the number of `value`, assigning the next number if the value is new.
-    package mutating func number(of value: JSONValue) -> Int32 {
+    package mutating func intern(of value: JSONValue) -> Int32 {
         let next = Int32(values.count)
         // Most values are integers, which compare faster than strings.
         let number: Int32

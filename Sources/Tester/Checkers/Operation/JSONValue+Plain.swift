@@ -5,7 +5,7 @@ extension JSONValue {
     package var string: String? { if case .string(let text) = self { text } else { nil } }
 
     /// The elements of an array; empty for any other value.
-    package var list: [JSONValue] { if case .array(let list) = self { list } else { [] } }
+    package var arrayOrEmpty: [JSONValue] { if case .array(let list) = self { list } else { [] } }
 
     /// The object; nil for any other value.
     package var object: JSONObject? { if case .object(let object) = self { object } else { nil } }
@@ -14,7 +14,9 @@ extension JSONValue {
     package var plainText: String { string ?? description }
 
     /// True for a step of a transaction, such as `["r", 7, null]`.
-    package var isStep: Bool { list.count == 3 && ["r", "w", "append"].contains(list[0]) }
+    package var isTransactionStep: Bool {
+        arrayOrEmpty.count == 3 && ["r", "w", "append"].contains(arrayOrEmpty[0])
+    }
 
     /// The value as an integer; nil if it is not a number or has a nonzero fraction.
     package var wholeNumber: Int? {

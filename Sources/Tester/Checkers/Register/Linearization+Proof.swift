@@ -6,9 +6,9 @@ extension Linearization {
     static func proof(
         of operations: [RegisterOperation], from initialValues: Set<Int32>, at last: Int
     ) -> (operations: [Int], start: Int) {
-        let end = operations[last].end ?? .max
+        let end = operations[last].completionIndex ?? .max
         let values = Set(operations.flatMap(\.values)).union(initialValues)
-        let first = operations.map(\.begin).min() ?? 0
+        let first = operations.map(\.invocationIndex).min() ?? 0
         // The number of states that the search may visit. A longer proof is better than a long
         // wait.
         var totalBudget = 250_000
@@ -22,34 +22,38 @@ extension Linearization {
             return if case .impossible = outcome { true } else { false }
         }
         // A later start gives a shorter proof. Most violations follow from a few operations.
-        let starts = operations.map(\.begin).filter { $0 < end }.sorted(by: >).prefix(200)
+        let starts = operations.map(\.invocationIndex).filter { $0 < end }.sorted(by: >).prefix(200)
         let start =
             starts.first { start in
                 let rest = candidates(in: operations, from: start, to: end)
-                return isImpossible(rest.map { operations[$0].asOpen(from: start, to: end) }, start)
+                return isImpossible(
+                    rest.map { operations[$0].openUnlessWithin(start: start, end: end) }, start)
             } ?? first
         // Writes are more informative than reads, so reads are dropped first.
         let candidateIndices = candidates(in: operations, from: start, to: end)
             .sorted { operations[$0].isRead && !operations[$1].isRead }
-        var rest = candidateIndices.map { operations[$0].asOpen(from: start, to: end) }
+        var rest = candidateIndices.map { operations[$0].openUnlessWithin(start: start, end: end) }
         totalBudget = 250_000
         guard isImpossible(rest, start) else { return ([last], first) }
         var length = max(1, rest.count / 2)
         while totalBudget > 0 {
             for position in stride(from: 0, to: rest.count, by: length) {
                 let range = position..<min(position + length, rest.count)
-                guard totalBudget > 0, rest[range].contains(where: { $0.end != nil }) else {
+                guard totalBudget > 0, rest[range].contains(where: { $0.completionIndex != nil })
+                else {
                     continue
                 }
                 var fewer = rest
-                for index in range { fewer[index].end = nil }
+                for index in range { fewer[index].completionIndex = nil }
                 if isImpossible(fewer, start) { rest = fewer }
             }
             if length == 1 { break }
             length /= 2
         }
         return (
-            candidateIndices.indices.filter { rest[$0].end != nil }.map { candidateIndices[$0] },
+            candidateIndices.indices.filter { rest[$0].completionIndex != nil }.map {
+                candidateIndices[$0]
+            },
             start
         )
     }
@@ -59,7 +63,7 @@ extension Linearization {
         in operations: [RegisterOperation], from start: Int, to end: Int
     ) -> [Int] {
         operations.indices.filter {
-            operations[$0].begin < end && operations[$0].end ?? .max >= start
+            operations[$0].invocationIndex < end && operations[$0].completionIndex ?? .max >= start
         }
     }
 }
@@ -67,9 +71,11 @@ extension Linearization {
 extension RegisterOperation {
     /// Returns the operation as indeterminate, unless it is known to have taken effect between two
     /// history indices.
-    func asOpen(from start: Int, to last: Int) -> RegisterOperation {
+    func openUnlessWithin(start: Int, end last: Int) -> RegisterOperation {
         var operation = self
-        if begin < start || end ?? .max > last { operation.end = nil }
+        if invocationIndex < start || completionIndex ?? .max > last {
+            operation.completionIndex = nil
+        }
         return operation
     }
 }

@@ -76,11 +76,11 @@ struct Linearization {
         let useful = Self.usefulOpenOperations(operations)
         var events: [(position: Int, index: Int, isEnd: Bool)] = []
         for (index, operation) in operations.enumerated() {
-            if let end = operation.end {
-                events.append((operation.begin, index, false))
+            if let end = operation.completionIndex {
+                events.append((operation.invocationIndex, index, false))
                 events.append((end, index, true))
             } else if useful.contains(index) {
-                events.append((operation.begin, index, false))
+                events.append((operation.invocationIndex, index, false))
             }
         }
         events.sort { ($0.position, $0.isEnd ? 1 : 0) < ($1.position, $1.isEnd ? 1 : 0) }
@@ -102,7 +102,7 @@ struct Linearization {
     /// Returns the open operations that lead to a value that a read or a cas needs.
     private static func usefulOpenOperations(_ operations: [RegisterOperation]) -> Set<Int> {
         var needed: Set<Int32> = []
-        for operation in operations where operation.end != nil {
+        for operation in operations where operation.completionIndex != nil {
             switch operation.action {
             case .read(let value), .cas(let value, _): needed.insert(value)
             case .write: break
@@ -112,7 +112,8 @@ struct Linearization {
         var count = -1
         while useful.count > count {
             count = useful.count
-            for (index, operation) in operations.enumerated() where operation.end == nil {
+            for (index, operation) in operations.enumerated() where operation.completionIndex == nil
+            {
                 switch operation.action {
                 case .read: break
                 case .write(let value): if needed.contains(value) { useful.insert(index) }
@@ -130,7 +131,7 @@ struct Linearization {
     /// Begins an operation. Returns false if there are too many.
     private mutating func begin(_ index: Int) -> Bool {
         let operation = operations[index]
-        guard operation.end != nil else {
+        guard operation.completionIndex != nil else {
             guard open.count < Self.maxConcurrency else { return false }
             if openSlots[operation.action] == nil { openActions.append(operation.action) }
             openSlots[operation.action, default: []].append(open.count)
@@ -257,10 +258,10 @@ struct RegisterOperation: Sendable {
 
     let action: Action
     /// The history index of the invocation.
-    let begin: Int
+    let invocationIndex: Int
     /// The history index of the successful completion; nil if the operation may take effect at any
     /// time after its invocation, or never.
-    var end: Int?
+    var completionIndex: Int?
 
     var isRead: Bool { if case .read = action { true } else { false } }
 

@@ -44,8 +44,8 @@ package struct RegisterChecker: HistoryChecker {
     package init(initialValue: InitialValue = .known(.null)) {
         self.initialValue = initialValue
         // Nil is interned as 0.
-        _ = values.number(of: .null)
-        if case .known(let value) = initialValue { _ = values.number(of: value) }
+        _ = values.intern(of: .null)
+        if case .known(let value) = initialValue { _ = values.intern(of: value) }
     }
 
     /// Returns the interned values with which a key may start.
@@ -58,9 +58,9 @@ package struct RegisterChecker: HistoryChecker {
     }
 
     @discardableResult
-    package mutating func add(_ operation: HistoryOperation) -> Remark? {
+    package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         let (keyValue, argument) = operation.keyAndArgument
-        let key = Int(keys.number(of: keyValue))
+        let key = Int(keys.intern(of: keyValue))
         if key == histories.count { histories.append(Key()) }
         histories[key].operations.append(operation)
         guard operation.outcome != .failed, let action = action(operation, argument) else {
@@ -71,8 +71,8 @@ package struct RegisterChecker: HistoryChecker {
         histories[key].operationIndices.append(histories[key].operations.count - 1)
         histories[key].register.append(
             RegisterOperation(
-                action: action, begin: operation.begin.index,
-                end: isOpen ? nil : operation.end?.index))
+                action: action, invocationIndex: operation.begin.index,
+                completionIndex: isOpen ? nil : operation.end?.index))
         return nil
     }
 
@@ -80,10 +80,12 @@ package struct RegisterChecker: HistoryChecker {
         _ operation: HistoryOperation, _ argument: JSONValue
     ) -> RegisterOperation.Action? {
         switch operation.function {
-        case "read": return .read(values.number(of: argument))
-        case "write": return .write(values.number(of: argument))
-        case "cas" where argument.list.count == 2:
-            return .cas(values.number(of: argument.list[0]), values.number(of: argument.list[1]))
+        case "read": return .read(values.intern(of: argument))
+        case "write": return .write(values.intern(of: argument))
+        case "cas" where argument.arrayOrEmpty.count == 2:
+            return .cas(
+                values.intern(of: argument.arrayOrEmpty[0]),
+                values.intern(of: argument.arrayOrEmpty[1]))
         default: return nil
         }
     }
@@ -235,14 +237,15 @@ extension HistoryOperation {
     fileprivate var written: JSONValue? {
         let argument = keyAndArgument.argument
         if function == "write" { return argument }
-        return function == "cas" ? argument.list.last : nil
+        return function == "cas" ? argument.arrayOrEmpty.last : nil
     }
 
     /// The value that a successful read returned or a successful cas replaced; nil otherwise.
     fileprivate var found: JSONValue? {
         let argument = keyAndArgument.argument
         if function == "read", argument != .null { return argument }
-        return function == "cas" && argument.list.count == 2 ? argument.list.first : nil
+        return function == "cas" && argument.arrayOrEmpty.count == 2
+            ? argument.arrayOrEmpty.first : nil
     }
 
     /// A line of evidence about the operation, at the time of its completion.

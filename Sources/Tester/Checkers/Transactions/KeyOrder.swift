@@ -19,8 +19,8 @@ struct VersionOrder {
         let from: Int32
         /// The later value; -1 for nil.
         let to: Int32
-        let previous: Int32
-        let later: Int32
+        let earlierTransaction: Int32
+        let laterTransaction: Int32
         /// True if the later transaction read the value, and did not write it.
         let isRead: Bool
     }
@@ -47,7 +47,7 @@ struct VersionOrder {
     }
 
     private let log: TransactionLog
-    private(set) var all: [VersionEdge] = []
+    private(set) var edges: [VersionEdge] = []
     private var known: Set<UInt64> = []
 
     init(_ log: TransactionLog, _ order: KeyOrder) {
@@ -85,14 +85,15 @@ struct VersionOrder {
         guard version >= 0, version != use.first else { return }
         let name = UInt64(UInt32(bitPattern: version)) << 32 | UInt64(UInt32(bitPattern: use.first))
         guard known.insert(name).inserted else { return }
-        all.append(
+        edges.append(
             VersionEdge(
-                from: version, to: use.first, previous: previous, later: later, isRead: use.isRead))
+                from: version, to: use.first, earlierTransaction: previous, laterTransaction: later,
+                isRead: use.isRead))
     }
 
     private mutating func findSequential() {
         var last: [Client: (transaction: Int32, version: Int32)] = [:]
-        for transaction in log.successes {
+        for transaction in log.successfulTransactions {
             for use in uses(in: transaction) {
                 let client = Client(
                     process: log.transactions[Int(transaction)].process, key: use.key)
@@ -111,7 +112,7 @@ struct VersionOrder {
             guard log.transactions[Int(event.transaction)].mayHaveCommitted else { continue }
             for use in uses(in: event.transaction) {
                 let key = Int(use.key)
-                guard event.isEnd else {
+                guard event.isCompletion else {
                     for previous in frontiers[key].uses {
                         add(
                             previous.transaction, previous.version, before: use,

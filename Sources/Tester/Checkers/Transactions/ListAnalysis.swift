@@ -120,7 +120,7 @@ struct ListAnalysis {
             ?? list.suffix(state.appended.count).elementsEqual(state.appended)
         if !isExpected { anomalies.addInternalAnomaly(step, in: reader) }
         if state.wasNull, state.expected == nil, !list.isEmpty {
-            anomalies.noteAppearance(log.text(of: list), of: step, by: reader)
+            anomalies.noteNullThenValue(log.text(of: list), of: step, by: reader)
         }
         state.expected = step.elements == nil ? nil : Array(list)
         state.wasNull = step.elements == nil
@@ -159,7 +159,7 @@ struct ListAnalysis {
 
     private mutating func orderKeys() {
         let keyCount = log.keys.values.count
-        let readsOfKeys = Groups(reads, count: keyCount) { $0.key }
+        let readsOfKeys = GroupedLists(reads, count: keyCount) { $0.key }
         let versions = log.versionsOfKeys
         for key in 0..<Int32(keyCount) {
             let reads = readsOfKeys[key]
@@ -181,7 +181,7 @@ struct ListAnalysis {
         if anomalies.obstacle == nil, let garbage = order.first(where: { appender(of: $0) == nil })
         {
             anomalies.obstacle =
-                "a read of key \(log.keyName(garbage)) shows \(log.value(of: garbage)), which "
+                "a read of key \(log.keyName(garbage)) shows \(log.valueText(of: garbage)), which "
                 + "nobody appended"
         }
         for read in reads where !order.starts(with: log.elements[read.elements]) {
@@ -201,8 +201,8 @@ struct ListAnalysis {
         return longest.max { order(of: $0) < order(of: $1) }
     }
 
-    private func order(of read: Read) -> ListOrder {
-        ListOrder(log.elements[read.elements].map { log.integer(of: $0) ?? 0 })
+    private func order(of read: Read) -> ClojureHashOrder {
+        ClojureHashOrder(log.elements[read.elements].map { log.integer(of: $0) ?? 0 })
     }
 
     private mutating func checkOrder(_ order: ArraySlice<Int32>) {
@@ -216,7 +216,7 @@ struct ListAnalysis {
                 anomalies.add(
                     "dirty-update",
                     "a transaction built on a value of a failed one: \(log.keyAndValue(element)) "
-                        + "follows \(log.value(of: aborted))",
+                        + "follows \(log.valueText(of: aborted))",
                     key: log.key(of: element), in: [writers[Int(aborted)].transaction, writer])
             }
         }

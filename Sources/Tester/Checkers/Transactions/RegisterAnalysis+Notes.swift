@@ -5,12 +5,12 @@ extension RegisterAnalysis {
     mutating func noteGarbageReads() {
         let garbageReads = reads.filter { writers[Int($0.version)] < 0 }
         guard let first = garbageReads.first?.version else { return }
-        let example = "\(log.value(of: first)) from key \(log.keyName(first))"
+        let example = "\(log.valueText(of: first)) from key \(log.keyName(first))"
         let isZero = garbageReads.allSatisfy { log.integer(of: $0.version) == 0 }
         let advice = isZero ? " The value of a missing key is null." : ""
         anomalies.defect = "a read returned a value that nobody wrote"
         anomalies.notes.append(
-            "\(garbageReads.count.of("read")) returned a value that nobody "
+            "\(garbageReads.count.withNoun("read")) returned a value that nobody "
                 + "wrote, such as \(example).\(advice) Maelstrom lets it pass.")
     }
 
@@ -20,7 +20,9 @@ extension RegisterAnalysis {
     /// each. Whichever came last, one of its writes is missing. Maelstrom overlooks this, because
     /// it orders versions only by transactions that read and write a key.
     mutating func noteMixedWrites() {
-        let readsOfTransactions = Groups(reads, count: log.transactions.count) { $0.transaction }
+        let readsOfTransactions = GroupedLists(reads, count: log.transactions.count) {
+            $0.transaction
+        }
         for reader in log.transactions.indices.map(Int32.init) {
             // In a long transaction, checking the first reads is enough.
             let seen = readsOfTransactions[reader].prefix(8).map { $0.version }
@@ -50,7 +52,7 @@ extension RegisterAnalysis {
 
     private mutating func noteMixture(_ left: Int32, _ right: Int32, readBy reader: Int32) {
         let transaction = log.transactions[Int(reader)]
-        let values = [left, right].map { "\(log.value(of: $0)) from key \(log.keyName($0))" }
+        let values = [left, right].map { "\(log.valueText(of: $0)) from key \(log.keyName($0))" }
         anomalies.notes.append(
             "The writes of two transactions seem to be interleaved (G0): at "
                 + "\(transaction.begin.text), process \(transaction.process) read "

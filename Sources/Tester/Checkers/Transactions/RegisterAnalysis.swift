@@ -97,7 +97,7 @@ struct RegisterAnalysis {
             anomalies.addInternalAnomaly(step, in: reader)
         }
         if state.firstRead == -1, state.expected == nil, step.version >= 0 {
-            anomalies.noteAppearance(log.value(of: step.version), of: step, by: reader)
+            anomalies.noteNullThenValue(log.valueText(of: step.version), of: step, by: reader)
         }
         if !state.hasWritten && state.seen == nil { state.seen = step.version }
         if state.firstRead == nil { state.firstRead = step.version }
@@ -122,7 +122,8 @@ struct RegisterAnalysis {
         // Each key has its own nil version.
         let name = value >= 0 ? Int64(value) : -1 - Int64(write.key)
         guard let previous = updates.updateValue(writer, forKey: name) else { return }
-        anomalies.addLostUpdate(of: log.value(of: value), key: write.key, in: [previous, writer])
+        anomalies.addLostUpdate(
+            of: log.valueText(of: value), key: write.key, in: [previous, writer])
     }
 
     private mutating func note(
@@ -146,7 +147,7 @@ struct RegisterAnalysis {
     // MARK: Between transactions
 
     /// Returns the version graph, in which each version leads to its successors.
-    func graph(of versionEdges: [(from: Int32, to: Int32)]) -> Adjacency {
+    func versionGraph(of versionEdges: [(from: Int32, to: Int32)]) -> Adjacency {
         let edges = versionEdges.map {
             DependencyGraph.Edge(source: $0.from, target: $0.to, kind: .writeWrite, version: -1)
         }
@@ -154,11 +155,11 @@ struct RegisterAnalysis {
     }
 
     private mutating func dropCyclicVersions() {
-        let order = graph(of: versionEdges.filter { $0.from != $0.to })
+        let order = versionGraph(of: versionEdges.filter { $0.from != $0.to })
         let components = order.components(.writeWrite)
         guard components.hasCycles else { return }
         var cyclicKeys: Set<Int32> = []
-        for edge in order.edges where components.joins(edge) {
+        for edge in order.edges where components.containsBothEnds(edge) {
             let key = log.key(of: edge.source)
             guard cyclicKeys.insert(key).inserted else { continue }
             let writers = [edge.source, edge.target].map { self.writers[Int($0)] }
@@ -178,13 +179,13 @@ struct RegisterAnalysis {
     }
 
     private mutating func addEdges() {
-        let readers = Groups(reads, count: log.versions.count) { $0.version }
+        let readers = GroupedLists(reads, count: log.versions.count) { $0.version }
         for (version, reader) in reads {
             if let writer = writer(of: version) {
                 anomalies.graph.add(.writeRead, from: writer, to: reader, version: version)
             }
         }
-        let following = Groups(versionEdges, count: log.versions.count) { $0.from }
+        let following = GroupedLists(versionEdges, count: log.versions.count) { $0.from }
         for version in log.versions.indices.map(Int32.init) {
             let targets = writes(of: following[version].map { $0.to })
             guard !targets.isEmpty else { continue }
@@ -194,7 +195,7 @@ struct RegisterAnalysis {
             anomalies.graph.connect(
                 .readWrite, from: readers[version].map { $0.transaction }, to: targets)
         }
-        let nilReaders = Groups(nilReads, count: log.keys.values.count) { $0.key }
+        let nilReaders = GroupedLists(nilReads, count: log.keys.values.count) { $0.key }
         let versions = log.versionsOfKeys
         for key in 0..<Int32(log.keys.values.count) where !nilReaders[key].isEmpty {
             let readers = nilReaders[key].map { $0.transaction }

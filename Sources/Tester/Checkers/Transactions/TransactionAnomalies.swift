@@ -31,7 +31,7 @@ struct TransactionAnomalies {
     var defect: String?
     /// A sentence about a transaction that read nil and then a value; nil if there is none. It
     /// matters to models that forbid `internal`.
-    private(set) var appearance: String?
+    private(set) var nullThenValueNote: String?
 
     init(_ log: TransactionLog, hasRegisters: Bool) {
         self.log = log
@@ -47,7 +47,7 @@ struct TransactionAnomalies {
     mutating func add(
         _ type: String, _ summary: @autoclosure () -> String, key: Int32, in transactions: [Int32]
     ) {
-        list.add(type, summary(), transactions.map { log.accesses(with: key, in: $0) })
+        list.add(type, summary(), transactions.map { log.accessEvidence(forKey: key, in: $0) })
     }
 
     /// Adds a read that contradicts an earlier step of its own transaction.
@@ -90,9 +90,10 @@ struct TransactionAnomalies {
     }
 
     /// Notes that a transaction read nil, and then a value that it had not written.
-    mutating func noteAppearance(_ value: String, of step: TransactionLog.Step, by reader: Int32) {
-        guard appearance == nil else { return }
-        appearance =
+    mutating func noteNullThenValue(_ value: String, of step: TransactionLog.Step, by reader: Int32)
+    {
+        guard nullThenValueNote == nil else { return }
+        nullThenValueNote =
             "A transaction of process \(log.transactions[Int(reader)].process) read null and then "
             + "\(value) from key \(log.name(ofKey: step.key)). Maelstrom lets that pass; Elle has "
             + "called it internal since version 0.2.7."

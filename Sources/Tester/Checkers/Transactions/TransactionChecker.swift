@@ -32,7 +32,7 @@ package struct TransactionChecker: HistoryChecker {
     }
 
     @discardableResult
-    package mutating func add(_ operation: HistoryOperation) -> Remark? {
+    package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         if operation.function == "txn" { log.add(operation) }
         return nil
     }
@@ -51,13 +51,13 @@ package struct TransactionChecker: HistoryChecker {
     private func findings(ofEach groups: [[ConsistencyModel]]) -> [Findings] {
         let analysis =
             values == .lists ? ListAnalysis(log).anomalies : RegisterAnalysis(log, order).anomalies
-        let mixedKeys = log.mixesKeys && values == .registers ? Self.mixedKeysReason : nil
+        let mixedKeys = log.hasMixedKeyTypes && values == .registers ? Self.mixedKeysReason : nil
         if let obstacle = analysis.obstacle ?? mixedKeys {
             return groups.map { _ in .unknown(because: obstacle) }
         }
-        let times = Set(groups.joined().map(\.time))
+        let times = Set(groups.joined().map(\.ordering))
         var graph = analysis.graph
-        log.addTime(to: &graph, times)
+        log.addTimeEdges(to: &graph, times)
         let cycles = CycleSearch.findings(in: graph, upTo: times.max() ?? .none)
         let anomalies = analysis.ranked + cycles.map { log.anomaly(of: $0) }
         let notes = log.notes + analysis.notes
@@ -83,13 +83,14 @@ package struct TransactionChecker: HistoryChecker {
         _ models: [ConsistencyModel], _ analysis: TransactionAnomalies
     ) -> [String] {
         var notes: [String] = []
-        if let appearance = analysis.appearance, models.contains(where: { $0.forbids("internal") })
+        if let appearance = analysis.nullThenValueNote,
+            models.contains(where: { $0.forbids("internal") })
         {
             notes.append(appearance)
         }
         // Strictly serializable transactions imply linearizable keys.
         if values == .registers, order != .linearizable,
-            models.contains(where: { $0.time == .realtime }),
+            models.contains(where: { $0.ordering == .realtime }),
             let violation = RegisterAnalysis.linearizabilityViolation(in: log)
         {
             notes.append(
@@ -106,8 +107,8 @@ package struct TransactionChecker: HistoryChecker {
         _ found: [Anomaly], _ graph: DependencyGraph, _ models: [ConsistencyModel], notes: [String]
     ) -> Findings {
         let forbidden = found.filter(\.isForbidden)
-        let time = models.map(\.time).max() ?? .none
-        let isEmpty = !graph.hasDataDependencies && !graph.hasTimeDependencies(time)
+        let time = models.map(\.ordering).max() ?? .none
+        let isEmpty = !graph.hasDataDependencies && !graph.hasOrderingEdges(time)
         var types = forbidden.map(\.type)
         if isEmpty { types.append("empty-transaction-graph") }
         types.sort()
@@ -117,7 +118,7 @@ package struct TransactionChecker: HistoryChecker {
         var results: JSONObject = [:]
         if !types.isEmpty {
             results["anomaly-types"] = .array(types.map { .string($0) })
-            let violated = ConsistencyModel.ladder.filter { model in
+            let violated = ConsistencyModel.commonModels.filter { model in
                 found.contains { model.forbids($0.type) }
             }
             results["not"] = .array(
@@ -127,9 +128,9 @@ package struct TransactionChecker: HistoryChecker {
         let reason =
             forbidden.first?.summary
             ?? (isEmpty
-                ? "no transaction \(log.hasSucceeded ? "depends on another one" : "succeeded"), so "
+                ? "no transaction \(log.hasSuccessfulTransaction ? "depends on another one" : "succeeded"), so "
                     + "there is nothing to judge"
-                : "no anomaly found in \(log.transactions.count.of("transaction"))")
+                : "no anomaly found in \(log.transactions.count.withNoun("transaction"))")
         return Findings(
             validity, reason: reason, results: results, anomalies: found,
             notes: forbidden.isEmpty ? notes : [])

@@ -3,7 +3,7 @@ extension TransactionLog {
     func anomaly(of finding: CycleSearch.Finding) -> Anomaly {
         let summary: String
         let advice: String
-        switch (finding.form, finding.time) {
+        switch (finding.form, finding.ordering) {
         case (.g0, .none):
             summary = "transactions overwrote each other"
             advice =
@@ -32,7 +32,7 @@ extension TransactionLog {
                 "A transaction must see the writes of all transactions that come before it."
         }
         return Anomaly(
-            finding.type, count: finding.count, summary: summary,
+            finding.type, count: finding.componentCount, summary: summary,
             evidence: finding.example.map(counterexample) ?? [], advice: advice)
     }
 
@@ -55,12 +55,14 @@ extension TransactionLog {
         switch step.kind {
         case .writeWrite:
             return "wrote to key \(keyName(step.version)); \(successor) replaced that with "
-                + value(of: step.version)
+                + valueText(of: step.version)
         case .writeRead:
-            return "wrote \(value(of: step.version)) to key \(keyName(step.version)); \(successor) "
+            return
+                "wrote \(valueText(of: step.version)) to key \(keyName(step.version)); \(successor) "
                 + "read it"
         case .readWrite:
-            return "read key \(keyName(step.version)) without \(value(of: step.version)), which "
+            return
+                "read key \(keyName(step.version)) without \(valueText(of: step.version)), which "
                 + "\(successor) wrote"
         case .process: return "ran its next transaction as \(successor)"
         default: return "completed before \(successor) began"

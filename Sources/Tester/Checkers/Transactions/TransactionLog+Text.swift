@@ -1,6 +1,6 @@
 extension TransactionLog {
     /// Returns a line with everything that a transaction did to a key.
-    func accesses(with key: Int32, in transaction: Int32) -> Evidence {
+    func accessEvidence(forKey key: Int32, in transaction: Int32) -> Evidence {
         let steps = steps[transactions[Int(transaction)].steps].filter { $0.key == key }
         let texts = steps.prefix(5).map(text) + (steps.count > 5 ? ["…"] : [])
         return evidence(
@@ -17,7 +17,7 @@ extension TransactionLog {
             isMeant(step)
                 && (previous.version != step.version || previous.elements != step.elements)
         }
-        guard let pair else { return accesses(with: read.key, in: transaction) }
+        guard let pair else { return accessEvidence(forKey: read.key, in: transaction) }
         return evidence(
             in: transaction,
             "\(text(of: pair.0)), then \(text(of: pair.1)) in key \(name(ofKey: read.key))")
@@ -35,10 +35,10 @@ extension TransactionLog {
                 case .failed: ", and failed"
                 case .indeterminate, .open: ", outcome unknown"
                 }
-            let accesses = accesses(with: key, in: Int32(index))
+            let accesses = accessEvidence(forKey: key, in: Int32(index))
             return Evidence(accesses.process, at: accesses.moment, accesses.text + ending)
         }
-        .inOrder
+        .inHistoryOrder
     }
 
     /// Returns the evidence that two transactions read incompatible lists.
@@ -48,13 +48,13 @@ extension TransactionLog {
         return zip(reads, lists).map { read, list in
             let part = list.dropFirst(max(0, start - 1))
             let texts =
-                (start > 1 ? ["…"] : []) + part.prefix(6).map { value(of: $0) }
+                (start > 1 ? ["…"] : []) + part.prefix(6).map { valueText(of: $0) }
                 + (part.count > 6 ? ["…"] : [])
             return evidence(
                 in: read.transaction,
                 "read [\(texts.joined(separator: " "))] from key \(name(ofKey: read.key))")
         }
-        .inOrder
+        .inHistoryOrder
     }
 
     /// Returns the evidence that `writer` wrote a version and `reader` read it.
@@ -62,12 +62,12 @@ extension TransactionLog {
         let key = versions[Int(version)].key
         let failed = transactions[Int(writer)].outcome == .failed
         let writes = steps[transactions[Int(writer)].steps].filter { !$0.isRead && $0.key == key }
-            .map { value(of: $0.version) }.joined(separator: ", then ")
+            .map { valueText(of: $0.version) }.joined(separator: ", then ")
         return [
             evidence(
                 in: writer,
                 "wrote \(writes) to key \(name(ofKey: key))" + (failed ? ", and failed" : "")),
-            evidence(in: reader, "read \(value(of: version)) from key \(name(ofKey: key))"),
+            evidence(in: reader, "read \(valueText(of: version)) from key \(name(ofKey: key))"),
         ]
     }
 
@@ -78,13 +78,14 @@ extension TransactionLog {
     }
 
     private func text(of step: Step) -> String {
-        guard step.isRead else { return "wrote \(value(of: step.version))" }
-        return "read " + (step.elements.map { text(of: elements[$0]) } ?? value(of: step.version))
+        guard step.isRead else { return "wrote \(valueText(of: step.version))" }
+        return "read "
+            + (step.elements.map { text(of: elements[$0]) } ?? valueText(of: step.version))
     }
 
     /// The list as text, with at most its last eight elements.
     func text(of list: ArraySlice<Int32>) -> String {
-        let values = list.suffix(8).map { value(of: $0) }
+        let values = list.suffix(8).map { valueText(of: $0) }
         return "[" + ((list.count > 8 ? ["…"] : []) + values).joined(separator: " ") + "]"
     }
 
@@ -96,12 +97,12 @@ extension TransactionLog {
     }
 
     func keyAndValue(_ version: Int32) -> String {
-        "key \(keyName(version)), value \(value(of: version))"
+        "key \(keyName(version)), value \(valueText(of: version))"
     }
 
     /// Returns the reason why a history that writes a version twice cannot be judged.
     func duplicateWriteReason(of version: Int32) -> String {
-        let finding = "\(value(of: version)) was written twice to key \(keyName(version))"
+        let finding = "\(valueText(of: version)) was written twice to key \(keyName(version))"
         return changedReplies.map {
             "a reply changed a write: \($0.example). Return the writes of a request unchanged"
         } ?? "\(finding), so reads of it are ambiguous"

@@ -62,8 +62,8 @@ struct TransactionLog: Sendable {
             let example = changedReplies?.example ?? "\(operation.result) for \(operation.request)"
             changedReplies = ((changedReplies?.count ?? 0) + 1, example)
             // The request's keys also count when key types are compared.
-            for step in operation.request.list where step.list.count > 1 {
-                noteType(of: step.list[1])
+            for step in operation.request.arrayOrEmpty where step.arrayOrEmpty.count > 1 {
+                noteType(of: step.arrayOrEmpty[1])
             }
         }
         for step in list {
@@ -85,7 +85,7 @@ struct TransactionLog: Sendable {
         if case .array(let steps) = operation.result, operation.outcome == .ok || !steps.isEmpty {
             return steps
         }
-        return operation.request.list
+        return operation.request.arrayOrEmpty
     }
 
     private mutating func noteType(of key: JSONValue) {
@@ -110,7 +110,7 @@ struct TransactionLog: Sendable {
     private mutating func add(
         _ name: String, _ keyValue: JSONValue, _ value: JSONValue, of operation: HistoryOperation
     ) {
-        let key = keys.number(of: keyValue)
+        let key = keys.intern(of: keyValue)
         noteType(of: keyValue)
         guard Self.isRead(name) else {
             if value == .null, operation.outcome == .ok {
@@ -144,7 +144,7 @@ struct TransactionLog: Sendable {
     }
 
     private mutating func version(_ key: Int32, _ value: JSONValue) -> Int32 {
-        let value = values.number(of: value)
+        let value = values.intern(of: value)
         let next = Int32(versions.count)
         let name = UInt64(UInt32(key)) << 32 | UInt64(UInt32(value))
         let number = versionNumbers[name, default: next]
@@ -156,7 +156,7 @@ struct TransactionLog: Sendable {
     }
 
     /// The value of a version as text; the initial value for -1.
-    func value(of version: Int32) -> String {
+    func valueText(of version: Int32) -> String {
         version < 0
             ? initialValue.description
             : values.values[Int(versions[Int(version)].value)].description
@@ -168,33 +168,33 @@ struct TransactionLog: Sendable {
     }
 
     /// True if a client got the result of a transaction.
-    var hasSucceeded: Bool { transactions.contains { $0.outcome == .ok } }
+    var hasSuccessfulTransaction: Bool { transactions.contains { $0.outcome == .ok } }
 
     func name(ofKey key: Int32) -> String { keys.values[Int(key)].description }
 
     func key(of version: Int32) -> Int32 { versions[Int(version)].key }
 
     /// The versions of each key. O(versions).
-    var versionsOfKeys: Groups<Int32> {
-        Groups(Array(0..<Int32(versions.count)), count: keys.values.count, by: key(of:))
+    var versionsOfKeys: GroupedLists<Int32> {
+        GroupedLists(Array(0..<Int32(versions.count)), count: keys.values.count, by: key(of:))
     }
 
     /// The successful transactions in the order of their requests.
-    var successes: [Int32] {
+    var successfulTransactions: [Int32] {
         transactions.indices.filter { transactions[$0].outcome == .ok }
             .sorted { transactions[$0].begin.index < transactions[$1].begin.index }.map(Int32.init)
     }
 
     /// True if some keys are numbers and some are strings, which Maelstrom's checker of registers
     /// does not accept.
-    var mixesKeys: Bool { hasTextKeys && hasOtherKeys }
+    var hasMixedKeyTypes: Bool { hasTextKeys && hasOtherKeys }
 
     /// Adds the process and real-time edges that `times` asks for to `graph`.
-    func addTime(to graph: inout DependencyGraph, _ times: Set<Cycle.Time>) {
+    func addTimeEdges(to graph: inout DependencyGraph, _ times: Set<Cycle.OrderingLevel>) {
         if times.contains(.process) {
             var last: [Int: Int32] = [:]
             // As in Elle, only successful transactions count, not indeterminate transactions.
-            for index in successes {
+            for index in successfulTransactions {
                 let process = transactions[Int(index)].process
                 if let previous = last.updateValue(index, forKey: process) {
                     graph.add(.process, from: previous, to: index)
@@ -210,9 +210,10 @@ struct TransactionLog: Sendable {
         events.reserveCapacity(transactions.count * 2)
         for (index, transaction) in transactions.enumerated() {
             let number = Int32(index)
-            events.append(.init(index: transaction.begin.index, transaction: number, isEnd: false))
+            events.append(
+                .init(index: transaction.begin.index, transaction: number, isCompletion: false))
             if let end = transaction.end, transaction.outcome == .ok {
-                events.append(.init(index: end.index, transaction: number, isEnd: true))
+                events.append(.init(index: end.index, transaction: number, isCompletion: true))
             }
         }
         return events.sorted { $0.index < $1.index }

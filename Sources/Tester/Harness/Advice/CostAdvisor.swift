@@ -27,7 +27,7 @@ struct CostAdvisor {
     /// The recommendation; nil if no changes are known to work.
     var recommendation: Recommendation? {
         // If reads lag behind the messages, as with a cache, other messages may not help.
-        let longestDelivery = audit.deliveries.longestTime + hop
+        let longestDelivery = audit.deliveries.maxLatency + hopLatency
         guard isFastEnough || stableLatencies.maximum ?? .zero <= longestDelivery else {
             return nil
         }
@@ -49,7 +49,7 @@ struct CostAdvisor {
     /// Anti-entropy over a star, in place of all present messages. It assumes nothing about them.
     private var replacement: Recommendation? {
         guard let interval = longestInterval(along: .star) else { return nil }
-        let linking: [Recommendation.Step] = isStar ? [] : [.starForRounds(hub: hub)]
+        let linking: [Recommendation.Step] = isStar ? [] : [.starForRounds(hub: hubName)]
         let replacement = Recommendation(
             steps: linking + [.onlyWholeSets(every: interval)],
             messageCount: Double(starLinkCount) * tickCount(every: interval))
@@ -58,31 +58,33 @@ struct CostAdvisor {
 
     // MARK: The cluster
 
-    var hub: String { plan.names[0] }
+    var hubName: String { plan.nodeNames[0] }
 
     /// The number of one-way links in a star.
-    var starLinkCount: Int { 2 * (plan.names.count - 1) }
+    var starLinkCount: Int { 2 * (plan.nodeNames.count - 1) }
 
     var isStar: Bool {
         audit.links.count == starLinkCount && audit.deliveries.maxHops == 2 && !usesServices
     }
 
-    var usesServices: Bool { audit.links.keys.contains { $0.source.index >= plan.names.count } }
+    var usesServices: Bool { audit.links.keys.contains { $0.source.index >= plan.nodeNames.count } }
 
     /// The time in which clients work, and the time in which timers fire.
-    var busyTime: TimeSpan { plan.scenario.workload.timeLimit ?? .zero }
-    var wholeTime: TimeSpan { busyTime + plan.scenario.recovery }
+    var operatingTime: TimeSpan { plan.scenario.workload.timeLimit ?? .zero }
+    var runDuration: TimeSpan { operatingTime + plan.scenario.recovery }
 
     /// Returns how often a timer fires in the whole run.
-    func tickCount(every interval: TimeSpan) -> Double { wholeTime.inSeconds / interval.inSeconds }
+    func tickCount(every interval: TimeSpan) -> Double {
+        runDuration.inSeconds / interval.inSeconds
+    }
 }
 
 // MARK: - Latency
 
 extension CostAdvisor {
     /// The numbers of hops that decide the median and the maximum latency.
-    struct Paths {
-        static let star = Paths(medianHops: 2, maxHops: 2)
+    struct PathLengths {
+        static let star = PathLengths(medianHops: 2, maxHops: 2)
 
         let medianHops: Double
         let maxHops: Double
@@ -91,15 +93,15 @@ extension CostAdvisor {
     /// The intervals that advice may suggest.
     private static let intervals = [60, 120, 250, 400, 1_000].map { TimeSpan.milliseconds($0) }
 
-    var hop: TimeSpan { plan.scenario.network.latency.mean }
+    var hopLatency: TimeSpan { plan.scenario.network.latency.mean }
 
     /// The paths of this run. A stable latency ends with the last read that misses a value, which
     /// is at one of the farther nodes.
-    var paths: Paths {
+    var pathLengths: PathLengths {
         let deliveries = audit.deliveries
         let meanHops = Double(deliveries.totalHops) / Double(max(1, deliveries.count))
         let maxHops = Double(deliveries.maxHops)
-        return Paths(medianHops: (meanHops + maxHops) / 2, maxHops: maxHops)
+        return PathLengths(medianHops: (meanHops + maxHops) / 2, maxHops: maxHops)
     }
 
     /// True if this run has kept the latency limits.
@@ -110,26 +112,26 @@ extension CostAdvisor {
     }
 
     /// Returns true if values that wait for a timer before each hop would keep the latency limits.
-    func isFastEnough(along paths: Paths, every interval: TimeSpan) -> Bool {
+    func isFastEnough(along paths: PathLengths, every interval: TimeSpan) -> Bool {
         // The first wait is half an interval on average, or more with a timer for each neighbour.
         // At later nodes, all values may just miss the timer.
         let medianWait = max(0.75, paths.medianHops - 0.5) * interval.inSeconds
-        let median = paths.medianHops * hop.inSeconds + medianWait
-        let maximum = paths.maxHops * (hop + interval).inSeconds
+        let median = paths.medianHops * hopLatency.inSeconds + medianWait
+        let maximum = paths.maxHops * (hopLatency + interval).inSeconds
 
         // The margins are for the time that nodes need to compute.
         return median < 0.96 * limits.median.inSeconds && maximum < 0.9 * limits.maximum.inSeconds
     }
 
     /// Returns the longest interval that keeps the latency limits; nil if none does.
-    func longestInterval(along paths: Paths) -> TimeSpan? {
+    func longestInterval(along paths: PathLengths) -> TimeSpan? {
         Self.intervals.last { isFastEnough(along: paths, every: $0) }
     }
 
     /// Returns true if a timer with `interval` explains how long values have waited at nodes.
     func explainsWaits(_ interval: TimeSpan) -> Bool {
         let meanWait = audit.deliveries.totalWait / Int64(max(1, audit.deliveries.count))
-        return isMachineBusy || meanWait <= interval + hop / 3
+        return isMachineBusy || meanWait <= interval + hopLatency / 3
     }
 }
 

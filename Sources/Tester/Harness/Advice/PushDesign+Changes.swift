@@ -24,8 +24,8 @@ extension PushDesign {
 
     private func isPossible(_ change: Change) -> Bool {
         switch change {
-        case .waitBeforeRetry: retries != .patient
-        case .skipSender: sendsBack
+        case .waitBeforeRetry: retries != .noneObserved
+        case .skipSender: echoesToSender
         case .antiEntropy: hasAntiEntropy
         case .star: !advisor.isStar
         case .acknowledge: lacksRepair
@@ -38,13 +38,17 @@ extension PushDesign {
         let count = pushCount(after: changes, every: interval) + wholeSetCount(after: changes)
 
         // Heartbeats or digests may grow or shrink with the links and the timers.
-        let otherCount = Double(audit.otherCount)
+        let otherCount = Double(audit.otherMessageCount)
         guard otherCount * 10 < count || changes.isDisjoint(with: [.star, .batches, .antiEntropy])
         else { return nil }
 
         let keepsBatches = interval > .zero && !changes.contains(.batches)
         let steps: [(change: Change, step: Recommendation.Step)] = [
-            (.star, .star(hub: advisor.hub, skipsSender: !sendsBack, keepsBatches: keepsBatches)),
+            (
+                .star,
+                .star(
+                    hub: advisor.hubName, skipsSender: !echoesToSender, keepsBatches: keepsBatches)
+            ),
             (.skipSender, .skipSender),
             (.batches, .batches(every: interval, areAcknowledged: willAcknowledge)),
             (.acknowledge, .acknowledge),
@@ -75,7 +79,7 @@ extension PushDesign {
 
         // Repaired values may not be forwarded, and then need a round for each hop.
         let repairTime =
-            paths(after: changes).maxHops * (antiEntropyInterval + advisor.hop).inSeconds
+            paths(after: changes).maxHops * (antiEntropyInterval + advisor.hopLatency).inSeconds
         return repairTime < 0.8 * Scenario().recovery.inSeconds
     }
 
@@ -86,13 +90,13 @@ extension PushDesign {
 
         // Maelstrom's inboxes release requests in bunches, so that short intervals may need only
         // half of the expected batches.
-        let hasShortInterval = interval > .zero && interval < advisor.hop * 3 / 4
+        let hasShortInterval = batchInterval > .zero && batchInterval < advisor.hopLatency * 3 / 4
         let movesBatches = changes.contains(.star) && !changes.contains(.batches)
         if hasShortInterval && movesBatches && !sendsEmptyBatches { return false }
 
         // A whole set can overtake a batch. If its values are not forwarded, they are late.
         let altersBatches =
-            changes.contains(.batches) || (changes.contains(.star) && interval > .zero)
+            changes.contains(.batches) || (changes.contains(.star) && batchInterval > .zero)
         if hasAntiEntropy && altersBatches && !changes.contains(.antiEntropy) { return false }
 
         let altersTimers = changes.contains(.batches) || changes.contains(.antiEntropy)
@@ -101,8 +105,8 @@ extension PushDesign {
 
     // MARK: Latency
 
-    private func paths(after changes: Set<Change>) -> CostAdvisor.Paths {
-        changes.contains(.star) ? .star : advisor.paths
+    private func paths(after changes: Set<Change>) -> CostAdvisor.PathLengths {
+        changes.contains(.star) ? .star : advisor.pathLengths
     }
 
     /// Returns the time between batches; nil if the nodes would be too slow.
@@ -113,9 +117,10 @@ extension PushDesign {
 
         let isFastEnough =
             changes.contains(.star)
-            ? advisor.explainsWaits(interval) && advisor.isFastEnough(along: .star, every: interval)
+            ? advisor.explainsWaits(batchInterval)
+                && advisor.isFastEnough(along: .star, every: batchInterval)
             : advisor.isFastEnough
-        return isFastEnough ? interval : nil
+        return isFastEnough ? batchInterval : nil
     }
 
     // MARK: Messages
@@ -128,13 +133,14 @@ extension PushDesign {
         let skipsSender = changes.contains(.skipSender)
         guard changes.contains(.star) else {
             return links.map {
-                skipsSender ? $0.pushed.subtracting($0.learned).count : $0.pushed.count
+                skipsSender
+                    ? $0.pushedValues.subtracting($0.learnedValues).count : $0.pushedValues.count
             }
         }
 
         let all = advisor.traffic.broadcastCount
-        let own = all / advisor.plan.names.count
-        let loadsOfSpoke = sendsBack && !skipsSender ? [all, all] : [own, all - own]
+        let own = all / advisor.plan.nodeNames.count
+        let loadsOfSpoke = echoesToSender && !skipsSender ? [all, all] : [own, all - own]
         return Array(repeatElement(loadsOfSpoke, count: advisor.starLinkCount / 2).joined())
     }
 
@@ -148,12 +154,12 @@ extension PushDesign {
         }
 
         let areOwn = sendsDirectly && !changes.contains(.star)
-        let count = batchCount(of: loads, areOwn: areOwn, every: interval)
+        let count = batchCount(of: loads, areOwnValues: areOwn, every: interval)
         let emptyCount =
             keepsEmptyBatches(after: changes)
             ? Double(loads.count) * advisor.tickCount(every: interval) - count : 0
-        return count * (willAcknowledge ? 2 : audit.exchangeSize(of: .pushing))
-            + emptyCount * audit.exchangeSize(of: .sendingEmptyBatches)
+        return count * (willAcknowledge ? 2 : audit.messagesPerExchange(of: .pushing))
+            + emptyCount * audit.messagesPerExchange(of: .sendingEmptyBatches)
     }
 
     /// Returns the number of whole sets, with their acknowledgements.
@@ -164,7 +170,7 @@ extension PushDesign {
 
         let count =
             interval.map { linkCount * advisor.tickCount(every: $0) }
-            ?? Double(audit.ownCount(of: .sendingWholeSets))
-        return count * audit.exchangeSize(of: .sendingWholeSets)
+            ?? Double(audit.directMessageCount(of: .sendingWholeSets))
+        return count * audit.messagesPerExchange(of: .sendingWholeSets)
     }
 }

@@ -25,7 +25,7 @@ struct Recommendation {
     var reliesOnRetries = false
 
     /// Returns the advice, with a line for each step. `cost` is the predicted msgs/op.
-    func lines(for limits: ChallengeLimits, cost: Double) -> [String] {
+    func adviceLines(for limits: ChallengeLimits, predictedCost cost: Double) -> [String] {
         let changes = steps.count == 1 ? "this change" : "these \(steps.count) changes"
         var lines = [
             "To pass \(limits.shortName) with about \(cost.fixed(1)) msgs/op, make \(changes):"

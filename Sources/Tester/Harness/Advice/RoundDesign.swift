@@ -42,12 +42,12 @@ struct RoundDesign {
             candidates.append(Recommendation(steps: steps, messageCount: count))
         }
 
-        if let longest = advisor.longestInterval(along: advisor.paths) {
+        if let longest = advisor.longestInterval(along: advisor.pathLengths) {
             add([.rounds(every: longest)], linkCount: linkCount, every: longest)
         }
         guard !advisor.isStar else { return candidates }
 
-        let star = Recommendation.Step.starForRounds(hub: advisor.hub)
+        let star = Recommendation.Step.starForRounds(hub: advisor.hubName)
         if advisor.isFastEnough(along: .star, every: interval) {
             add([star], linkCount: advisor.starLinkCount, every: interval)
         }

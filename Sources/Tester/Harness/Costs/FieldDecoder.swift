@@ -15,9 +15,9 @@ struct FieldDecoder: Sendable {
     /// The messages in flight, with their values, by their numbers.
     private var inFlight: [Int: (message: Message, copyCount: Int)] = [:]
 
-    init(_ fields: [String], names: [String]) {
+    init(_ fields: [String], nodeNames names: [String]) {
         self.fields = Set(fields)
-        finder = NumberFinder(names: Set(names))
+        finder = NumberFinder(nodeNames: Set(names))
         holdings = Array(repeating: ValueSet(), count: names.count)
     }
 

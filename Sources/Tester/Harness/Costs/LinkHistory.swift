@@ -6,7 +6,7 @@ struct LinkHistory: Sendable {
     struct Request: Sendable {
         let id: Int?
         /// The index of its kind in the audit.
-        let kind: Int
+        let kindIndex: Int
         let arrivedAt: Instant
         /// Nil for a control message.
         let habit: Habit?
@@ -18,12 +18,12 @@ struct LinkHistory: Sendable {
     private static let reactionTime = TimeSpan.milliseconds(50)
 
     /// The values that have come from the peer, and those among them that were new to the node.
-    var received = ValueSet()
-    var learned = ValueSet()
+    var receivedValues = ValueSet()
+    var learnedValues = ValueSet()
     /// The values that the node has sent to the peer, other than in whole sets and replies.
-    private(set) var pushed = ValueSet()
+    private(set) var pushedValues = ValueSet()
     /// The number of times that those values were pushed.
-    private(set) var copyCount = 0
+    private(set) var pushedCopyCount = 0
     /// The number of messages that have added to `pushed`, and of those that also had old values.
     private(set) var firstPushCount = 0
     private(set) var mixedPushCount = 0
@@ -43,16 +43,16 @@ struct LinkHistory: Sendable {
     /// Returns the request that a message names or, if it names none, the values or the batch that
     /// it has just followed.
     func request(answeredBy heading: MessageHeading, at now: Instant) -> Request? {
-        if let id = heading.repliesTo { return requests.last { $0.id == id } }
+        if let id = heading.inReplyTo { return requests.last { $0.id == id } }
         let recent = requests.reversed().prefix { now - $0.arrivedAt <= Self.reactionTime }
         return recent.first { $0.habit != nil }
     }
 
     /// Records that the node sends `values`. Returns the role that the message has unless it
     /// proves useful.
-    mutating func push(_ values: [ValueID]) -> MessageRole {
-        copyCount += values.count
-        let fresh = values.filter { pushed.insert($0) }
+    mutating func recordPush(_ values: [ValueID]) -> MessageRole {
+        pushedCopyCount += values.count
+        let fresh = values.filter { pushedValues.insert($0) }
         guard !fresh.isEmpty else { return .retry }
 
         firstPushCount += 1
@@ -61,13 +61,13 @@ struct LinkHistory: Sendable {
     }
 
     /// Does the same as `push` for the values in a reply.
-    mutating func reply(_ values: [ValueID]) -> MessageRole {
-        let fresh = values.filter { replied.insert($0) && !pushed.contains($0) }
+    mutating func recordReply(_ values: [ValueID]) -> MessageRole {
+        let fresh = values.filter { replied.insert($0) && !pushedValues.contains($0) }
         return fresh.isEmpty ? .retry : role(of: fresh)
     }
 
     /// Returns the reason why the peer may already have `values`, which are new on this link.
     private func role(of values: [ValueID]) -> MessageRole {
-        values.allSatisfy(learned.contains) ? .sentBack : .secondPath
+        values.allSatisfy(learnedValues.contains) ? .sentBack : .secondPath
     }
 }

@@ -14,7 +14,7 @@ struct MessageHeading: Sendable {
     let kind: Kind
     /// The message's `msg_id`, and its `in_reply_to`; nil if it has none.
     let id: Int?
-    let repliesTo: Int?
+    let inReplyTo: Int?
     let keys: [String]
     /// True if the message has a place for a list of values, even if that list is empty.
     let hasValueList: Bool
@@ -28,14 +28,14 @@ struct MessageHeading: Sendable {
         let body = (try? JSONValue(parsing: outline.text[...]))?.object ?? [:]
 
         id = body["msg_id"]?.integer
-        repliesTo = body["in_reply_to"]?.integer
+        inReplyTo = body["in_reply_to"]?.integer
         let hasAcknowledgementKey = body.members.contains {
             ["ack", "acks", "acked", "is_ack"].contains($0.key) && $0.value != .bool(false)
                 && $0.value != .null
         }
         // All messages of our own node have one type, and differ in their verbs.
         kind = Kind(
-            name: body["says"]?.string ?? body.type.typeName, hasReplyID: repliesTo != nil,
+            name: body["says"]?.string ?? body.type.displayedTypeName, hasReplyID: inReplyTo != nil,
             hasAcknowledgementKey: hasAcknowledgementKey)
         isRepair = body["repair"] == true
         keys = body.members.map(\.key)
@@ -48,10 +48,10 @@ struct MessageHeading: Sendable {
 /// The `type` of a message.
 extension String {
     /// The type as a report shows it.
-    var typeName: String { isEmpty ? "untyped" : self }
+    var displayedTypeName: String { isEmpty ? "untyped" : self }
 
     /// True for a type such as `ack`, `gossip_ack` or `GossipAck`.
-    var namesAcknowledgement: Bool {
+    var isAcknowledgementType: Bool {
         lowercased().split { !$0.isLetter }.contains("ack") || hasSuffix("Ack")
     }
 }

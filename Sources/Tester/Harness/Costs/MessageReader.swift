@@ -25,21 +25,25 @@ package struct MessageReader: Sendable {
     /// Creates the reader of a run whose values are in `fields` or, without any, in its events.
     init(_ plan: TestPlan, fields: [String] = []) {
         audit = TrafficAudit(plan)
-        names = plan.names
+        names = plan.nodeNames
         valueKeys = plan.workload.valueKeys.isEmpty ? [] : plan.valueKeys
-        decoder = fields.isEmpty ? nil : FieldDecoder(fields, names: plan.names)
+        decoder = fields.isEmpty ? nil : FieldDecoder(fields, nodeNames: plan.nodeNames)
         given = Array(repeating: ValueSet(), count: plan.addresses.count)
     }
 
     /// True if the messages hide their values. A single value does not count, because some JSON
     /// libraries omit the number 0.
-    var isOpaque: Bool { hiddenValues.count > 1 }
+    var areValuesOpaque: Bool { hiddenValues.count > 1 }
 
     /// True if the messages have values, and these explain what the nodes have shown.
-    var isReliable: Bool { !isOpaque && audit.kinds.contains(where: \.spreadsValues) }
+    var explainsShownValues: Bool {
+        !areValuesOpaque && audit.kinds.contains(where: \.spreadsValues)
+    }
 
     /// Returns true if the messages that seem to carry `value` may not be all that do.
-    package func hides(_ value: ValueID) -> Bool { isOpaque || hiddenValues.contains(value) }
+    package func mayHideValue(_ value: ValueID) -> Bool {
+        areValuesOpaque || hiddenValues.contains(value)
+    }
 
     /// Reads the next notification, and returns those that take its place.
     @discardableResult
@@ -55,7 +59,7 @@ package struct MessageReader: Sendable {
         {
             _ = given[node].insert(value)
         }
-        guard case .event(let entry, let text, _) = news, !isOpaque else { return nil }
+        guard case .event(let entry, let text, _) = news, !areValuesOpaque else { return nil }
 
         switch entry.event {
         case .sent(let message):
@@ -63,18 +67,18 @@ package struct MessageReader: Sendable {
                 link: TrafficAudit.Link(source: message.source, destination: message.destination),
                 heading: MessageHeading(text ?? [], valueKeys: valueKeys),
                 values: message.content.values, sentAt: entry.instant)
-            audit.send(transfer, number: message.number)
-        case .delivered(let message): return audit.deliver(message.number, at: entry.instant)
-        case .duplicated(let message): audit.duplicate(message.number)
-        case .dropped(let message, _): audit.drop(message.number)
-        case .nodes(let nodes, .killed): for node in nodes { audit.kill(node) }
+            audit.recordSend(transfer, number: message.number)
+        case .delivered(let message): return audit.recordDelivery(message.number, at: entry.instant)
+        case .duplicated(let message): audit.recordDuplicate(message.number)
+        case .dropped(let message, _): audit.recordDrop(message.number)
+        case .nodes(let nodes, .killed): for node in nodes { audit.recordCrash(node) }
         case .invoked(let operation):
             guard case .broadcast(let value) = operation.action else { break }
             _ = given[operation.node.index].insert(value)
         case .learned(let node, let value, from: _?): _ = given[node.index].insert(value)
         case .learned(let node, let value, from: nil):
             if !given[node.index].contains(value) { _ = hiddenValues.insert(value) }
-            audit.give(value, to: node, at: entry.instant)
+            audit.recordLocalValue(value, to: node, at: entry.instant)
         default: break
         }
         return nil

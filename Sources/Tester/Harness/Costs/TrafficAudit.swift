@@ -27,13 +27,13 @@ struct TrafficAudit: Sendable {
     struct Deliveries: Sendable {
         var count = 0
         /// The number that came in a reply or in a whole set, and not in a push.
-        var exchangedCount = 0
+        var unpushedCount = 0
         var totalHops = 0
         var maxHops = 0
         /// The time that the values had spent at their last senders.
         var totalWait = TimeSpan.zero
         /// The longest time from a value's origin to a node.
-        var longestTime = TimeSpan.zero
+        var maxLatency = TimeSpan.zero
     }
 
     private struct InFlight: Sendable {
@@ -77,10 +77,10 @@ struct TrafficAudit: Sendable {
     private static let burst = TimeSpan.milliseconds(20)
 
     private(set) var links: [Link: LinkHistory] = [:]
-    private(set) var kinds: [KindHistory] = []
+    private(set) var kinds: [MessageKindUsage] = []
     private(set) var deliveries = Deliveries()
     /// The time at which a whole set was last sent; zero if never.
-    private(set) var latestWholeSet = Instant.zero
+    private(set) var latestWholeSetTime = Instant.zero
     /// The number of messages, other than replies, since the clients stopped.
     private(set) var idleRequestCount = 0
 
@@ -100,9 +100,9 @@ struct TrafficAudit: Sendable {
     // MARK: Results
 
     /// The number of messages with each role.
-    var counts: [MessageRole: Int] {
+    var countsByRole: [MessageRole: Int] {
         var counts = roleCounts
-        for kind in kinds where kind.acknowledges {
+        for kind in kinds where kind.isAcknowledgement {
             counts[.control, default: 0] -= kind.deliveredControlCount
             counts[.acknowledgement, default: 0] += kind.deliveredControlCount
         }
@@ -110,23 +110,24 @@ struct TrafficAudit: Sendable {
     }
 
     /// Returns the number of messages that are due to `habit`, without their acknowledgements.
-    func ownCount(of habit: Habit) -> Int { habitCounts[habit] ?? 0 }
+    func directMessageCount(of habit: Habit) -> Int { habitCounts[habit] ?? 0 }
 
     /// Returns the messages that `habit` causes each time: 2 if all are acknowledged, 1 if none is.
-    func exchangeSize(of habit: Habit) -> Double {
-        let answerCount = kinds.filter(\.acknowledges).reduce(0) {
-            $0 + ($1.answeredHabits[habit] ?? 0)
+    func messagesPerExchange(of habit: Habit) -> Double {
+        let answerCount = kinds.filter(\.isAcknowledgement).reduce(0) {
+            $0 + ($1.answerCountsByHabit[habit] ?? 0)
         }
-        return 1 + Double(answerCount) / Double(max(1, ownCount(of: habit)))
+        return 1 + Double(answerCount) / Double(max(1, directMessageCount(of: habit)))
     }
 
     /// The number of messages other than pushes, empty batches, whole sets and their
     /// acknowledgements.
-    var otherCount: Int {
-        let controlCount = kinds.filter { !$0.acknowledges }.reduce(0) {
+    var otherMessageCount: Int {
+        let controlCount = kinds.filter { !$0.isAcknowledgement }.reduce(0) {
             $0 + $1.controlCount + $1.replyCount
         }
-        return controlCount + ownCount(of: .replyingWithValues) + (roleCounts[.error] ?? 0)
+        return controlCount + directMessageCount(of: .replyingWithValues)
+            + (roleCounts[.error] ?? 0)
     }
 
     /// Returns the expected number of batches per value, if each node sent only its own values.
@@ -143,23 +144,23 @@ struct TrafficAudit: Sendable {
     // MARK: Nodes
 
     /// Records that a node holds a value that came from a client, or from its disk.
-    mutating func give(_ value: ValueID, to node: NodeID, at now: Instant) {
+    mutating func recordLocalValue(_ value: ValueID, to node: NodeID, at now: Instant) {
         guard holders[node.index].values.insert(value) else { return }
         holders[node.index][value] = Arrival(start: now, end: now)
         holders[node.index].requestTimes.append(now)
     }
 
-    mutating func kill(_ node: NodeID) { holders[node.index] = Holder() }
+    mutating func recordCrash(_ node: NodeID) { holders[node.index] = Holder() }
 
     // MARK: Sending
 
-    mutating func send(_ transfer: Transfer, number: Int) {
+    mutating func recordSend(_ transfer: Transfer, number: Int) {
         let kind = index(of: transfer.heading.kind)
         // Outside the dictionary, the history changes without being copied.
         var history = links.removeValue(forKey: transfer.link) ?? LinkHistory()
         defer { links[transfer.link] = history }
 
-        if !transfer.values.allSatisfy(history.received.contains) {
+        if !transfer.values.allSatisfy(history.receivedValues.contains) {
             kinds[kind].spreadingKeys.formUnion(transfer.heading.keys)
         }
         if !kinds[kind].isReply {
@@ -179,21 +180,21 @@ struct TrafficAudit: Sendable {
         else { return }
         if let habit = request.habit {
             kinds[kind].answerCount += 1
-            kinds[kind].answeredHabits[habit, default: 0] += 1
+            kinds[kind].answerCountsByHabit[habit, default: 0] += 1
         } else {
-            kinds[request.kind].replyCount += 1
+            kinds[request.kindIndex].replyCount += 1
         }
     }
 
     private mutating func index(of kind: MessageHeading.Kind) -> Int {
         if let index = kindIndices[kind] { return index }
         kindIndices[kind] = kinds.count
-        kinds.append(KindHistory(kind))
+        kinds.append(MessageKindUsage(kind))
         return kinds.count - 1
     }
 
     private mutating func classify(
-        _ transfer: Transfer, of kind: KindHistory, after history: inout LinkHistory
+        _ transfer: Transfer, of kind: MessageKindUsage, after history: inout LinkHistory
     ) -> (role: MessageRole, habit: Habit?) {
         guard !kind.isError else { return (.error, nil) }
         guard let first = transfer.values.first else {
@@ -210,11 +211,13 @@ struct TrafficAudit: Sendable {
         if holders[sender].firstSent == nil { holders[sender].firstSent = (first, transfer.sentAt) }
         let isWholeSet = isWholeSet(transfer)
         if kind.isReply {
-            return (isWholeSet ? .wholeSet : history.reply(transfer.values), .replyingWithValues)
+            return (
+                isWholeSet ? .wholeSet : history.recordReply(transfer.values), .replyingWithValues
+            )
         }
-        guard isWholeSet else { return (history.push(transfer.values), .pushing) }
+        guard isWholeSet else { return (history.recordPush(transfer.values), .pushing) }
 
-        latestWholeSet = transfer.sentAt
+        latestWholeSetTime = transfer.sentAt
         history.wholeSetCount += 1
         return (.wholeSet, .sendingWholeSets)
     }
@@ -234,9 +237,9 @@ struct TrafficAudit: Sendable {
 
     // MARK: Arrival
 
-    mutating func duplicate(_ number: Int) { inFlight[number]?.copyCount += 1 }
+    mutating func recordDuplicate(_ number: Int) { inFlight[number]?.copyCount += 1 }
 
-    mutating func drop(_ number: Int) {
+    mutating func recordDrop(_ number: Int) {
         inFlight[number]?.copyCount -= 1
         if inFlight[number]?.copyCount == 0 { inFlight[number] = nil }
     }
@@ -244,12 +247,12 @@ struct TrafficAudit: Sendable {
     /// Records the arrival of a copy of a message, and returns the message's outcome; nil if no
     /// such message is in flight.
     @discardableResult
-    mutating func deliver(_ number: Int, at now: Instant) -> MessageOutcome? {
+    mutating func recordDelivery(_ number: Int, at now: Instant) -> MessageOutcome? {
         guard var message = inFlight.removeValue(forKey: number) else { return nil }
         let kind = message.kind
         let newCount = receive(message, at: now)
         if kinds[kind].isReply || message.expectedRole == .wholeSet {
-            deliveries.exchangedCount += newCount
+            deliveries.unpushedCount += newCount
         }
 
         let role = newCount > 0 || message.role == .useful ? .useful : message.expectedRole
@@ -274,14 +277,14 @@ struct TrafficAudit: Sendable {
             let id = message.transfer.heading.id
             history.add(
                 LinkHistory.Request(
-                    id: id, kind: message.kind, arrivedAt: now, habit: message.habit))
+                    id: id, kindIndex: message.kind, arrivedAt: now, habit: message.habit))
         }
 
         let earlierCount = deliveries.count
         for value in message.transfer.values {
-            _ = history.received.insert(value)
+            _ = history.receivedValues.insert(value)
             guard holders[link.destination.index].values.insert(value) else { continue }
-            _ = history.learned.insert(value)
+            _ = history.learnedValues.insert(value)
 
             let previous = holders[link.source.index][value]
             let hopCount = previous.hopCount + 1
@@ -292,7 +295,7 @@ struct TrafficAudit: Sendable {
             deliveries.totalHops += hopCount
             deliveries.maxHops = max(deliveries.maxHops, hopCount)
             deliveries.totalWait = deliveries.totalWait + (message.transfer.sentAt - previous.end)
-            deliveries.longestTime = max(deliveries.longestTime, now - previous.start)
+            deliveries.maxLatency = max(deliveries.maxLatency, now - previous.start)
         }
         return deliveries.count - earlierCount
     }

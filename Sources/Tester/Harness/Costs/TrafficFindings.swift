@@ -6,11 +6,11 @@ import Text
 /// The result of a `TrafficAudit`, as reports show it and the log stores it.
 package struct TrafficFindings: Hashable, Sendable {
     /// The number of messages with each role; empty if the values could not be found.
-    var counts: [MessageRole: Int] = [:]
+    var countsByRole: [MessageRole: Int] = [:]
     /// True if nodes got values that the log's events do not list in any message to them.
     var hasHiddenValues = false
     /// The fields in which those values were found; empty if there are none.
-    var fields: [String] = []
+    var valueFields: [String] = []
     /// The lines of the recommendation; empty unless the run has missed a limit.
     var advice: [String] = []
     /// The msgs/op that the recommendation would leave; nil without one. The advice in logs of
@@ -19,8 +19,8 @@ package struct TrafficFindings: Hashable, Sendable {
 
     /// The messages by outcome; nil if the values could not be found.
     package var outcomes: OutcomeCounts? {
-        guard !counts.isEmpty else { return nil }
-        return counts.reduce(into: OutcomeCounts()) { $0.add($1.value, to: $1.key.outcome) }
+        guard !countsByRole.isEmpty else { return nil }
+        return countsByRole.reduce(into: OutcomeCounts()) { $0.add($1.value, to: $1.key.outcome) }
     }
 
     /// The parts of the redundant messages, the acknowledgements and the errors.
@@ -28,13 +28,13 @@ package struct TrafficFindings: Hashable, Sendable {
         MessageRole.allCases.filter {
             $0.outcome == .redundant || $0 == .acknowledgement || $0 == .error
         }
-        .compactMap { role in counts[role].map { (role.label, $0) } }
+        .compactMap { role in countsByRole[role].map { (role.label, $0) } }
     }
 
     /// Returns the roles that matter as a list, such as `24 useful, 24 acknowledgements`.
-    func division(per valueCount: Int) -> String {
+    func breakdownText(per valueCount: Int) -> String {
         MessageRole.allCases.compactMap { role in
-            let amount = counts[role, default: 0].per(valueCount)
+            let amount = countsByRole[role, default: 0].textPerValue(valueCount)
             return amount == "0" ? nil : "\(amount) \(role.label)"
         }.joined(separator: ", ")
     }
@@ -43,13 +43,13 @@ package struct TrafficFindings: Hashable, Sendable {
 extension TrafficFindings {
     var json: JSONValue {
         let roles = MessageRole.allCases.compactMap { role in
-            counts[role].map { (role.rawValue, JSONValue($0)) }
+            countsByRole[role].map { (role.rawValue, JSONValue($0)) }
         }
         return [
             "counts": JSONValue(members: roles), "hidden-values": .bool(hasHiddenValues),
             "advice": .array(advice.map { .string($0) }),
             "predicted-msgs-per-op": JSONValue(predictedCost),
-            "value-fields": .array(fields.map { .string($0) }),
+            "value-fields": .array(valueFields.map { .string($0) }),
         ]
     }
 
@@ -60,11 +60,11 @@ extension TrafficFindings {
             guard let count = json.value(at: "counts", role.rawValue)?.integer,
                 (1..<1 << 40).contains(count)
             else { continue }
-            counts[role] = count
+            countsByRole[role] = count
         }
         hasHiddenValues = json.value(at: "hidden-values") == true
-        advice = json.value(at: "advice")?.list.compactMap(\.string) ?? []
-        fields = json.value(at: "value-fields")?.list.compactMap(\.string) ?? []
+        advice = json.value(at: "advice")?.arrayOrEmpty.compactMap(\.string) ?? []
+        valueFields = json.value(at: "value-fields")?.arrayOrEmpty.compactMap(\.string) ?? []
         if case .number(let cost) = json.value(at: "predicted-msgs-per-op") {
             predictedCost = Double(cost.text)
         }
@@ -73,7 +73,7 @@ extension TrafficFindings {
 
 extension Int {
     /// Returns this number of messages per value, with at most one decimal: `24`, `7.5`.
-    func per(_ valueCount: Int) -> String {
-        ((10 * Double(self) / Double(Swift.max(1, valueCount))).rounded() / 10).plain
+    func textPerValue(_ valueCount: Int) -> String {
+        ((10 * Double(self) / Double(Swift.max(1, valueCount))).rounded() / 10).compactText
     }
 }

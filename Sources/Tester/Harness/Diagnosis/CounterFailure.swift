@@ -13,7 +13,7 @@ struct CounterFailure {
 
         var node: String { request.destination }
         /// The positions in the traffic log between which the request was open.
-        var start: Int { request.arrival ?? request.sendOrder }
+        var start: Int { request.arrivalOrder ?? request.sendOrder }
         var end: Int { answer?.sendOrder ?? .max }
         var isAcknowledged: Bool { answer?.isOk ?? false }
     }
@@ -38,16 +38,16 @@ struct CounterFailure {
     init?(_ run: Diagnosis) {
         let results = run.findings.results
         guard run.workload.kind == .counter, run.findings.validity == .invalid else { return nil }
-        acceptable = (results["acceptable"]?.list ?? []).compactMap { range in
-            let bounds = range.list.compactMap(\.integer)
+        acceptable = (results["acceptable"]?.arrayOrEmpty ?? []).compactMap { range in
+            let bounds = range.arrayOrEmpty.compactMap(\.integer)
             return bounds.count == 2 ? bounds[0]...bounds[1] : nil
         }
-        reads = run.answered("read").sorted { $0.start < $1.start }.compactMap { call in
+        reads = run.completedCalls("read").sorted { $0.start < $1.start }.compactMap { call in
             call.answer.body["value"]?.integer.map { Read(call: call, value: $0) }
         }
-        let judged = results["final-reads"]?.list ?? []
+        let judged = results["final-reads"]?.arrayOrEmpty ?? []
         finalReads = reads.suffix(judged.count)
-        let all = run.names.flatMap { run.calls(to: $0, ["add"]) }.map {
+        let all = run.nodeNames.flatMap { run.calls(to: $0, ["add"]) }.map {
             Add(request: $0, answer: $1, delta: $0.body["delta"]?.integer ?? 0)
         }
         adds = Dictionary(grouping: all, by: \.node)
@@ -56,7 +56,7 @@ struct CounterFailure {
         else { return nil }
     }
 
-    var wrongReads: [Read] { finalReads.filter { error(of: $0.value) != 0 } }
+    var wrongReads: [Read] { finalReads.filter { deviation(of: $0.value) != 0 } }
 
     /// All adds, in order.
     var allAdds: [Add] { adds.values.joined().sorted { $0.start < $1.start } }
@@ -65,14 +65,14 @@ struct CounterFailure {
     var isGrowOnly: Bool { adds.values.joined().allSatisfy { $0.delta >= 0 } }
 
     /// Returns the distance from the nearest acceptable sum: negative if `sum` is too low.
-    func error(of sum: Int) -> Int {
+    func deviation(of sum: Int) -> Int {
         acceptable.map { sum &- min(max(sum, $0.lowerBound), $0.upperBound) }
             .min { $0.magnitude < $1.magnitude } ?? 0
     }
 
     /// Returns the error in words, such as `3 too low`.
-    func judgement(of sum: Int) -> String {
-        let error = error(of: sum)
+    func describeDeviation(of sum: Int) -> String {
+        let error = deviation(of: sum)
         return error == 0 ? "right" : "\(error.magnitude) too \(error < 0 ? "low" : "high")"
     }
 
@@ -90,48 +90,48 @@ struct CounterFailure {
 /// ever hold integers of a plausible size.
 struct StoredCounter {
     /// The keys, in the order of their first use.
-    let cells: [StoreAccess.Cell]
+    let cells: [StoreAccess.StoreKey]
     /// The requests for these keys, in the order in which the services got them.
     let accesses: [StoreAccess]
     /// The last value of each key.
-    let values: [StoreAccess.Cell: Int]
+    let values: [StoreAccess.StoreKey: Int]
 
     init(_ all: [StoreAccess], for sum: CounterFailure) {
         let limit = 3 * sum.adds.values.joined().reduce(10) { $0 + $1.delta.magnitude }
-        var values: [StoreAccess.Cell: Int] = [:]
-        var others: Set<StoreAccess.Cell> = []
-        for access in all where access.isChange {
-            if let value = access.change?.integer, value.magnitude <= limit {
-                values[access.cell] = value
+        var values: [StoreAccess.StoreKey: Int] = [:]
+        var others: Set<StoreAccess.StoreKey> = []
+        for access in all where access.isAcceptedChange {
+            if let value = access.attemptedValue?.integer, value.magnitude <= limit {
+                values[access.storeKey] = value
             } else {
-                others.insert(access.cell)
+                others.insert(access.storeKey)
             }
         }
-        let read = Set(all.filter(\.isRead).map(\.cell))
+        let read = Set(all.filter(\.isRead).map(\.storeKey))
         // There may be one key per node, including a key that is never read.
-        let pattern = { (cell: StoreAccess.Cell) in
+        let pattern = { (cell: StoreAccess.StoreKey) in
             cell.store + cell.key.plainText.filter { !$0.isNumber }
         }
         let patterns = Set(read.map(pattern))
         let counted = Set(values.keys.filter { patterns.contains(pattern($0)) }).subtracting(others)
-        var seen: Set<StoreAccess.Cell> = []
-        accesses = all.filter { counted.contains($0.cell) }
-        cells = accesses.map(\.cell).filter { seen.insert($0).inserted }
+        var seen: Set<StoreAccess.StoreKey> = []
+        accesses = all.filter { counted.contains($0.storeKey) }
+        cells = accesses.map(\.storeKey).filter { seen.insert($0).inserted }
         self.values = values.filter { counted.contains($0.key) }
     }
 
     var total: Int { values.values.reduce(0, +) }
 
     /// The accepted requests that have added something.
-    var changes: [StoreAccess] { accesses.filter { $0.isChange && $0.difference != 0 } }
+    var changes: [StoreAccess] { accesses.filter { $0.isAcceptedChange && $0.difference != 0 } }
 
     /// Returns the service reads that a node made for a client's read. For a key that it did not
     /// read then, returns the node's previous read.
     func reads(for call: CompletedCall) -> [[StoreAccess]] {
         let own = accesses.filter {
-            $0.isRead && $0.node == call.node && $0.answer?.arrival ?? .max < call.end
+            $0.isRead && $0.node == call.node && $0.answer?.arrivalOrder ?? .max < call.end
         }
-        let byCell = Dictionary(grouping: own, by: \.cell)
+        let byCell = Dictionary(grouping: own, by: \.storeKey)
         return cells.compactMap { byCell[$0] }.map { reads in
             let during = reads.filter { $0.request.sendOrder > call.start }
             return during.isEmpty ? reads.suffix(1) : during

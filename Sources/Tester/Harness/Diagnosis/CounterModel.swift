@@ -55,15 +55,16 @@ struct CounterModel {
         let own = (sum.adds[node] ?? []).map {
             (message: $0.request, owner: node, number: $0.delta)
         }
-        let heard = updates.filter { $0.message.arrival != nil }.flatMap { update in
+        let heard = updates.filter { $0.message.arrivalOrder != nil }.flatMap { update in
             entries(of: update).map {
                 (message: update.message, owner: $0.owner, number: $0.number)
             }
         }
         var (known, total) = ([String: Int](), 0)
         var states: [(position: Int, at: Instant, total: Int)] = [(-1, .zero, 0)]
-        for step in (own + heard).sorted(by: { $0.message.arrival ?? 0 < $1.message.arrival ?? 0 })
-        {
+        for step in (own + heard).sorted(by: {
+            $0.message.arrivalOrder ?? 0 < $1.message.arrivalOrder ?? 0
+        }) {
             let old = known[step.owner] ?? 0
             let new =
                 step.message.type == "add" && step.owner == node
@@ -71,7 +72,7 @@ struct CounterModel {
                 : startsAtZero || known[step.owner] != nil
                     ? merge(step.number, into: old) : step.number
             (known[step.owner], total) = (new, total &+ new &- old)
-            states.append((step.message.arrival ?? 0, step.message.time, total))
+            states.append((step.message.arrivalOrder ?? 0, step.message.time, total))
         }
         return sum.reads.filter { $0.node == node }.allSatisfy { read in
             for state in states.between(-2, and: read.call.end, by: \.position).reversed() {
@@ -83,7 +84,7 @@ struct CounterModel {
     }
 
     /// Returns the whole numbers in a message between nodes with these names.
-    static func update(_ message: TrafficLog.Message, _ names: Set<String>) -> Update {
+    static func parseUpdate(_ message: TrafficLog.Message, _ names: Set<String>) -> Update {
         var entries: [Entry] = []
         func walk(_ value: JSONValue, _ field: String, _ owner: String) {
             switch value {

@@ -9,9 +9,9 @@ struct DeliveryPath: Hashable, Sendable {
 
     /// Returns the path in words. A wait that is small beside the hops is left out.
     func text(withHopsOf latency: TimeSpan) -> String {
-        let hops = "\(hopCount.of("hop")) of \(latency.spaced)"
+        let hops = "\(hopCount.withNoun("hop")) of \(latency.spaced)"
         guard wait * 10 > latency * Int64(hopCount) else { return hops }
-        return "\(hops), and waited \(wait.text) at nodes"
+        return "\(hops), and waited \(wait.millisecondsText) at nodes"
     }
 }
 
@@ -34,9 +34,11 @@ extension ValueFlow {
             firstArrivals[request.destination, default: [:]][value] = Delivery(
                 start: request.sentAt, end: request.sentAt)
         }
-        let arrived = carriers.filter { $0.message.arrival != nil }
+        let arrived = carriers.filter { $0.message.arrivalOrder != nil }
         var deliveries: [Delivery] = []
-        for carrier in arrived.sorted(by: { $0.message.arrival ?? 0 < $1.message.arrival ?? 0 }) {
+        for carrier in arrived.sorted(by: {
+            $0.message.arrivalOrder ?? 0 < $1.message.arrivalOrder ?? 0
+        }) {
             let message = carrier.message
             for value in carrier.values.subtracting(known[message.destination] ?? ValueSet()) {
                 guard var delivery = firstArrivals[message.sender]?[value] else { continue }
@@ -54,6 +56,6 @@ extension ValueFlow {
 
     /// The path of the slowest delivery; nil unless the messages explain all values.
     var slowestPath: DeliveryPath? {
-        isComplete ? deliveries.max { $0.end - $0.start < $1.end - $1.start }?.path : nil
+        explainsAllReads ? deliveries.max { $0.end - $0.start < $1.end - $1.start }?.path : nil
     }
 }

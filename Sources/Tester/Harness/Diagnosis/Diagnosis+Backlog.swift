@@ -10,8 +10,8 @@ extension Diagnosis {
     /// A link on which values were still waiting at the final reads.
     struct Backlog {
         /// The last two messages before the final reads that carried a value for the first time.
-        let previous: Message
-        let last: Message
+        let previousMessage: Message
+        let lastMessage: Message
         /// A value of `last`, which the sender had already when it sent `previous`.
         let value: ValueID
         /// The message by which the sender got `value`.
@@ -27,7 +27,7 @@ extension Diagnosis {
 
     /// Returns the backlog with the most waiting values; nil if there is none.
     func findBacklog() -> Backlog? {
-        guard !gaps.isEmpty, let flow = valueFlow, flow.isComplete,
+        guard !incompleteReads.isEmpty, let flow = valueFlow, flow.explainsAllReads,
             let finalReads = trafficLog.timing.finalReadsStart,
             let lastAddition = flow.additions.values.map(\.sentAt).max(), lastAddition < finalReads,
             // A node that is blocked or overloaded has not even read the values that it holds back.
@@ -43,7 +43,9 @@ extension Diagnosis {
             return backlog(on: link, from: received, in: lastAddition..<finalReads)
         }
         return backlogs.max {
-            ($0.waitingCount, $0.last.sendOrder) < ($1.waitingCount, $1.last.sendOrder)
+            ($0.waitingCount, $0.lastMessage.sendOrder) < (
+                $1.waitingCount, $1.lastMessage.sendOrder
+            )
         }
     }
 
@@ -52,11 +54,13 @@ extension Diagnosis {
         let additions = flow.additions.map {
             ValueFlow.Carrier(message: $1, values: ValueSet([$0]))
         }
-        let delivered = (additions + flow.carriers).filter { $0.message.arrival != nil }
+        let delivered = (additions + flow.carriers).filter { $0.message.arrivalOrder != nil }
 
         var known: [String: ValueSet] = [:]
         var arrivals: [String: [ValueID: Message]] = [:]
-        for carrier in delivered.sorted(by: { $0.message.arrival ?? 0 < $1.message.arrival ?? 0 }) {
+        for carrier in delivered.sorted(by: {
+            $0.message.arrivalOrder ?? 0 < $1.message.arrivalOrder ?? 0
+        }) {
             let node = carrier.message.destination
             let news = carrier.values.subtracting(known[node] ?? ValueSet())
             known[node, default: ValueSet()].formUnion(news)
@@ -71,7 +75,8 @@ extension Diagnosis {
         on link: [ValueFlow.Carrier], from received: [ValueID: Message],
         in quietTime: Range<Instant>
     ) -> Backlog? {
-        guard let gap = gaps.first(where: { $0.node == link[0].message.destination }) else {
+        guard let gap = incompleteReads.first(where: { $0.node == link[0].message.destination })
+        else {
             return nil
         }
 
@@ -90,7 +95,7 @@ extension Diagnosis {
         }
 
         let lastQuarter = quietTime.upperBound - (quietTime.upperBound - quietTime.lowerBound) / 4
-        let waitingCount = gap.missing.subtracting(sent).count { received[$0] != nil }
+        let waitingCount = gap.missingValues.subtracting(sent).count { received[$0] != nil }
         guard last.message.sentAt >= lastQuarter, waitingCount > 0 else { return nil }
 
         // Slow gossip is late too, but each of its messages has all that its sender knows.
@@ -102,30 +107,30 @@ extension Diagnosis {
             return nil
         }
         return Backlog(
-            previous: previous, last: last.message, value: value, arrival: arrival,
+            previousMessage: previous, lastMessage: last.message, value: value, arrival: arrival,
             batchSize: last.values.count, waitingCount: waitingCount)
     }
 
     /// Returns the observation that replaces those about values which were late or never sent.
     func observation(of backlog: Backlog) -> Observation {
-        let last = backlog.last
+        let last = backlog.lastMessage
         return Observation(
             .missingValues, at: backlog.arrival.time,
             "new values were still arriving at the end: \(last.sender) got \(backlog.value) at "
-                + "\(backlog.arrival.time.seconds), and first sent it to \(last.destination) at "
-                + last.sentAt.seconds,
-            evidence: Message.timeline([backlog.arrival, backlog.previous, last]))
+                + "\(backlog.arrival.time.secondsText), and first sent it to \(last.destination) at "
+                + last.sentAt.secondsText,
+            evidence: Message.timeline([backlog.arrival, backlog.previousMessage, last]))
     }
 
     /// Nodes that send too few values at a time.
-    func tooFewAtOnce() -> Mistake? {
+    func findUndersizedBatches() -> Mistake? {
         guard let backlog else { return nil }
-        let last = backlog.last
+        let last = backlog.lastMessage
         return Mistake(
             .backlog, of: Mistake.allNodes, at: last.sentAt,
-            "cannot keep up: \(last.sender) still had \(backlog.waitingCount.of("value")) for "
+            "cannot keep up: \(last.sender) still had \(backlog.waitingCount.withNoun("value")) for "
                 + "\(last.destination), but its last message had only "
-                + backlog.batchSize.of("new value"),
+                + backlog.batchSize.withNoun("new value"),
             advice: "Send all values that wait for a neighbour in one message.")
     }
 }

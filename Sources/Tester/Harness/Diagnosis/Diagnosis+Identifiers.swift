@@ -17,7 +17,7 @@ extension Diagnosis {
     // MARK: Rules
 
     /// Nodes that all generate the same sequence.
-    func sameIdentifiers() -> Mistake? {
+    func findSameIDSequences() -> Mistake? {
         let duplicates = duplicates
         let sets = Dictionary(grouping: identifiers, by: \.node).mapValues { Set($0.map(\.value)) }
         guard let (first, second) = duplicates.first, nonClientMessages.isEmpty,
@@ -35,7 +35,7 @@ extension Diagnosis {
     }
 
     /// Identifiers that are repeated only after a restart.
-    func restartedIdentifiers() -> Mistake? {
+    func findIDsReusedAfterRestart() -> Mistake? {
         let duplicates = duplicates
         guard let (first, second) = duplicates.first, duplicates.allSatisfy(isAcrossRestart) else {
             return nil
@@ -48,7 +48,7 @@ extension Diagnosis {
     }
 
     /// Large numbers that have been rounded to floating-point numbers.
-    func roundedIdentifiers() -> Mistake? {
+    func findRoundedIDs() -> Mistake? {
         guard let (first, second) = duplicates.first, rounding == .proven else { return nil }
         return second.call.mistake(
             .repeatedIdentifier,
@@ -60,7 +60,7 @@ extension Diagnosis {
     }
 
     /// Identifiers in which only the time changes.
-    func timeIdentifiers() -> Mistake? {
+    func findTimestampOnlyIDs() -> Mistake? {
         let duplicates = duplicates
         guard let (first, second) = duplicates.first, rounding == nil, let clock, clock.isAll
         else { return nil }
@@ -97,7 +97,7 @@ extension Diagnosis {
         let counts = ways.filter { $0.0 > 0 }.map { "\($0.0) \($0.1)" }.joined(separator: "; ")
         var sentences = [
             "\(duplicates.count) of \(identifiers.count) replies repeated an identifier, "
-                + "\((gaps.min() ?? .zero).text) to \((gaps.max() ?? .zero).text) after its previous use: \(counts)"
+                + "\((gaps.min() ?? .zero).millisecondsText) to \((gaps.max() ?? .zero).millisecondsText) after its previous use: \(counts)"
         ]
         if let clock { sentences.append("The identifiers contain the time in \(clock.unit)s") }
         if rounding != nil {
@@ -110,7 +110,8 @@ extension Diagnosis {
 
     /// Computes the identifiers, in the order of their replies.
     func allIdentifiers() -> [IssuedIdentifier] {
-        answered("generate").filter(\.answer.isOk).sorted { $0.end < $1.end }.compactMap { call in
+        completedCalls("generate").filter(\.answer.isOk).sorted { $0.end < $1.end }.compactMap {
+            call in
             call.answer.body["id"].map { IssuedIdentifier(call: call, value: $0) }
         }
     }

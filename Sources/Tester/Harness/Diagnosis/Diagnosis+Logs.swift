@@ -18,7 +18,7 @@ struct LogPoll {
     let call: CompletedCall
     let key: String
     /// The requested offset; nil if the poll did not request this key.
-    let start: Int?
+    let requestedOffset: Int?
     let messages: [(offset: Int, message: Int)]
 
     var offsets: [Int] { messages.map { $0.offset } }
@@ -27,11 +27,11 @@ struct LogPoll {
 /// Mistakes of nodes that keep logs.
 extension Diagnosis {
     /// Polls that always begin after the requested offset, or always before it.
-    func wrongPollStart() -> Mistake? {
-        let known = sendsByOffsets
+    func findWrongPollStart() -> Mistake? {
+        let known = sendsByKeyAndOffset
         // Only acknowledged messages are required to appear.
         let judged = polls.compactMap { poll -> (poll: LogPoll, start: Int, first: Int)? in
-            guard let start = poll.start, let first = poll.messages.first,
+            guard let start = poll.requestedOffset, let first = poll.messages.first,
                 known[poll.key]?[first.offset]?.message == first.message,
                 let send = known[poll.key]?[min(start, first.offset)],
                 send.call.end < poll.call.start
@@ -55,7 +55,7 @@ extension Diagnosis {
     }
 
     /// Polls whose messages are sorted as strings, or by descending offset.
-    func wrongPollOrder() -> Mistake? {
+    func findWrongPollOrder() -> Mistake? {
         let lists = polls.map(\.offsets)
         guard let poll = polls.first(where: { $0.offsets != $0.offsets.sorted() }),
             let (offset, next) = zip(poll.offsets, poll.offsets.dropFirst()).first(where: >)
@@ -70,8 +70,8 @@ extension Diagnosis {
     }
 
     /// Polls that give every message before its offset.
-    func swappedPairs() -> Mistake? {
-        let (known, sent) = (sendsByMessages, sentMessages)
+    func findSwappedPollPairs() -> Mistake? {
+        let (known, sent) = (sendsByKeyAndMessage, sentMessages)
         let pairs = polls.flatMap { poll in poll.messages.map { (poll: poll, entry: $0) } }
         let isSwapped = pairs.allSatisfy { poll, entry in
             // The offset of a send without a reply is unknown.
@@ -93,8 +93,8 @@ extension Diagnosis {
     }
 
     /// Polls that show every message at the same distance from the offset of its `send_ok`.
-    func shiftedOffset() -> Mistake? {
-        let (known, sent) = (sendsByMessages, sentMessages)
+    func findShiftedOffsets() -> Mistake? {
+        let (known, sent) = (sendsByKeyAndMessage, sentMessages)
         // Messages are consecutive numbers, so a changed message looks like a shifted offset.
         let areUnchanged = polls.allSatisfy { poll in
             poll.messages.allSatisfy { sent[poll.key]?.contains($0.message) ?? false }
@@ -116,10 +116,10 @@ extension Diagnosis {
     }
 
     /// Logs that all begin below the offset at which clients start polling.
-    func negativeOffset() -> Mistake? {
+    func findNegativeOffset() -> Mistake? {
         guard let send = sends.first(where: { $0.offset < 0 }),
-            sendsByOffsets.values.allSatisfy({ $0.keys.min() == send.offset }),
-            sharedOffsets.isEmpty
+            sendsByKeyAndOffset.values.allSatisfy({ $0.keys.min() == send.offset }),
+            sendsWithSameOffset.isEmpty
         else { return nil }
         return send.call.mistake(
             .wrongOffset, of: send.node,
@@ -128,10 +128,10 @@ extension Diagnosis {
     }
 
     /// Nodes that assign offsets of the same key without coordination.
-    func uncoordinatedOffsets() -> Mistake? {
-        let shared = sharedOffsets
+    func findUncoordinatedOffsets() -> Mistake? {
+        let shared = sendsWithSameOffset
         guard let (first, second) = shared.first, shared.allSatisfy({ $0.node != $1.node }),
-            !sends.contains(where: { hasWaited(during: $0.call) })
+            !sends.contains(where: { hasCoordinated(during: $0.call) })
         else { return nil }
         return second.call.mistake(
             .wrongOffset, of: first.node,
@@ -143,12 +143,12 @@ extension Diagnosis {
     }
 
     /// A node that repeats an offset only for concurrent sends (a race condition).
-    func racingOffsets() -> Mistake? {
-        let shared = sharedOffsets
+    func findRacingOffsets() -> Mistake? {
+        let shared = sendsWithSameOffset
         guard let (first, second) = shared.first,
             shared.allSatisfy({
                 $0.node == $1.node && $1.call.start < $0.call.end
-                    && !hasWaited(during: $0.call) && !hasWaited(during: $1.call)
+                    && !hasCoordinated(during: $0.call) && !hasCoordinated(during: $1.call)
             })
         else { return nil }
         return second.call.mistake(
@@ -162,7 +162,7 @@ extension Diagnosis {
     // MARK: The record
 
     /// Each send that got the offset of an earlier message, after the latest such send.
-    var sharedOffsets: [(first: LogSend, second: LogSend)] {
+    var sendsWithSameOffset: [(first: LogSend, second: LogSend)] {
         var owners: [String: [Int: LogSend]] = [:]
         return sends.compactMap { send in
             owners[send.key, default: [:]].updateValue(send, forKey: send.offset).map { ($0, send) }
@@ -171,7 +171,7 @@ extension Diagnosis {
 
     /// The messages that clients have sent to each key, with or without a reply.
     private var sentMessages: [String: Set<Int>] {
-        names.flatMap { calls(to: $0, ["send"]) }.reduce(into: [:]) { sent, call in
+        nodeNames.flatMap { calls(to: $0, ["send"]) }.reduce(into: [:]) { sent, call in
             let body = call.request.body
             guard let key = body["key"], let message = body["msg"]?.integer else { return }
             sent[key.plainText, default: []].insert(message)
@@ -179,18 +179,18 @@ extension Diagnosis {
     }
 
     /// The sends of each key by their messages.
-    var sendsByMessages: [String: [Int: LogSend]] {
+    var sendsByKeyAndMessage: [String: [Int: LogSend]] {
         sends.reduce(into: [:]) { $0[$1.key, default: [:]][$1.message] = $1 }
     }
 
     /// The latest sends of each key by their offsets.
-    var sendsByOffsets: [String: [Int: LogSend]] {
+    var sendsByKeyAndOffset: [String: [Int: LogSend]] {
         sends.reduce(into: [:]) { $0[$1.key, default: [:]][$1.offset] = $1 }
     }
 
     /// Computes the sends that were acknowledged with an offset, in order.
     func allSends() -> [LogSend] {
-        answered("send").sorted { $0.end < $1.end }.compactMap { call in
+        completedCalls("send").sorted { $0.end < $1.end }.compactMap { call in
             guard let offset = call.answer.body["offset"]?.integer,
                 let message = call.request.body["msg"]?.integer
             else { return nil }
@@ -200,17 +200,19 @@ extension Diagnosis {
 
     /// Computes the answered polls: node by node, in order, and key by key.
     func allPolls() -> [LogPoll] {
-        answered("poll").flatMap { call in
+        completedCalls("poll").flatMap { call in
             let asked = call.request.body["offsets"]?.object?.members ?? []
             let starts = Dictionary(asked.map { ($0.key, $0.value) }) { _, last in last }
             let lists = call.answer.body["msgs"]?.object?.sortedMembers ?? []
             return lists.map { list in
-                let messages = list.value.list.map(\.list).compactMap { pair -> (Int, Int)? in
+                let messages = list.value.arrayOrEmpty.map(\.arrayOrEmpty).compactMap {
+                    pair -> (Int, Int)? in
                     guard pair.count == 2, let offset = pair[0].integer else { return nil }
                     return pair[1].integer.map { (offset, $0) }
                 }
                 let start = starts[list.key]?.integer
-                return LogPoll(call: call, key: list.key, start: start, messages: messages)
+                return LogPoll(
+                    call: call, key: list.key, requestedOffset: start, messages: messages)
             }
         }
     }

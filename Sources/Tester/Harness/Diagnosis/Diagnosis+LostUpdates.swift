@@ -6,7 +6,7 @@ import Workloads
 /// Lost updates in a service, for any workload.
 extension Diagnosis {
     /// Returns the first sign that data in a service was lost; nil if there is none.
-    func lostUpdates() -> Observation? {
+    func observationOfLostData() -> Observation? {
         overlappingUpdates() ?? danglingReference() ?? droppedParts()
     }
 
@@ -14,24 +14,31 @@ extension Diagnosis {
     /// lacks. Reads that the node retries do not count.
     private func danglingReference() -> Observation? {
         var references: [JSONValue: StoreAccess] = [:]
-        let all = accesses.prefix(5_000)
+        let all = storeAccesses.prefix(5_000)
         for (index, access) in all.enumerated() {
-            for leaf in access.isChange ? access.change?.leaves ?? [] : []
+            for leaf in access.isAcceptedChange ? access.attemptedValue?.leaves ?? [] : []
             where leaf.value.string != nil && references[leaf.value] == nil {
                 references[leaf.value] = access
             }
-            guard access.isRead, access.result["code"] == 20, let change = references[access.key]
+            guard access.isRead, access.replyBody["code"] == 20, let change = references[access.key]
             else { continue }
-            let later = all.dropFirst(index + 1).prefix(200).filter { $0.cell == access.cell }
-            let next = accessesByNode[access.node]?
-                .between(access.answer?.arrival ?? .max, and: .max, by: \.request.sendOrder).prefix(
+            let later = all.dropFirst(index + 1).prefix(200).filter {
+                $0.storeKey == access.storeKey
+            }
+            let next = storeAccessesByNode[access.node]?
+                .between(access.answer?.arrivalOrder ?? .max, and: .max, by: \.request.sendOrder)
+                .prefix(
                     3)
-            if next?.contains(where: { $0.isRead && $0.cell == access.cell }) == true { continue }
+            if next?.contains(where: { $0.isRead && $0.storeKey == access.storeKey }) == true {
+                continue
+            }
             return Observation(
                 .wrongResult, at: access.request.time,
                 "\(access.node) read \(access.key.abridged), which the value of "
                     + "\(change.key.abridged) names, and \(access.store) did not have it",
-                evidence: [change, access, later.first(where: \.isChange)].compactMap { $0?.line })
+                evidence: [change, access, later.first(where: \.isAcceptedChange)].compactMap {
+                    $0?.line
+                })
         }
         return nil
     }
@@ -39,25 +46,27 @@ extension Diagnosis {
     /// The first change of a list or an object that drops a part of it, or restores an older part.
     private func droppedParts() -> Observation? {
         // Only these workloads never write the same value twice.
-        let isUnique = workload.replies["txn"] != nil || counterFailure?.isGrowOnly == true
-        var seen: [StoreAccess.Cell: Set<Leaf>] = [:]
-        for change in accesses.lazy.filter(\.isChange).prefix(1_000) {
-            guard let old = change.newest, old.depth > 0, let value = change.change, value.depth > 0
+        let isUnique =
+            workload.replyFieldsByType["txn"] != nil || counterFailure?.isGrowOnly == true
+        var seen: [StoreAccess.StoreKey: Set<Leaf>] = [:]
+        for change in storeAccesses.lazy.filter(\.isAcceptedChange).prefix(1_000) {
+            guard let old = change.latestStoredValue, old.depth > 0,
+                let value = change.attemptedValue, value.depth > 0
             else { continue }
             let (before, after) = (old.leaves(at: "", isElement: false), value.leaves)
             let paths = Set(after.map(\.path))
             let restored =
-                isUnique ? after.subtracting(before).intersection(seen[change.cell] ?? []) : []
-            seen[change.cell, default: []].formUnion(before)
+                isUnique ? after.subtracting(before).intersection(seen[change.storeKey] ?? []) : []
+            seen[change.storeKey, default: []].formUnion(before)
             let dropped = before.filter { leaf in
                 !after.contains(leaf)
                     && (leaf.isElement || !paths.contains(leaf.path)
                         || before.count > 2 && restored.contains { $0.path == leaf.path })
             }
             guard !dropped.isEmpty, !isCommitting(change) else { continue }
-            let own = (accessesByNode[change.node] ?? [])
+            let own = (storeAccessesByNode[change.node] ?? [])
                 .between(-1, and: change.request.sendOrder + 1, by: \.request.sendOrder).suffix(200)
-                .filter { $0.cell == change.cell }
+                .filter { $0.storeKey == change.storeKey }
             return Observation(
                 .wrongResult, at: change.request.time,
                 "with a \(change.request.type) of \(change.key.abridged) in \(change.store), "
@@ -85,18 +94,21 @@ extension Diagnosis {
     /// The first lost update: two changes of a key in a service that started from the same value,
     /// where the second overwrote the first.
     private func overlappingUpdates() -> Observation? {
-        var histories: [StoreAccess.Cell: [StoreAccess]] = [:]
-        for second in accesses {
-            defer { histories[second.cell, default: []].append(second) }
-            guard second.isChange, let past = histories[second.cell]?.suffix(60),
-                let first = past.last(where: \.isChange), let steps = overlap(first, second, past)
+        var histories: [StoreAccess.StoreKey: [StoreAccess]] = [:]
+        for second in storeAccesses {
+            defer { histories[second.storeKey, default: []].append(second) }
+            guard second.isAcceptedChange, let past = histories[second.storeKey]?.suffix(60),
+                let first = past.last(where: \.isAcceptedChange),
+                let steps = overlap(first, second, past)
             else { continue }
             return Observation(
                 .wrongResult, at: second.request.time,
                 "two changes of \(second.key.abridged) in \(second.store) both followed the same "
                     + "old value, and the second overwrote the first",
-                evidence: steps.sorted { $0.request.arrival ?? 0 < $1.request.arrival ?? 0 }
-                    .map(\.line))
+                evidence: steps.sorted {
+                    $0.request.arrivalOrder ?? 0 < $1.request.arrivalOrder ?? 0
+                }
+                .map(\.line))
         }
         return nil
     }
@@ -109,34 +121,37 @@ extension Diagnosis {
         func reads(before change: StoreAccess) -> [StoreAccess] {
             past.filter {
                 $0.isRead && $0.node == change.node
-                    && $0.answer?.arrival ?? .max < change.request.sendOrder
+                    && $0.answer?.arrivalOrder ?? .max < change.request.sendOrder
             }
         }
-        let base = first.newest
+        let base = first.latestStoredValue
         var steps = [first, second]
         if second.request.type == "cas" {
             // Only lww-kv accepts that.
-            guard second.body["from"] == first.body["from"], first.change != first.body["from"]
+            guard second.requestBody["from"] == first.requestBody["from"],
+                first.attemptedValue != first.requestBody["from"]
             else { return nil }
         } else {
-            guard let read = reads(before: second).last, read.result["value"] == base else {
+            guard let read = reads(before: second).last, read.replyBody["value"] == base else {
                 return nil
             }
             let other = reads(before: first).last { $0.request.sendOrder != read.request.sendOrder }
-            guard let other, other.result["value"] == base,
+            guard let other, other.replyBody["value"] == base,
                 // A single node may legitimately cache a value, and write it twice.
                 first.node != second.node
-                    || first.answer?.arrival ?? .max > second.request.sendOrder
+                    || first.answer?.arrivalOrder ?? .max > second.request.sendOrder
             else { return nil }
             steps += [other, read]
         }
-        guard let old = first.change, let new = second.change, old != base else { return nil }
+        guard let old = first.attemptedValue, let new = second.attemptedValue, old != base else {
+            return nil
+        }
         switch old {
         case .array, .object:
             let added = old.leaves.subtracting(base?.leaves ?? [])
             return added.isSubset(of: new.leaves) || isCommitting(second) ? nil : steps
         default:
-            guard storedCounter?.values[second.cell] != nil, let sum = counterFailure else {
+            guard storedCounter?.values[second.storeKey] != nil, let sum = counterFailure else {
                 return nil
             }
             if second.request.type == "cas" { return steps }

@@ -31,17 +31,19 @@ extension Diagnosis {
     }
 
     private func sharedOffset(of key: String) -> Observation? {
-        guard let (first, second) = sharedOffsets.first(where: { $0.first.key == key }) else {
+        guard let (first, second) = sendsWithSameOffset.first(where: { $0.first.key == key }) else {
             return nil
         }
         let calls = [first.call, second.call]
         return observation(
-            "two sends that both got offset \(first.offset) of key \(key) \(timing(of: calls))",
+            "two sends that both got offset \(first.offset) of key \(key) \(describeOverlap(of: calls))",
             of: calls, mentioning: [key])
     }
 
     private func otherOffset(of key: String, _ polls: [LogPoll]) -> Observation? {
-        let (byMessage, byOffset) = (sendsByMessages[key] ?? [:], sendsByOffsets[key] ?? [:])
+        let (byMessage, byOffset) = (
+            sendsByKeyAndMessage[key] ?? [:], sendsByKeyAndOffset[key] ?? [:]
+        )
         for poll in polls {
             for (offset, message) in poll.messages {
                 let (own, owner) = (byMessage[message], byOffset[offset])
@@ -60,7 +62,7 @@ extension Diagnosis {
         let sends = sends.filter { $0.key == key }
         for poll in polls {
             let offsets = Set(poll.offsets)
-            guard let start = poll.start, let last = offsets.max(),
+            guard let start = poll.requestedOffset, let last = offsets.max(),
                 let send = sends.first(where: {
                     $0.offset >= start && $0.offset < last && !offsets.contains($0.offset)
                 })
@@ -69,7 +71,7 @@ extension Diagnosis {
                 send.call.end > poll.call.start
                 ? "was not yet acknowledged when the poll came"
                 : "had been acknowledged "
-                    + "\((poll.call.request.sentAt - send.call.answer.sentAt).text) before"
+                    + "\((poll.call.request.sentAt - send.call.answer.sentAt).millisecondsText) before"
             let isShown = polls.contains { $0.offsets.contains(send.offset) }
             return observation(
                 "a poll of key \(key) from offset \(start) skipped offset \(send.offset), whose "
@@ -84,20 +86,20 @@ extension Diagnosis {
         let all = sends.filter { $0.key == key }
         let unseen = all.filter { !shown.contains($0.message) }
         guard let send = unseen.first, trafficLog.isComplete else { return nil }
-        let asking = answered("poll").filter {
+        let asking = completedCalls("poll").filter {
             $0.start > send.call.end
                 && $0.request.body["offsets"]?.value(at: key)?.integer ?? .max <= send.offset
         }
         return observation(
-            "no poll showed \(unseen.count) of the \(all.count.of("message")) of key \(key), "
-                + "first that at offset \(send.offset); \(asking.count.of("later poll")) asked for it",
+            "no poll showed \(unseen.count) of the \(all.count.withNoun("message")) of key \(key), "
+                + "first that at offset \(send.offset); \(asking.count.withNoun("later poll")) asked for it",
             of: [send.call] + asking.suffix(1), mentioning: [key])
     }
 
     private func nonmonotonicPoll(_ polls: [LogPoll]) -> Observation? {
         for poll in polls {
             let offsets = poll.offsets
-            guard let start = poll.start, let first = offsets.first,
+            guard let start = poll.requestedOffset, let first = offsets.first,
                 first < start || zip(offsets, offsets.dropFirst()).contains(where: >=)
             else { continue }
             return observation(
@@ -124,7 +126,7 @@ extension Diagnosis {
     }
 
     private func abortedRead(of key: String, _ polls: [LogPoll]) -> Observation? {
-        for send in answered("send") where !send.answer.isOk && send.key.plainText == key {
+        for send in completedCalls("send") where !send.answer.isOk && send.key.plainText == key {
             let message = send.request.body["msg"]?.integer
             guard let poll = polls.first(where: { $0.messages.contains { $0.message == message } })
             else { continue }

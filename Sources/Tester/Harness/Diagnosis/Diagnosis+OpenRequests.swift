@@ -19,7 +19,7 @@ extension Diagnosis {
 
     /// The requests of clients that timed out at a running node, and never got a reply.
     var unansweredRequests: [Message] {
-        trafficLog.messages.filter { $0.hasTimedOut && $0.answer == nil }
+        trafficLog.messages.filter { $0.hasTimedOut && $0.answerIndex == nil }
     }
 
     // MARK: Nodes that no longer answer
@@ -29,8 +29,10 @@ extension Diagnosis {
         let timing = trafficLog.timing
         return candidates.compactMap { node in
             let types = Dictionary(grouping: trafficLog.requests(to: node), by: \.type).values
-            let streaks = types.map { Array($0.reversed().prefix { $0.answer == nil }.reversed()) }
-                .filter { $0.contains(where: \.hasTimedOut) }
+            let streaks = types.map {
+                Array($0.reversed().prefix { $0.answerIndex == nil }.reversed())
+            }
+            .filter { $0.contains(where: \.hasTimedOut) }
             guard let first = streaks.min(by: { $0[0].sendOrder < $1[0].sendOrder }) else {
                 return nil
             }
@@ -56,19 +58,20 @@ extension Diagnosis {
                 text = "\(first.node) has sent nothing"
                 let arrivals = trafficLog.arrivals(at: first.node)
                 // The last request that the node handled, and the first that it did not.
-                let requests = arrivals.filter { $0.repliesTo == nil }
-                let handled = requests.last { $0.arrival ?? 0 < last.sendOrder }
+                let requests = arrivals.filter { $0.inReplyTo == nil }
+                let handled = requests.last { $0.arrivalOrder ?? 0 < last.sendOrder }
                 messages = [
                     handled, last, trafficLog.answer(to: last),
-                    requests.first { $0.arrival ?? 0 > last.sendOrder },
+                    requests.first { $0.arrivalOrder ?? 0 > last.sendOrder },
                 ]
             }
             let others = group.dropFirst().map { stall in
                 let type = stall.requests[0].type
                 let isAlike = stall.lastMessage != nil || type == first.requests[0].type
-                return "\(stall.node) \(isAlike ? "" : "no \(type) ")since \(stall.since.seconds)"
+                return
+                    "\(stall.node) \(isAlike ? "" : "no \(type) ")since \(stall.since.secondsText)"
             }
-            let all = ["\(text) since \(first.since.seconds)"] + others
+            let all = ["\(text) since \(first.since.secondsText)"] + others
             return Observation(
                 .silence, at: first.since, all.listed(atMost: 4, separator: ", "),
                 evidence: Message.timeline(messages), isDefect: group.contains(where: isHung))
@@ -79,7 +82,7 @@ extension Diagnosis {
     private func isHung(_ stall: Stall) -> Bool {
         let timing = trafficLog.timing
         let requests = trafficLog.requests(to: stall.node)
-        guard let last = requests.last(where: { $0.hasTimedOut && $0.answer == nil }) else {
+        guard let last = requests.last(where: { $0.hasTimedOut && $0.answerIndex == nil }) else {
             return false
         }
         // Before the final reads, nodes have already had a recovery period.
@@ -95,19 +98,19 @@ extension Diagnosis {
     // MARK: Requests of clients
 
     /// Returns the numbers of unanswered requests, and what the node did after the first one.
-    func observationOfClientRequests() -> Observation? {
+    func observationOfOpenClientCalls() -> Observation? {
         let open = unansweredRequests
         guard let first = open.first else { return nil }
-        let all = names.flatMap { trafficLog.requests(to: $0) }
+        let all = nodeNames.flatMap { trafficLog.requests(to: $0) }
         let counts = Dictionary(grouping: open, by: \.type).sorted { $0.key < $1.key }.map {
             type, requests in
             "\(requests.count) of \(all.count { $0.type == type }) \(type)"
         }
         let later = nonClientMessages.filter {
-            $0.sender == first.destination && $0.sendOrder > first.sendOrder && $0.repliesTo == nil
+            $0.sender == first.destination && $0.sendOrder > first.sendOrder && $0.inReplyTo == nil
         }
-        let waiting = later.prefix(names.count + 2).first {
-            $0.id != nil && trafficLog.answer(to: $0)?.arrival == nil
+        let waiting = later.prefix(nodeNames.count + 2).first {
+            $0.id != nil && trafficLog.answer(to: $0)?.arrivalOrder == nil
         }
         let next = waiting ?? later.first
         return Observation(
@@ -122,7 +125,7 @@ extension Diagnosis {
     func observationOfRefusals() -> Observation? {
         let timing = trafficLog.timing
         guard !workload.hasKeys else { return nil }
-        for node in names {
+        for node in nodeNames {
             let all = trafficLog.requests(to: node).filter { $0.sentAt > timing.lastFault ?? .zero }
             for (type, requests) in Dictionary(grouping: all, by: \.type).sorted(by: {
                 $0.key < $1.key
@@ -145,17 +148,19 @@ extension Diagnosis {
     // MARK: Requests between nodes
 
     /// Returns the type of request between nodes that most often arrived and got no reply.
-    func observationOfPeerRequests() -> Observation? {
+    func observationOfOpenPeerRequests() -> Observation? {
         let start = trafficLog.timing.end - .seconds(1)
         let requests = peerMessages.filter {
             $0.id != nil && !$0.isReply && $0.arrivedAt ?? start < start
                 && !trafficLog.wasKilled($0.destination, from: $0.sendOrder, to: .max)
         }
-        let strays = peerMessages.filter { $0.request == nil && ($0.isOk || $0.repliesTo != nil) }
+        let strays = peerMessages.filter {
+            $0.requestIndex == nil && ($0.isOk || $0.inReplyTo != nil)
+        }
         // Some programs set `msg_id` on messages that need no reply.
         let isReplyMissed = !unansweredRequests.isEmpty || retransmission != nil
         let open = requests.filter {
-            $0.answer == nil && (isReplyMissed || answeredTypes.contains($0.type))
+            $0.answerIndex == nil && (isReplyMissed || answeredTypes.contains($0.type))
         }
         guard
             let most = Dictionary(grouping: open, by: \.type).values.max(by: {
@@ -176,12 +181,13 @@ extension Diagnosis {
     /// errors.
     func observationOfPeerErrors() -> Observation? {
         let errors = peerMessages.filter {
-            $0.type == "error" && !workload.expectedErrors.contains($0.body["code"]?.integer ?? -1)
+            $0.type == "error"
+                && !workload.expectedErrorCodes.contains($0.body["code"]?.integer ?? -1)
         }
         guard let first = errors.first else { return nil }
         return Observation(
             .openRequests, at: first.sentAt,
             "the nodes answered each other with an error \(errors.count.times); the first",
-            evidence: Message.timeline([first.request.map { trafficLog.messages[$0] }, first]))
+            evidence: Message.timeline([first.requestIndex.map { trafficLog.messages[$0] }, first]))
     }
 }

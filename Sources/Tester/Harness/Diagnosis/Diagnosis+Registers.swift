@@ -7,21 +7,24 @@ import Workloads
 extension Diagnosis {
     /// Two overlapping `cas` operations that replaced the same value, at a node that does not
     /// replicate and is correct whenever requests do not overlap.
-    func nonAtomicCAS() -> Mistake? {
-        guard names.count == 1, nonClientMessages.isEmpty,
-            wrongCASResults.isEmpty,
-            registers.reads.allSatisfy({ read in
-                certainChange(of: read.key, for: read.call).map { $0.value == read.value } ?? true
+    func findNonAtomicCAS() -> Mistake? {
+        guard nodeNames.count == 1, nonClientMessages.isEmpty,
+            wronglyAcceptedCASes.isEmpty,
+            keyOperations.reads.allSatisfy({ read in
+                unambiguousLastChange(of: read.key, for: read.call).map { $0.value == read.value }
+                    ?? true
             })
         else { return nil }
-        for changes in registers.changesInOrder {
+        for changes in keyOperations.changeHistories {
             for (index, second) in changes.enumerated() {
                 guard let expected = second.expected, expected != second.value else { continue }
                 let first = changes[..<index].suffix(50).last {
                     $0.expected == expected && $0.value != expected && $0.end > second.start
                 }
                 guard let first,
-                    registers.open[second.key]?.contains(where: { $0.start < second.end }) != true,
+                    keyOperations.indeterminateChanges[second.key]?.contains(where: {
+                        $0.start < second.end
+                    }) != true,
                     !changes.contains(where: {
                         $0.value == expected && $0.start < second.end
                             && $0.end > min(first.start, second.start)
@@ -38,11 +41,13 @@ extension Diagnosis {
     }
 
     /// Nodes that all acknowledge changes without coordination, so their replicas diverge.
-    func divergentReplicas() -> Mistake? {
-        guard isOrderingAnomaly, names.count > 1,
-            !registers.changes.values.joined().contains(where: { hasWaited(during: $0.call) })
+    func findDivergentReplicas() -> Mistake? {
+        guard isOrderingAnomaly, nodeNames.count > 1,
+            !keyOperations.changes.values.joined().contains(where: {
+                hasCoordinated(during: $0.call)
+            })
         else { return nil }
-        for changes in registers.changesInOrder {
+        for changes in keyOperations.changeHistories {
             // One change of leader is not enough.
             let turns = zip(changes, changes.dropFirst()).filter { $0.node != $1.node }
             guard turns.count >= 3, let (first, second) = turns.first else { continue }
@@ -58,25 +63,27 @@ extension Diagnosis {
     }
 
     /// Nodes that coordinate changes of a key, but serve reads from a stale local copy.
-    func staleCopy() -> Mistake? {
+    func findStaleLocalRead() -> Mistake? {
         guard isOrderingAnomaly else { return nil }
-        let old = registers.reads.prefix(2_000).compactMap { read in
+        let old = keyOperations.reads.prefix(2_000).compactMap { read in
             newer(than: read).map { (read: read, newer: $0) }
         }
         let writers = Set(
-            registers.changes.values.joined().filter { !hasWaited(during: $0.call) }.map(\.node))
+            keyOperations.changes.values.joined().filter { !hasCoordinated(during: $0.call) }.map(
+                \.node))
         guard !nonClientMessages.isEmpty,
             // The messages during a read may belong to another request.
             !old.contains(where: {
-                hasWaited(during: $0.read.call) && isAlone($0.read.call.request)
+                hasCoordinated(during: $0.read.call) && isOnlyOpenRequest($0.read.call.request)
             }),
             !old.contains(where: { writers.contains($0.read.node) }),
             // The newer value has not been lost.
             let (read, newer) = old.first(where: { read, newer in
-                !hasWaited(during: read.call)
-                    && registers.reads.contains {
+                !hasCoordinated(during: read.call)
+                    && keyOperations.reads.contains {
                         $0.key == newer.key && $0.end > newer.start
-                            && ($0.value == newer.value || $0.value.list.contains(newer.value))
+                            && ($0.value == newer.value
+                                || $0.value.arrayOrEmpty.contains(newer.value))
                     }
             })
         else { return nil }
@@ -84,13 +91,13 @@ extension Diagnosis {
         return read.call.mistake(
             .staleCopy,
             "answered a read of key \(read.key) from a copy of its own, without waiting for "
-                + "anybody. It was stale: \(newer.value) had been written \(age.text) before",
+                + "anybody. It was stale: \(newer.value) had been written \(age.millisecondsText) before",
             shownBy: [newer.call.request, read.call.answer],
             advice: "Send reads the same way as writes: to the key's owner, a majority or lin-kv.")
     }
 
     /// True if keys have lists, to which clients append.
-    var hasLists: Bool { workload.steps.contains("append") }
+    var isListAppendWorkload: Bool { workload.transactionStepNames.contains("append") }
 
     /// True if the anomaly is that clients saw changes in different orders, or too late.
     private var isOrderingAnomaly: Bool {
@@ -102,13 +109,15 @@ extension Diagnosis {
     /// Returns a change that proves a read stale: it completed before the read began, and replaced
     /// or extended the value that was read.
     private func newer(than read: KeyOperation) -> KeyOperation? {
-        let past = registers.changes(of: read.key, before: read.end).filter { $0.start < read.end }
-        if hasLists {
-            return past.first { $0.end < read.start && !read.value.list.contains($0.value) }
+        let past = keyOperations.changes(of: read.key, before: read.end).filter {
+            $0.start < read.end
+        }
+        if isListAppendWorkload {
+            return past.first { $0.end < read.start && !read.value.arrayOrEmpty.contains($0.value) }
         }
         let writers = past.filter { $0.value == read.value }
         // A change with an unknown outcome may have written the value at any later time.
-        let isUncertain = registers.open[read.key]?.contains {
+        let isUncertain = keyOperations.indeterminateChanges[read.key]?.contains {
             $0.start < read.end && $0.value == read.value
         }
         if isUncertain == true { return nil }
@@ -122,16 +131,16 @@ extension Diagnosis {
         guard workload.kind == .register else { return steps }
         // A refused change has not taken effect, but any other change may have.
         let refusals: Set<JSONValue> = [10, 11, 12, 14, 20, 21, 22, 30]
-        for (request, answer) in names.flatMap({ calls(to: $0, ["write", "cas"]) })
+        for (request, answer) in nodeNames.flatMap({ calls(to: $0, ["write", "cas"]) })
         where answer?.isOk != true && !refusals.contains(answer?.body["code"] ?? .null) {
             let body = request.body
-            steps.open[body["key"] ?? .null, default: []].append(
+            steps.indeterminateChanges[body["key"] ?? .null, default: []].append(
                 (request.sendOrder, body["value"] ?? body["to"] ?? .null))
         }
-        let successes = answered("read", "write", "cas", "txn").filter(\.answer.isOk)
+        let successes = completedCalls("read", "write", "cas", "txn").filter(\.answer.isOk)
         for call in successes.sorted(by: { $0.end < $1.end }) {
             let (body, result) = (call.request.body, call.answer.body)
-            steps.longest = max(steps.longest, call.end - call.start)
+            steps.maxCallSpan = max(steps.maxCallSpan, call.end - call.start)
             func add(_ key: JSONValue, _ value: JSONValue?, isRead: Bool) {
                 var step = KeyOperation(call: call, key: key, value: value ?? .null)
                 if call.request.type == "cas" { step.expected = body["from"] ?? .null }
@@ -146,7 +155,8 @@ extension Diagnosis {
             case "write": add(call.key, body["value"], isRead: false)
             case "cas": add(call.key, body["to"], isRead: false)
             default:
-                for parts in (result["txn"]?.list ?? []).map(\.list) where parts.count == 3 {
+                for parts in (result["txn"]?.arrayOrEmpty ?? []).map(\.arrayOrEmpty)
+                where parts.count == 3 {
                     add(parts[1], parts[2], isRead: parts[0] == "r")
                 }
             }
@@ -174,17 +184,17 @@ struct KeyOperations {
     var reads: [KeyOperation] = []
     var changes: [JSONValue: [KeyOperation]] = [:]
     /// The `write` and `cas` requests of each key whose outcome is unknown.
-    var open: [JSONValue: [(start: Int, value: JSONValue)]] = [:]
+    var indeterminateChanges: [JSONValue: [(start: Int, value: JSONValue)]] = [:]
     /// The largest distance between the positions of a request and its reply.
-    var longest = 0
+    var maxCallSpan = 0
 
     /// Returns the changes of a key that began before a position, and maybe more. O(log count).
     func changes(of key: JSONValue, before position: Int) -> ArraySlice<KeyOperation> {
-        (changes[key] ?? []).between(-1, and: position + longest, by: \.end)
+        (changes[key] ?? []).between(-1, and: position + maxCallSpan, by: \.end)
     }
 
     /// The changes of each key, with the keys ordered by their first change.
-    var changesInOrder: [[KeyOperation]] {
+    var changeHistories: [[KeyOperation]] {
         changes.values.sorted { ($0[0].end, "\($0[0].key)") < ($1[0].end, "\($1[0].key)") }
     }
 }

@@ -6,13 +6,13 @@ import Workloads
 /// Rules about register replies that do not match what clients wrote.
 extension Diagnosis {
     /// Transactions that a node echoes without executing them.
-    func echoedTransaction() -> Mistake? {
-        let reads = registers.reads
+    func findEchoedTransaction() -> Mistake? {
+        let reads = keyOperations.reads
         guard reads.allSatisfy({ $0.value == .null && $0.call.request.type == "txn" }) else {
             return nil
         }
         let blind = reads.filter { read in
-            registers.changes[read.key]?.contains {
+            keyOperations.changes[read.key]?.contains {
                 $0.node == read.node && $0.end < read.start
                     && !trafficLog.wasKilled(read.node, from: $0.start, to: read.end)
             } ?? false
@@ -26,9 +26,9 @@ extension Diagnosis {
     }
 
     /// Values that come back as strings, or with a fraction.
-    func changedValue() -> Mistake? {
-        for read in registers.reads.prefix(5_000) {
-            let changes = registers.changes[read.key] ?? []
+    func findChangedValueType() -> Mistake? {
+        for read in keyOperations.reads.prefix(5_000) {
+            let changes = keyOperations.changes[read.key] ?? []
             let values = Set(changes.map(\.value))
             let found = if case .array(let list) = read.value { list } else { [read.value] }
             for value in found where value != .null && !values.contains(value) {
@@ -48,14 +48,14 @@ extension Diagnosis {
     }
 
     /// Lists that have their newest element first.
-    func prependedElements() -> Mistake? {
-        guard hasLists else { return nil }
-        let appends = registers.changes.mapValues {
+    func findPrependedElements() -> Mistake? {
+        guard isListAppendWorkload else { return nil }
+        let appends = keyOperations.changes.mapValues {
             Dictionary($0.map { ($0.value, $0) }) { first, _ in first }
         }
         var reversed: [(read: KeyOperation, newer: KeyOperation)] = []
-        for read in registers.reads {
-            let steps = read.value.list.compactMap { appends[read.key]?[$0] }
+        for read in keyOperations.reads {
+            let steps = read.value.arrayOrEmpty.compactMap { appends[read.key]?[$0] }
             for (left, right) in zip(steps, steps.dropFirst()) {
                 if left.end < right.start { return nil }
                 if right.end < left.start { reversed.append((read, left)) }
@@ -72,9 +72,9 @@ extension Diagnosis {
     }
 
     /// A `cas` that is refused although the expected value matches.
-    func spuriousCASFailure() -> Mistake? {
-        for call in answered("cas") where call.answer.body["code"] == 22 {
-            guard let last = certainChange(of: call.key, for: call),
+    func findSpuriousCASFailure() -> Mistake? {
+        for call in completedCalls("cas") where call.answer.body["code"] == 22 {
+            guard let last = unambiguousLastChange(of: call.key, for: call),
                 last.value == call.request.body["from"]
             else { continue }
             return call.mistake(
@@ -88,10 +88,12 @@ extension Diagnosis {
     }
 
     /// A node that reports an existing key as missing.
-    func missingValue() -> Mistake? {
-        if registers.changes.isEmpty { return nil }
-        let denials = answered("read", "cas").filter { $0.answer.body["code"] == 20 }
-            .compactMap { call in certainChange(of: call.key, for: call).map { (call, $0.value) } }
+    func findKeyReportedMissing() -> Mistake? {
+        if keyOperations.changes.isEmpty { return nil }
+        let denials = completedCalls("read", "cas").filter { $0.answer.body["code"] == 20 }
+            .compactMap { call in
+                unambiguousLastChange(of: call.key, for: call).map { (call, $0.value) }
+            }
         guard let (call, value) = denials.first else { return nil }
         let isOnlyZero = denials.count >= 3 && denials.allSatisfy { $1 == 0 }
         return call.mistake(
@@ -104,9 +106,10 @@ extension Diagnosis {
     }
 
     /// A node that shares one value among all keys.
-    func sharedRegister() -> Mistake? {
-        guard registers.open.isEmpty, workload.replies["cas"] != nil else { return nil }
-        let all = registers.changes.values.joined().sorted { $0.start < $1.start }
+    func findRegisterSharedByKeys() -> Mistake? {
+        guard keyOperations.indeterminateChanges.isEmpty, workload.replyFieldsByType["cas"] != nil
+        else { return nil }
+        let all = keyOperations.changes.values.joined().sorted { $0.start < $1.start }
         /// Returns true if one of the latest `changes`, which are in order, has the read's value.
         func explains(_ changes: [KeyOperation], _ read: KeyOperation) -> Bool {
             let past = changes.between(-1, and: read.end, by: \.start).suffix(100)
@@ -114,7 +117,7 @@ extension Diagnosis {
             return past.contains { $0.end > settled && $0.value == read.value }
         }
         let byKey = Dictionary(grouping: all, by: \.key)
-        let reads = registers.reads.filter { $0.value != .null }
+        let reads = keyOperations.reads.filter { $0.value != .null }
         let foreign = reads.filter { !explains(byKey[$0.key] ?? [], $0) }
         guard foreign.count >= 5, reads.allSatisfy({ explains(all, $0) }) else { return nil }
         return foreign[0].call.mistake(
@@ -125,10 +128,10 @@ extension Diagnosis {
     }
 
     /// A node that never refuses a `cas` because of the value.
-    func ignoredComparison() -> Mistake? {
-        let wrong = wrongCASResults
+    func findIgnoredCASComparison() -> Mistake? {
+        let wrong = wronglyAcceptedCASes
         guard wrong.count >= 3, let (change, before) = wrong.first,
-            !answered("cas").contains(where: { $0.answer.body["code"] == 22 })
+            !completedCalls("cas").contains(where: { $0.answer.body["code"] == 22 })
         else { return nil }
         return change.call.mistake(
             .ignoredComparison,
@@ -139,10 +142,10 @@ extension Diagnosis {
     }
 
     /// Each successful `cas` whose expected value did not match, with the preceding change.
-    var wrongCASResults: [(change: KeyOperation, before: KeyOperation)] {
-        registers.changesInOrder.joined().compactMap { change in
+    var wronglyAcceptedCASes: [(change: KeyOperation, before: KeyOperation)] {
+        keyOperations.changeHistories.joined().compactMap { change in
             guard let expected = change.expected,
-                let before = certainChange(of: change.key, for: change.call),
+                let before = unambiguousLastChange(of: change.key, for: change.call),
                 before.value != expected
             else { return nil }
             return (change, before)
@@ -151,13 +154,14 @@ extension Diagnosis {
 
     /// Returns the change that determined a key's value during a call, if that is certain: no other
     /// change has overlapped or followed it, and no node was killed.
-    func certainChange(of key: JSONValue, for call: CompletedCall) -> KeyOperation? {
-        let changes = registers.changes(of: key, before: call.end).reversed().lazy
+    func unambiguousLastChange(of key: JSONValue, for call: CompletedCall) -> KeyOperation? {
+        let changes = keyOperations.changes(of: key, before: call.end).reversed().lazy
             .filter { $0.start < call.end && $0.start != call.start }.prefix(2)
         guard let last = changes.first, last.node == call.node, last.end < call.start,
-            registers.open[key]?.contains(where: { $0.start < call.end }) != true,
+            keyOperations.indeterminateChanges[key]?.contains(where: { $0.start < call.end })
+                != true,
             !changes.dropFirst().contains(where: { $0.end > last.start }),
-            !names.contains(where: { trafficLog.wasKilled($0, from: last.start, to: call.end) })
+            !nodeNames.contains(where: { trafficLog.wasKilled($0, from: last.start, to: call.end) })
         else { return nil }
         return last
     }

@@ -10,10 +10,10 @@ extension Diagnosis {
     func observationsOfResults() -> [Observation] {
         guard findings.validity != .valid else { return [] }
         if workload.kind == .counter { return observationsOfCounter() }
-        guard let anomaly = findings.firstAnomaly else { return [] }
+        guard let anomaly = findings.worstForbiddenAnomaly else { return [] }
         guard workload.hasKeys else { return observationsOfIdentifiers() }
         let first = workload.kind == .register ? operations(of: anomaly) : observationOfLog(anomaly)
-        guard let loss = lostUpdates() else { return [first].compactMap(\.self) }
+        guard let loss = observationOfLostData() else { return [first].compactMap(\.self) }
         let isShown = loss.evidence.allSatisfy((first?.evidence ?? []).contains)
         return [first, isShown ? Observation(loss.kind, at: loss.at, loss.text) : loss]
             .compactMap(\.self)
@@ -38,7 +38,7 @@ extension Diagnosis {
         var isPart = false
         for call in calls {
             let all = messages(during: call)
-            let own = isAlone(call.request) ? all : preferred(all, terms) ?? all
+            let own = isOnlyOpenRequest(call.request) ? all : preferred(all, terms) ?? all
             let part = own.prefix(share / 2) + own.suffix(share - share / 2)
             isPart = isPart || min(own.count, share) < all.count
             let stale = own.first { access($0)?.isStale == true }
@@ -55,12 +55,13 @@ extension Diagnosis {
         let lines =
             calls.map { ($0.start, traceLine(of: $0, key: terms.first)) }
             + shown.values.map { (position(of: $0), traceLine(of: $0)) }
-        let lostCount = between.count { $0.loss != nil }
-        let isMixed = calls.contains { !isAlone($0.request) }
+        let lostCount = between.count { $0.dropReason != nil }
+        let isMixed = calls.contains { !isOnlyOpenRequest($0.request) }
         let sentences: [String?] = [
             rivals.first.map { "Meanwhile, \($0.node) changed \($0.key.abridged) in \($0.store)" },
             lostCount == 0
-                ? nil : "\(lostCount) of \(between.count.of("message")) between them got lost",
+                ? nil
+                : "\(lostCount) of \(between.count.withNoun("message")) between them got lost",
             shown.isEmpty
                 ? nil
                 : "These are \(isPart ? "some of the " : "")messages from that time"
@@ -76,10 +77,10 @@ extension Diagnosis {
     /// Returns sentences about the nodes that answered without coordination or were killed.
     private func circumstances(of calls: [CompletedCall]) -> [String] {
         let (start, end) = (calls.map(\.start).min() ?? 0, calls.map(\.end).max() ?? 0)
-        let killed = names.filter { trafficLog.wasKilled($0, from: start, to: end) }
-        let local = names.filter { node in
+        let killed = nodeNames.filter { trafficLog.wasKilled($0, from: start, to: end) }
+        let local = nodeNames.filter { node in
             let own = calls.filter { $0.node == node }
-            return !own.isEmpty && !own.contains(where: hasWaited)
+            return !own.isEmpty && !own.contains(where: hasCoordinated)
         }
         return [
             local.isEmpty || nonClientMessages.isEmpty
@@ -91,16 +92,16 @@ extension Diagnosis {
     /// Returns the changes that other nodes made to the keys of `requests` between two of them.
     private func foreignChanges(between requests: [Message], of node: String) -> [StoreAccess] {
         let own = requests.compactMap(access).filter { $0.node == node }
-        let positions = own.compactMap(\.request.arrival)
+        let positions = own.compactMap(\.request.arrivalOrder)
         guard let start = positions.min(), let end = positions.max() else { return [] }
-        let cells = Set(own.map(\.cell))
-        return accesses.between(start, and: end) { $0.request.arrival ?? 0 }
-            .filter { $0.isChange && $0.node != node && cells.contains($0.cell) }
+        let cells = Set(own.map(\.storeKey))
+        return storeAccesses.between(start, and: end) { $0.request.arrivalOrder ?? 0 }
+            .filter { $0.isAcceptedChange && $0.node != node && cells.contains($0.storeKey) }
     }
 
     /// Returns the store access for a message; nil unless a key-value service received it.
     private func access(_ message: Message) -> StoreAccess? {
-        accessesByNode[message.sender]?
+        storeAccessesByNode[message.sender]?
             .between(message.sendOrder - 1, and: message.sendOrder + 1, by: \.request.sendOrder)
             .first
     }
@@ -110,13 +111,13 @@ extension Diagnosis {
         let all = nonClientMessages.between(call.start, and: call.end, by: \.sendOrder).prefix(
             2_000
         )
-        .filter { $0.repliesTo == nil }
+        .filter { $0.inReplyTo == nil }
         let own = all.filter { $0.sender == call.node }
-        let asked = own.prefix(50).filter { isNode($0.destination) && $0.answer != nil }
+        let asked = own.prefix(50).filter { isNode($0.destination) && $0.answerIndex != nil }
         return all.filter { message in
             message.sender == call.node
                 || asked.contains {
-                    $0.destination == message.sender && $0.arrival ?? .max < message.sendOrder
+                    $0.destination == message.sender && $0.arrivalOrder ?? .max < message.sendOrder
                         && trafficLog.answer(to: $0)?.sendOrder ?? 0 > message.sendOrder
                 }
         }
@@ -139,16 +140,16 @@ extension Diagnosis {
 
     /// Returns the position at which a service received a message, or any other message was sent.
     private func position(of message: Message) -> Int {
-        isNode(message.destination) ? message.sendOrder : message.arrival ?? message.sendOrder
+        isNode(message.destination) ? message.sendOrder : message.arrivalOrder ?? message.sendOrder
     }
 
     /// Returns a call as one line. For a poll, only the part about `key` is included.
     private func traceLine(of call: CompletedCall, key: String?) -> String {
         let (request, answer) = (call.request.body, call.answer.body)
-        var words = "\(request.words) → \(answer.replySummary)"
-        if let steps = answer["txn"]?.list {
+        var words = "\(request.bodySummary) → \(answer.replySummary)"
+        if let steps = answer["txn"]?.arrayOrEmpty {
             let texts = steps.map {
-                $0.list.map { $0.string ?? $0.abridged }.joined(separator: " ")
+                $0.arrayOrEmpty.map { $0.string ?? $0.abridged }.joined(separator: " ")
             }
             words = "txn → \(texts.joined(separator: ", "))"
         } else if let key, let start = request["offsets"]?.value(at: key),
@@ -156,8 +157,9 @@ extension Diagnosis {
         {
             words = "poll \"\(key)\" from \(start) → \(lists.value(at: key)?.abridged ?? "nothing")"
         }
-        return "\(call.request.time.seconds)  \(call.request.source) asks \(call.node): \(words) "
-            + "(at \(call.answer.sentAt.seconds))"
+        return
+            "\(call.request.time.secondsText)  \(call.request.source) asks \(call.node): \(words) "
+            + "(at \(call.answer.sentAt.secondsText))"
     }
 
     /// Returns a node's message as one line, with its time and its reply or its loss.
@@ -165,14 +167,16 @@ extension Diagnosis {
         if let access = access(message) { return access.line }
         let answer = trafficLog.answer(to: message).map {
             " → \($0.body.replySummary) "
-                + "(\($0.arrivedAt.map { "at \($0.seconds)" } ?? "the reply never arrived"))"
+                + "(\($0.arrivedAt.map { "at \($0.secondsText)" } ?? "the reply never arrived"))"
         }
-        let loss = message.loss.map { " (lost: \($0.words(about: "it", to: message.destination)))" }
-        return "\(message.sentAt.seconds)  \(message.line)\(loss ?? answer ?? "")"
+        let loss = message.dropReason.map {
+            " (lost: \($0.clause(about: "it", to: message.destination)))"
+        }
+        return "\(message.sentAt.secondsText)  \(message.line)\(loss ?? answer ?? "")"
     }
 
     /// Returns true if a node forwarded a call, or exchanged messages with a peer before replying.
-    func hasWaited(during call: CompletedCall) -> Bool {
+    func hasCoordinated(during call: CompletedCall) -> Bool {
         if call.answer.source != call.node { return true }
         let sent = nonClientMessages.between(call.start, and: call.end, by: \.sendOrder)
             .filter { $0.sender == call.node }
@@ -181,15 +185,15 @@ extension Diagnosis {
         return trafficLog.messages.between(first.sendOrder, and: call.end, by: \.sendOrder).contains
         {
             $0.destination == call.node && receivers.contains($0.sender)
-                && $0.arrival ?? .max < call.end
+                && $0.arrivalOrder ?? .max < call.end
                 // Periodic messages may cross by chance.
-                && ($0.repliesTo != nil || !types.contains($0.type))
+                && ($0.inReplyTo != nil || !types.contains($0.type))
         }
     }
 
     /// Returns true if no other request of a client, among the node's latest 200, was open at the
     /// same time as this one.
-    func isAlone(_ request: Message) -> Bool {
+    func isOnlyOpenRequest(_ request: Message) -> Bool {
         let end = trafficLog.answer(to: request)?.sendOrder ?? .max
         return !(requestsByNode[request.destination] ?? []).between(-1, and: end, by: \.sendOrder)
             .suffix(200).contains {
@@ -199,8 +203,8 @@ extension Diagnosis {
     }
 
     /// Returns the overlap of calls as the end of a sentence about them.
-    func timing(of calls: [CompletedCall]) -> String {
-        let position = "at \(names.filter(calls.map(\.node).contains).listed)"
+    func describeOverlap(of calls: [CompletedCall]) -> String {
+        let position = "at \(nodeNames.filter(calls.map(\.node).contains).listed)"
         let sorted = calls.sorted { $0.start < $1.start }
         let overlaps = zip(sorted, sorted.dropFirst()).contains { $0.end > $1.start }
         if calls.count == 1 { return "ran \(position)" }
@@ -212,11 +216,12 @@ extension Diagnosis {
     /// The operations in the counterexample of an anomaly.
     private func operations(of anomaly: Anomaly) -> Observation? {
         var calls: [CompletedCall] = []
-        let all = answered("read", "write", "cas", "txn")
+        let all = completedCalls("read", "write", "cas", "txn")
         for evidence in anomaly.evidence {
             // The history has the time at which the tester began to read the reply.
             let time = Instant(microseconds: evidence.moment.nanoseconds / 1_000)
-            let node = names[evidence.process % (clientCount ?? names.count) % names.count]
+            let node = nodeNames[
+                evidence.process % (clientCount ?? nodeNames.count) % nodeNames.count]
             let near = all.filter { call in
                 call.node == node && call.answer.sentAt + .milliseconds(1) >= time
                     && call.answer.sentAt < time + .milliseconds(20)
@@ -235,17 +240,19 @@ extension Diagnosis {
             }
         }
         guard let first = calls.first else { return nil }
-        let noun = workload.replies["txn"] == nil ? "operation" : "transaction"
-        var fact = "\(calls.count.of(noun)) of the first anomaly \(timing(of: calls))"
+        let noun = workload.replyFieldsByType["txn"] == nil ? "operation" : "transaction"
+        var fact =
+            "\(calls.count.withNoun(noun)) of the first anomaly \(describeOverlap(of: calls))"
         // The minimal counterexample may omit the request that caused the anomaly.
         let (start, end) = (calls.map(\.start).min() ?? 0, calls.map(\.end).max() ?? 0)
-        let others = answered("write", "cas").filter { call in
+        let others = completedCalls("write", "cas").filter { call in
             call.start < end && call.end > start && call.key == first.key
                 && !calls.contains { $0.start == call.start }
                 && ![20, 22].contains(call.answer.body["code"] ?? .null)
         }.sorted { ($0.answer.isOk ? 0 : 1, $0.end) < ($1.answer.isOk ? 0 : 1, $1.end) }
         if !others.isEmpty {
-            fact += ". \(others.count.of("other request")) to change the key overlapped with them"
+            fact +=
+                ". \(others.count.withNoun("other request")) to change the key overlapped with them"
         }
         let found = observation(
             fact, of: calls + others.suffix(2), mentioning: anomaly.firstKey.map { [$0] } ?? [])

@@ -9,18 +9,20 @@ extension Diagnosis {
     /// The rules of set workloads. They look at the final reads, whatever the verdict is.
     var setRules: [() -> Mistake?] {
         [
-            lossByRestart, replacedSet, noRelay, noRetry, noTimer, endlessRetransmission,
-            forwardingLoop, tooFewAtOnce,
+            findLossByRestart, findReplacedSet, findMissingRelay, findMissingRetry,
+            findMissingRetryTimer, findEndlessRetransmission,
+            findForwardingLoop, findUndersizedBatches,
         ]
     }
 
-    func noReplication() -> Mistake? {
-        guard names.count > 1, workload.needsReplication, trafficLog.isComplete,
+    func findMissingReplication() -> Mistake? {
+        guard nodeNames.count > 1, workload.needsReplication, trafficLog.isComplete,
             nonClientMessages.isEmpty,
             // Nodes that hang may not have reached the point of replicating.
             !trafficLog.messages.contains(where: \.hasTimedOut),
             // Reads alone give the nodes nothing to replicate.
-            !answered("broadcast", "add", "send", "write", "cas", "txn").isEmpty, !isDataShared
+            !completedCalls("broadcast", "add", "send", "write", "cas", "txn").isEmpty,
+            !isDataShared
         else { return nil }
         return Mistake(
             .noReplication, of: Mistake.allNodes, at: .zero,
@@ -37,13 +39,14 @@ extension Diagnosis {
         case .log:
             polls.contains { poll in
                 poll.messages.contains { _, message in
-                    sendsByMessages[poll.key]?[message].map { $0.node != poll.call.node } ?? false
+                    sendsByKeyAndMessage[poll.key]?[message].map { $0.node != poll.call.node }
+                        ?? false
                 }
             }
         case .register:
-            registers.reads.contains { read in
-                let changes = registers.changes[read.key] ?? []
-                return (read.value.list + [read.value]).contains { value in
+            keyOperations.reads.contains { read in
+                let changes = keyOperations.changes[read.key] ?? []
+                return (read.value.arrayOrEmpty + [read.value]).contains { value in
                     let writers = changes.filter { $0.value == value }.map(\.node)
                     return !writers.isEmpty && !writers.contains(read.node)
                 }
@@ -54,11 +57,11 @@ extension Diagnosis {
     // MARK: Forgotten values
 
     /// A node that was killed, and permanently lost a value.
-    func lossByRestart() -> Mistake? {
-        for gap in gaps {
-            let reads = reads(of: gap.node)
-            for call in answered("add", "broadcast", by: gap.node) where call.answer.isOk {
-                guard let value = call.request.addedValue, gap.missing.contains(value),
+    func findLossByRestart() -> Mistake? {
+        for gap in incompleteReads {
+            let reads = successfulReads(of: gap.node)
+            for call in completedCalls("add", "broadcast", by: gap.node) where call.answer.isOk {
+                guard let value = call.request.addedValue, gap.missingValues.contains(value),
                     let kill = trafficLog.firstKill(of: gap.node, after: call.end),
                     let after = reads.first(where: { $0.start > kill }),
                     reads.contains(where: { $0.start > call.end && $0.end < kill }),
@@ -80,31 +83,35 @@ extension Diagnosis {
     }
 
     /// A node that replaces its set with each received set instead of merging the two.
-    func replacedSet() -> Mistake? {
-        guard !gaps.isEmpty, let flow = valueFlow, flow.isComplete else { return nil }
-        for gap in gaps {
+    func findReplacedSet() -> Mistake? {
+        guard !incompleteReads.isEmpty, let flow = valueFlow, flow.explainsAllReads else {
+            return nil
+        }
+        for gap in incompleteReads {
             let arrivals = flow.carriers.filter {
-                $0.message.destination == gap.node && $0.message.arrival != nil
-            }.sorted { $0.message.arrival ?? 0 < $1.message.arrival ?? 0 }
+                $0.message.destination == gap.node && $0.message.arrivalOrder != nil
+            }.sorted { $0.message.arrivalOrder ?? 0 < $1.message.arrivalOrder ?? 0 }
             let additions = calls(to: gap.node, ["add", "broadcast"]).map(\.request)
             var previous: CompletedCall?
             var example: (value: ValueID, had: Message, list: Message)?
-            let isConsistent = reads(of: gap.node).allSatisfy { read in
+            let isConsistent = successfulReads(of: gap.node).allSatisfy { read in
                 defer { previous = read }
                 let shown = read.answer.shownValues
                 guard
                     let last = arrivals.between(
-                        -1, and: read.start, by: { $0.message.arrival ?? 0 }
+                        -1, and: read.start, by: { $0.message.arrivalOrder ?? 0 }
                     ).last
                 else { return true }
                 // Messages that arrive together may be handled in any order.
                 let since = last.message.time - .milliseconds(20)
-                let recent = arrivals.between(-1, and: read.end, by: { $0.message.arrival ?? 0 })
-                    .reversed().prefix { $0.message.time >= since }
+                let recent = arrivals.between(
+                    -1, and: read.end, by: { $0.message.arrivalOrder ?? 0 }
+                )
+                .reversed().prefix { $0.message.time >= since }
                 var possible = ValueSet(
                     additions.filter { $0.sentAt >= since }.compactMap(\.addedValue))
                 for carrier in recent { possible.formUnion(carrier.values) }
-                if let previous, previous.end < last.message.arrival ?? 0,
+                if let previous, previous.end < last.message.arrivalOrder ?? 0,
                     let value = previous.answer.shownValues.subtracting(shown).min()
                 {
                     example = example ?? (value, previous.answer, last.message)
@@ -126,9 +133,11 @@ extension Diagnosis {
     // MARK: Values that do not get through
 
     /// Nodes that never forward what other nodes send, although they do not all talk to each other.
-    func noRelay() -> Mistake? {
-        guard !gaps.isEmpty, let flow = valueFlow, flow.isComplete,
-            flow.carriers.allSatisfy({ isNode($0.message.destination) && $0.message.loss == nil })
+    func findMissingRelay() -> Mistake? {
+        guard !incompleteReads.isEmpty, let flow = valueFlow, flow.explainsAllReads,
+            flow.carriers.allSatisfy({
+                isNode($0.message.destination) && $0.message.dropReason == nil
+            })
         else { return nil }
         var links: Set<[String]> = []
         for carrier in flow.carriers {
@@ -143,12 +152,15 @@ extension Diagnosis {
         }
         for carrier in flow.carriers {
             let (message, node) = (carrier.message, carrier.message.destination)
-            guard let arrival = message.arrival,
+            guard let arrival = message.arrivalOrder,
                 let value = carrier.values.first(where: {
                     flow.additions[$0]?.destination == message.sender
-                }), !gaps.contains(where: { $0.node == node && $0.missing.contains(value) }),
-                let lacking = gaps.first(where: {
-                    $0.missing.contains(value) && links.contains([node, $0.node])
+                }),
+                !incompleteReads.contains(where: {
+                    $0.node == node && $0.missingValues.contains(value)
+                }),
+                let lacking = incompleteReads.first(where: {
+                    $0.missingValues.contains(value) && links.contains([node, $0.node])
                         && !links.contains([message.sender, $0.node])
                 }),
                 // The node kept sending over that link, so it does not hang.
@@ -168,23 +180,27 @@ extension Diagnosis {
     }
 
     /// Nodes that never retransmit, in a run in which only dropped messages explain the losses.
-    func noRetry() -> Mistake? {
-        guard !gaps.isEmpty, let flow = valueFlow, flow.isComplete else { return nil }
+    func findMissingRetry() -> Mistake? {
+        guard !incompleteReads.isEmpty, let flow = valueFlow, flow.explainsAllReads else {
+            return nil
+        }
         var dropped: [[String]: ValueSet] = [:]
         var allDropped = ValueSet()
         for carrier in flow.carriers {
             let link = [carrier.message.sender, carrier.message.destination]
             if !carrier.values.intersection(dropped[link] ?? ValueSet()).isEmpty { return nil }
-            guard carrier.message.loss != nil else { continue }
+            guard carrier.message.dropReason != nil else { continue }
             dropped[link, default: ValueSet()].formUnion(carrier.values)
             allDropped.formUnion(carrier.values)
         }
-        guard gaps.allSatisfy({ $0.missing.isSubset(of: allDropped) }) else { return nil }
+        guard incompleteReads.allSatisfy({ $0.missingValues.isSubset(of: allDropped) }) else {
+            return nil
+        }
         for carrier in flow.carriers {
             let message = carrier.message
-            guard let loss = message.loss,
-                let gap = gaps.first(where: { $0.node == message.destination }),
-                let value = carrier.values.intersection(gap.missing).min(),
+            guard let loss = message.dropReason,
+                let gap = incompleteReads.first(where: { $0.node == message.destination }),
+                let value = carrier.values.intersection(gap.missingValues).min(),
                 // A sender that is stuck on that request has another problem.
                 flow.carriers.contains(where: {
                     $0.message.sender == message.sender && $0.message.destination == gap.node
@@ -194,7 +210,7 @@ extension Diagnosis {
             return Mistake(
                 .noRetry, of: message.sender, at: message.sentAt,
                 "sent \(value) to \(gap.node) only once, when "
-                    + "\(loss.words(about: "the message", to: gap.node)): in the whole run, no value "
+                    + "\(loss.clause(about: "the message", to: gap.node)): in the whole run, no value "
                     + "of a dropped message is sent again",
                 evidence: [message.line], advice: "Repeat a message until its reply comes.")
         }
@@ -202,8 +218,9 @@ extension Diagnosis {
     }
 
     /// Nodes that are silent while no client asks, and send missing values at their final reads.
-    func noTimer() -> Mistake? {
-        guard !gaps.isEmpty, let flow = valueFlow, let start = trafficLog.timing.finalReadsStart,
+    func findMissingRetryTimer() -> Mistake? {
+        guard !incompleteReads.isEmpty, let flow = valueFlow,
+            let start = trafficLog.timing.finalReadsStart,
             let lastRequest = requestsByNode.values.joined().map(\.sentAt).filter({ $0 < start })
                 .max()
         else { return nil }
@@ -216,8 +233,8 @@ extension Diagnosis {
 
         for carrier in flow.carriers where carrier.message.sentAt >= start {
             let message = carrier.message
-            guard let gap = gaps.first(where: { $0.node == message.destination }),
-                let value = carrier.values.intersection(gap.missing).min(),
+            guard let gap = incompleteReads.first(where: { $0.node == message.destination }),
+                let value = carrier.values.intersection(gap.missingValues).min(),
                 let read = requestsByNode[message.sender]?.last, read.sendOrder < message.sendOrder,
                 message.sentAt - read.time < .milliseconds(100)
             else { continue }
@@ -243,18 +260,18 @@ extension Diagnosis {
     private static let retransmissionThreshold = 10
 
     /// Nodes that retry requests until the run ends, because the replies lack `in_reply_to`.
-    func endlessRetransmission() -> Mistake? {
+    func findEndlessRetransmission() -> Mistake? {
         guard let retransmission = retransmission, let first = retransmission.copies.first,
             first.id != nil,
             retransmission.copies.count >= Self.retransmissionThreshold / 2
         else { return nil }
         let replies = peerMessages.filter { $0.type == first.type + "_ok" }
-        guard replies.allSatisfy({ $0.request == nil }),
+        guard replies.allSatisfy({ $0.requestIndex == nil }),
             let reply = replies.first(where: {
                 $0.source == first.destination && $0.destination == first.source
             })
         else { return nil }
-        let number = reply.repliesTo.map { "with in_reply_to \($0)" } ?? "without in_reply_to"
+        let number = reply.inReplyTo.map { "with in_reply_to \($0)" } ?? "without in_reply_to"
         return Mistake(
             .endlessRetransmission, of: reply.source, at: reply.sentAt,
             "answers \(first.source) \(number): no \(reply.type) names its request, and "
@@ -264,7 +281,7 @@ extension Diagnosis {
     }
 
     /// Nodes that forward a value each time it arrives, even if they already have it.
-    func forwardingLoop() -> Mistake? {
+    func findForwardingLoop() -> Mistake? {
         // A cheap test first, since this rule is tried on valid runs.
         guard !workload.valueKeys.isEmpty, let retransmission = retransmission,
             retransmission.copies.count >= Self.retransmissionThreshold, let flow = valueFlow,
@@ -276,7 +293,7 @@ extension Diagnosis {
         let copies = flow.carriers.filter { $0.values.contains(value) && !$0.message.isOk }
             .map(\.message)
         let arrivals = Dictionary(grouping: [addition] + copies, by: \.destination)
-            .mapValues { $0.compactMap(\.arrival).sorted() }
+            .mapValues { $0.compactMap(\.arrivalOrder).sorted() }
         var counts: [[String]: Int] = [:]
         // A timer would send at least one copy that no arrival triggered.
         for copy in copies {
@@ -294,11 +311,11 @@ extension Diagnosis {
         let isPrompt = { (message: Message, value: ValueID) in
             flow.carriers.contains {
                 $0.message.sender == message.destination && $0.values == ValueSet([value])
-                    && $0.message.sendOrder > message.arrival ?? .max
+                    && $0.message.sendOrder > message.arrivalOrder ?? .max
                     && $0.message.sentAt - message.time < .milliseconds(20)
             }
         }
-        let triggers = ([addition] + copies.filter { $0.arrival != nil }).prefix(
+        let triggers = ([addition] + copies.filter { $0.arrivalOrder != nil }).prefix(
             Self.retransmissionThreshold)
         guard triggers.count(where: { isPrompt($0, value) }) * 2 > triggers.count,
             flow.additions.keys.sorted().prefix(3).allSatisfy({ value in

@@ -9,7 +9,7 @@ extension Diagnosis {
         let timedOut = Dictionary(
             grouping: trafficLog.messages.filter(\.hasTimedOut), by: \.destination)
         for rule in [deadlock, blockedByPartition, futileRequest, droppedRequests] {
-            for first in names.compactMap({ timedOut[$0]?.first }) {
+            for first in nodeNames.compactMap({ timedOut[$0]?.first }) {
                 if let found = rule(first) { return found }
             }
         }
@@ -51,7 +51,7 @@ extension Diagnosis {
     /// a sign that the node works while it waits.
     private func blockingRequests(of node: String) -> [Message] {
         let requests = peerMessages.filter {
-            $0.sender == node && $0.id != nil && $0.repliesTo == nil
+            $0.sender == node && $0.id != nil && $0.inReplyTo == nil
         }
         guard let last = requests.last,
             (trafficLog.timing.end - last.sentAt) * 2 >= trafficLog.timing.timeout,
@@ -64,23 +64,24 @@ extension Diagnosis {
                 || trafficLog.latestMessages[node]?.sendOrder == last.sendOrder
         else { return [] }
         let served = trafficLog.arrivals(at: node).filter {
-            $0.type == last.type && isNode($0.sender) && $0.answer != nil
+            $0.type == last.type && isNode($0.sender) && $0.answerIndex != nil
         }
         let worksWhileWaiting = requests.contains { request in
-            guard request.type == last.type, request.loss == nil else { return false }
+            guard request.type == last.type, request.dropReason == nil else { return false }
             let end = trafficLog.answer(to: request)?.sendOrder ?? .max
-            return served.between(request.sendOrder, and: end, by: { $0.arrival ?? 0 }).contains {
-                trafficLog.answer(to: $0)?.sendOrder ?? .max < end
-            }
+            return served.between(request.sendOrder, and: end, by: { $0.arrivalOrder ?? 0 })
+                .contains {
+                    trafficLog.answer(to: $0)?.sendOrder ?? .max < end
+                }
         }
         guard !worksWhileWaiting else { return [] }
         // The requests that were sent together for a client that is still waiting. Retries come
         // later.
-        let open = requests.filter { $0.answer == nil && $0.type == last.type }
+        let open = requests.filter { $0.answerIndex == nil && $0.type == last.type }
         guard let first = open.first, first.sendOrder > client.sendOrder,
             last.sentAt - first.sentAt < .milliseconds(50)
         else { return [] }
-        return open.filter { $0.arrival != nil }
+        return open.filter { $0.arrivalOrder != nil }
     }
 
     /// A node that replies to its client only after hearing from another node, which is
@@ -88,22 +89,23 @@ extension Diagnosis {
     private func blockedByPartition(_ timedOut: Message) -> Mistake? {
         guard trafficLog.isComplete, !workload.hasKeys else { return nil }
         let node = timedOut.destination
-        let requests = peerMessages.filter { $0.sender == node && $0.repliesTo == nil }
+        let requests = peerMessages.filter { $0.sender == node && $0.inReplyTo == nil }
         let following = requests.between(timedOut.sendOrder, and: .max, by: \.sendOrder)
-        guard let request = following.prefix(names.count).first(where: { $0.loss != nil }),
-            let loss = request.loss, request.id != nil,
+        guard
+            let request = following.prefix(nodeNames.count).first(where: { $0.dropReason != nil }),
+            let loss = request.dropReason, request.id != nil,
             request.sentAt - timedOut.sentAt < .seconds(1)
         else { return nil }
         // Each earlier reply to a client followed a reply from that node.
         let replies = trafficLog.arrivals(at: node).filter {
-            $0.source == request.destination && $0.request != nil
+            $0.source == request.destination && $0.requestIndex != nil
         }
-        let calls = answered(timedOut.type, by: node)
+        let calls = completedCalls(timedOut.type, by: node)
         let waitsEachTime = calls.allSatisfy { call in
-            !replies.between(call.start, and: call.end, by: { $0.arrival ?? 0 }).isEmpty
+            !replies.between(call.start, and: call.end, by: { $0.arrivalOrder ?? 0 }).isEmpty
         }
         guard waitsEachTime, !calls.isEmpty else { return nil }
-        let reason = loss.words(about: "the message", to: request.destination)
+        let reason = loss.clause(about: "the message", to: request.destination)
         return Mistake(
             .blocked, of: node, at: request.sentAt,
             "waits for \(request.destination)'s \(request.type)_ok, which cannot come because "
@@ -119,20 +121,22 @@ extension Diagnosis {
 
     /// A request that a service refuses each time, to the end of the run.
     private func futileRequest(_ timedOut: Message) -> Mistake? {
-        guard timedOut.answer == nil else { return nil }
-        let own = accesses.filter { $0.node == timedOut.destination }
-        let refused = own.filter { $0.request.type != "read" && !$0.isChange }
+        guard timedOut.answerIndex == nil else { return nil }
+        let own = storeAccesses.filter { $0.node == timedOut.destination }
+        let refused = own.filter { $0.request.type != "read" && !$0.isAcceptedChange }
         guard let last = refused.last else { return nil }
-        let same = refused.filter { [words = last.words] in $0.words == words }
+        let same = refused.filter { [words = last.summary] in $0.summary == words }
         guard let first = same.first, same.count >= Self.futileRetryThreshold,
             2 * same.count > refused.count,
-            !own.contains(where: { $0.isChange && $0.request.sendOrder > first.request.sendOrder })
+            !own.contains(where: {
+                $0.isAcceptedChange && $0.request.sendOrder > first.request.sendOrder
+            })
         else { return nil }
         let readsAgain = own.contains {
             $0.request.type == "read" && $0.request.sendOrder > first.request.sendOrder
         }
         let advice =
-            switch last.result["code"]?.integer {
+            switch last.replyBody["code"]?.integer {
             case 20:
                 "The key does not exist. Write it first, or send 'create_if_not_exists': true "
                     + "with cas."
@@ -143,7 +147,7 @@ extension Diagnosis {
         return Mistake(
             .futileRequest, of: timedOut.destination, at: first.request.sentAt,
             "has asked \(last.store) \(same.count) times for the same, in vain",
-            evidence: [last.words], advice: advice)
+            evidence: [last.summary], advice: advice)
     }
 
     /// Requests that a node drops while it waits for the reply to its own request.
@@ -152,11 +156,11 @@ extension Diagnosis {
         let calls = trafficLog.requests(to: node).map { ($0, trafficLog.answer(to: $0)) }
         /// The intervals in which the node waited for others on behalf of a client.
         var waits: [(range: Range<Int>, whom: String)] = []
-        let asked = nonClientMessages.filter { $0.sender == node && $0.answer != nil }
+        let asked = nonClientMessages.filter { $0.sender == node && $0.answerIndex != nil }
         for (request, answer) in calls {
-            guard let start = request.arrival, let answer else { continue }
+            guard let start = request.arrivalOrder, let answer else { continue }
             let last = asked.between(start, and: answer.sendOrder, by: \.sendOrder).last
-            guard let last, let end = trafficLog.answer(to: last)?.arrival, end > start
+            guard let last, let end = trafficLog.answer(to: last)?.arrivalOrder, end > start
             else { continue }
             waits.append((start..<end, last.destination))
         }
@@ -165,7 +169,7 @@ extension Diagnosis {
         }
         var (droppedCount, otherCount) = (0, 0)
         for (request, answer) in calls {
-            guard let position = request.arrival, position < latest else { continue }
+            guard let position = request.arrivalOrder, position < latest else { continue }
             let isDuringWait = waits.contains {
                 $0.range.contains(position) && $0.range.lowerBound != position
             }

@@ -6,14 +6,15 @@ import Text
 /// Observations on a wrong counter that nodes keep in a service.
 extension Diagnosis {
     /// Returns the first wrong change; nil if the final values are right.
-    func firstFault(in stored: StoredCounter, _ sum: CounterFailure) -> Observation? {
-        guard sum.error(of: stored.total) != 0 else { return nil }
-        return lostUpdates() ?? unusualChange(stored, sum) ?? unusualAdd(stored, sum)
+    func observationOfWrongChange(in stored: StoredCounter, _ sum: CounterFailure) -> Observation? {
+        guard sum.deviation(of: stored.total) != 0 else { return nil }
+        return observationOfLostData() ?? unusualChange(stored, sum) ?? unusualAdd(stored, sum)
             ?? firstMismatch(stored, sum)
     }
 
-    func finalValues(_ stored: StoredCounter, _ sum: CounterFailure) -> Observation {
-        let changes = Dictionary(grouping: stored.accesses.filter(\.isChange), by: \.cell)
+    func observationOfStoredValues(_ stored: StoredCounter, _ sum: CounterFailure) -> Observation {
+        let changes = Dictionary(
+            grouping: stored.accesses.filter(\.isAcceptedChange), by: \.storeKey)
         let lines = stored.cells.prefix(5).map { cell in
             let writers = Set((changes[cell] ?? []).map(\.node))
             let only = writers.count == 1 && stored.cells.count > 1 ? writers.first : nil
@@ -28,28 +29,30 @@ extension Diagnosis {
             : "the last values written to \(stored.cells.count) keys in \(stores) add up to"
         return Observation(
             .wrongResult, at: stored.accesses.last?.request.time ?? .zero,
-            "\(subject) \(stored.total), which is \(sum.judgement(of: stored.total)) as the sum",
+            "\(subject) \(stored.total), which is \(sum.describeDeviation(of: stored.total)) as the sum",
             evidence: stored.cells.count == 1 ? [] : lines)
     }
 
     /// The node's last answered read of each key before a wrong read, and its reads since that
     /// request that the reply did not wait for.
-    func storeReads(for read: CounterFailure.Read, _ stored: StoredCounter) -> Observation {
+    func observationOfStoreReads(for read: CounterFailure.Read, _ stored: StoredCounter)
+        -> Observation
+    {
         let call = read.call
         let reads = stored.reads(for: call).compactMap(\.last)
         let open = nonClientMessages.filter {
             $0.sender == read.node && $0.type == "read" && !isNode($0.destination)
                 && $0.sendOrder > call.start
-                && trafficLog.answer(to: $0)?.arrival ?? .max > call.end
+                && trafficLog.answer(to: $0)?.arrivalOrder ?? .max > call.end
         }
         let unread = stored.cells.first { cell in
-            !reads.contains { $0.cell == cell } && !open.contains { $0.body["key"] == cell.key }
+            !reads.contains { $0.storeKey == cell } && !open.contains { $0.body["key"] == cell.key }
         }
         let lines =
             reads.map(\.line)
             + open.map { request in
-                "\(request.sentAt.seconds)  \(read.node) asks \(request.destination): "
-                    + "\(request.body.words) "
+                "\(request.sentAt.secondsText)  \(read.node) asks \(request.destination): "
+                    + "\(request.body.bodySummary) "
                     + (request.sendOrder < call.end
                         ? "→ no reply yet when \(read.node) answered"
                         : "(after \(read.node) had answered)")
@@ -57,7 +60,7 @@ extension Diagnosis {
         let subject = lines.count > Self.maxReads ? "Some of its" : "Its"
         return Observation(
             .wrongResult, at: call.answer.sentAt,
-            "\(read.node) answered \(read.value) at \(call.answer.sentAt.seconds)"
+            "\(read.node) answered \(read.value) at \(call.answer.sentAt.secondsText)"
                 + (unread.map { ", and had never read \($0.key.abridged)" } ?? "")
                 + (lines.isEmpty ? "" : ". \(subject) last reads from the service were these"),
             evidence: lines.suffix(Self.maxReads))
@@ -70,8 +73,8 @@ extension Diagnosis {
         let counted = sum.allAdds.filter { $0.isAcknowledged && $0.delta != 0 }.compactMap { add in
             let rivals = (sum.adds[add.node] ?? []).between(-1, and: add.end, by: \.start)
                 .suffix(200).count { $0.delta == add.delta && $0.end > add.start }
-            let count = ownAccesses(during: add).count {
-                $0.isChange && $0.difference == add.delta
+            let count = nodeStoreAccesses(during: add).count {
+                $0.isAcceptedChange && $0.difference == add.delta
             }
             return rivals > 1 && count > 0 ? nil : (add: add, count: count)
         }
@@ -81,7 +84,7 @@ extension Diagnosis {
         else { return nil }
         return observation(
             "While \(add.node) handled an add of \(add.delta), the service accepted "
-                + "\(count.of("change")) by \(add.delta) from it; for \(usualCount) other adds it "
+                + "\(count.withNoun("change")) by \(add.delta) from it; for \(usualCount) other adds it "
                 + "accepted exactly one", of: [CompletedCall(request: add.request, answer: answer)])
     }
 
@@ -98,11 +101,13 @@ extension Diagnosis {
         }
         // A later write may have repaired an earlier one.
         let last = odd.last { change in
-            changes.last { $0.cell == change.cell }?.request.sendOrder == change.request.sendOrder
+            changes.last { $0.storeKey == change.storeKey }?.request.sendOrder
+                == change.request.sendOrder
         }
         guard let change = last ?? odd.first, let difference = change.difference else { return nil }
         let before = changes.last {
-            $0.cell == change.cell && $0.request.arrival ?? 0 < change.request.arrival ?? 0
+            $0.storeKey == change.storeKey
+                && $0.request.arrivalOrder ?? 0 < change.request.arrivalOrder ?? 0
         }
         return Observation(
             .wrongResult, at: change.request.time,
@@ -115,7 +120,7 @@ extension Diagnosis {
     /// several adds into one change.
     private func firstMismatch(_ stored: StoredCounter, _ sum: CounterFailure) -> Observation? {
         let byNode = Dictionary(grouping: stored.changes, by: \.node)
-        for node in names {
+        for node in nodeNames {
             let changes = byNode[node] ?? []
             let total = changes.reduce(0) { $0 &+ ($1.difference ?? 0) }
             guard total != sum.total(at: node) else { continue }
@@ -137,9 +142,9 @@ extension Diagnosis {
             }
             let adds = rest.prefix { $0.start < odd?.request.sendOrder ?? .max }
             let steps =
-                [matched, odd].compactMap { $0.map { ($0.request.arrival ?? 0, $0.line) } }
+                [matched, odd].compactMap { $0.map { ($0.request.arrivalOrder ?? 0, $0.line) } }
                 + adds.prefix(6).map {
-                    ($0.start, "\($0.request.time.seconds)  \($0.request.line)")
+                    ($0.start, "\($0.request.time.secondsText)  \($0.request.line)")
                 }
             let pending = adds.reduce(0) { $0 + $1.delta }
             return Observation(
@@ -148,8 +153,8 @@ extension Diagnosis {
                     + "\(sum.total(at: node)). "
                     + (odd.map {
                         "The first that does not match is by \($0.difference ?? 0), when "
-                            + "\(adds.count.of("add")) with a sum of \(pending) had not been stored"
-                    } ?? "No change followed its last \(adds.count.of("add"))"),
+                            + "\(adds.count.withNoun("add")) with a sum of \(pending) had not been stored"
+                    } ?? "No change followed its last \(adds.count.withNoun("add"))"),
                 evidence: steps.sorted { $0.0 < $1.0 }.map(\.1))
         }
         return nil

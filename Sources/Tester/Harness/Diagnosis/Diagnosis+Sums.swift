@@ -9,18 +9,18 @@ import Text
 /// read.
 extension Diagnosis {
     /// Deltas that were sent once, and lost.
-    func lostDeltas() -> Mistake? {
-        guard let sum = counterFailure, let model = model(.adding) else { return nil }
+    func findLostDeltas() -> Mistake? {
+        guard let sum = counterFailure, let model = fitCounterModel(.adding) else { return nil }
         var first: (node: String, lost: [CounterModel.Update], amount: Int)?
         for read in sum.wrongReads {
             let all = counterUpdates[read.node] ?? []
             let total = { (updates: [CounterModel.Update]) in
                 updates.flatMap(model.entries).reduce(0) { $0 &+ $1.number }
             }
-            let lost = all.filter { $0.message.loss != nil && !model.entries(of: $0).isEmpty }
+            let lost = all.filter { $0.message.dropReason != nil && !model.entries(of: $0).isEmpty }
             // With a retry, the messages would carry more than clients have added.
-            let others = names.filter { $0 != read.node }.map(sum.total).reduce(0, +)
-            guard total(all) == others, sum.error(of: read.value &+ total(lost)) == 0 else {
+            let others = nodeNames.filter { $0 != read.node }.map(sum.total).reduce(0, +)
+            guard total(all) == others, sum.deviation(of: read.value &+ total(lost)) == 0 else {
                 return nil
             }
             first = first ?? (read.node, lost, total(lost))
@@ -30,7 +30,7 @@ extension Diagnosis {
         }
         return Mistake(
             .noRetry, of: Mistake.allNodes, at: message.sentAt,
-            "send each delta only once: \(lost.count.of("message")) to \(node) got lost, whose "
+            "send each delta only once: \(lost.count.withNoun("message")) to \(node) got lost, whose "
                 + "deltas make up the \(amount) that its final read lacks",
             evidence: [traceLine(of: message)],
             advice: "Send each node's whole sum periodically. Or retry each delta until it is "
@@ -38,8 +38,9 @@ extension Diagnosis {
     }
 
     /// An older sum that arrived after the newest one.
-    func reorderedSums() -> Mistake? {
-        guard let model = model(.replacing), let (node, old, right) = displacedTotal(model),
+    func findReorderedSums() -> Mistake? {
+        guard let model = fitCounterModel(.replacing),
+            let (node, old, right) = displacedTotal(model),
             old.message.sendOrder < right.message.sendOrder
         else { return nil }
         return Mistake(
@@ -51,19 +52,19 @@ extension Diagnosis {
     }
 
     /// Nodes that merge sums by taking the maximum, although sums can decrease.
-    func maxMerge() -> Mistake? {
+    func findMergeByMaximum() -> Mistake? {
         guard let sum = counterFailure, let node = sum.wrongReads.first?.node,
-            sum.wrongReads.allSatisfy({ sum.error(of: $0.value) > 0 }),
-            let model = model(.maximum)
+            sum.wrongReads.allSatisfy({ sum.deviation(of: $0.value) > 0 }),
+            let model = fitCounterModel(.maximum)
         else { return nil }
-        let own = (counterUpdates[node] ?? []).filter { $0.message.arrival != nil }.flatMap {
+        let own = (counterUpdates[node] ?? []).filter { $0.message.arrivalOrder != nil }.flatMap {
             update in
             model.entries(of: update).filter { $0.owner == update.message.source }
                 .map { Total(message: update.message, owner: $0.owner, number: $0.number) }
         }
         // The field must not be a sum of positive deltas: it decreases, or undoes the node's own
         // adds.
-        let falls = names.lazy.compactMap { owner in
+        let falls = nodeNames.lazy.compactMap { owner in
             let totals = own.filter { $0.owner == owner }
             return zip(totals, totals.dropFirst()).first { $1.number < $0.number }
         }
@@ -78,9 +79,10 @@ extension Diagnosis {
     }
 
     /// Running totals that are added up as if they were deltas.
-    func doubleCounting() -> Mistake? {
-        guard let sum = counterFailure, let model = model(.adding), let read = sum.wrongReads.first,
-            !sum.isGrowOnly || sum.wrongReads.allSatisfy({ sum.error(of: $0.value) > 0 }),
+    func findDoubleCounting() -> Mistake? {
+        guard let sum = counterFailure, let model = fitCounterModel(.adding),
+            let read = sum.wrongReads.first,
+            !sum.isGrowOnly || sum.wrongReads.allSatisfy({ sum.deviation(of: $0.value) > 0 }),
             let totals = runningTotals(at: read.node, model), let last = totals.last,
             // A retried delta is not a total.
             totals.contains(where: { total in
@@ -105,8 +107,8 @@ extension Diagnosis {
 
     /// Returns the model with this merge rule that reproduces all reads of the nodes whose final
     /// read is wrong.
-    func model(_ mergeRule: CounterModel.MergeRule) -> CounterModel? {
-        guard let sum = counterFailure, accesses.isEmpty else { return nil }
+    func fitCounterModel(_ mergeRule: CounterModel.MergeRule) -> CounterModel? {
+        guard let sum = counterFailure, storeAccesses.isEmpty else { return nil }
         let nodes = Set(sum.wrongReads.map(\.node))
         let fields = Set(counterUpdates.values.joined().flatMap { $0.entries.map(\.field) })
         let ways = [(false, true), (true, true), (false, false), (true, false)]
@@ -127,8 +129,9 @@ extension Diagnosis {
         let sums = (counterFailure?.adds ?? [:]).mapValues { adds in
             Set(adds.reduce(into: [0]) { $0.append($0[$0.count - 1] + $1.delta) })
         }
-        let totals = (counterUpdates[node] ?? []).filter { $0.message.arrival != nil }
-            .sorted { $0.message.arrival ?? 0 < $1.message.arrival ?? 0 }.flatMap { update in
+        let totals = (counterUpdates[node] ?? []).filter { $0.message.arrivalOrder != nil }
+            .sorted { $0.message.arrivalOrder ?? 0 < $1.message.arrivalOrder ?? 0 }.flatMap {
+                update in
                 model.entries(of: update).map {
                     Total(message: update.message, owner: $0.owner, number: $0.number)
                 }
@@ -145,9 +148,9 @@ extension Diagnosis {
         for read in sum.wrongReads {
             guard let totals = runningTotals(at: read.node, model) else { return nil }
             var corrected = read.value
-            for owner in names where owner != read.node {
+            for owner in nodeNames where owner != read.node {
                 let heard = totals.filter {
-                    $0.owner == owner && $0.message.arrival ?? 0 < read.call.start
+                    $0.owner == owner && $0.message.arrivalOrder ?? 0 < read.call.start
                 }
                 let kept = heard.last?.number ?? 0
                 guard kept != sum.total(at: owner) else { continue }
@@ -163,7 +166,7 @@ extension Diagnosis {
                     first = (read.node, old, right)
                 }
             }
-            guard sum.error(of: corrected) == 0 else { return nil }
+            guard sum.deviation(of: corrected) == 0 else { return nil }
         }
         return first
     }

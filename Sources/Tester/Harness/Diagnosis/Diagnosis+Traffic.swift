@@ -34,7 +34,7 @@ extension Diagnosis {
     /// Looks for a link on which several different messages are still repeated in the last second.
     /// Periodic gossip of a whole state repeats just one message.
     func findRetransmission() -> Retransmission? {
-        guard workload.hasRepeatableReads else { return nil }
+        guard workload.canRepeatFinalReads else { return nil }
         let start = trafficLog.timing.end - .seconds(1)
         let recent = peerMessages.filter { $0.sentAt >= start }
         let requests = recent.filter { !$0.isReply }
@@ -48,9 +48,10 @@ extension Diagnosis {
             $0.source == busiest[0].source && $0.destination == busiest[0].destination
                 && !$0.isReply
         }
-        let repeated = Dictionary(grouping: link, by: \.content).values.filter { copies in
+        let repeated = Dictionary(grouping: link, by: \.bodyWithoutMessageID).values.filter {
+            copies in
             guard let last = copies.last, last.sentAt >= start,
-                let first = copies.first(where: { $0.arrival != nil })
+                let first = copies.first(where: { $0.arrivalOrder != nil })
             else { return false }
             // The reply has had plenty of time.
             return last.sentAt - first.time > .seconds(1) + (first.time - first.sentAt) * 2
@@ -73,23 +74,23 @@ extension Diagnosis {
         let interval = zip(copies.dropFirst(), copies).map { $0.sentAt - $1.sentAt }.median
         return Observation(
             .traffic, at: first.sentAt,
-            "the nodes still sent \(retransmission.recentCount.grouped("message")) in the last second; "
+            "the nodes still sent \(retransmission.recentCount.groupedWithNoun("message")) in the last second; "
                 + "\(first.source) has repeated one to \(first.destination) \(copies.count.times)"
-                + (interval.map { ", about every \($0.text)" } ?? "")
-                + ": \(copies.count { $0.arrival != nil }) arrived, and \(replies.count) got a reply"
-                + (delay.map { ", after about \($0.text)" } ?? ""),
+                + (interval.map { ", about every \($0.millisecondsText)" } ?? "")
+                + ": \(copies.count { $0.arrivalOrder != nil }) arrived, and \(replies.count) got a reply"
+                + (delay.map { ", after about \($0.millisecondsText)" } ?? ""),
             evidence: Message.timeline([first, replies.last, copies.last]))
     }
 
     /// Nodes that answer a reply with an error, which is a reply again.
-    func errorLoop() -> Mistake? {
+    func findErrorLoop() -> Mistake? {
         // Any other message can cause one error, or two if the network duplicates it.
         let errors = peerMessages.filter { $0.type == "error" }
         let otherCount = nonClientMessages.count - errors.count
         guard errors.count > 2 * otherCount + 10, let first = errors.first,
             let second = errors.first(where: {
                 $0.source == first.destination && $0.destination == first.source
-                    && $0.sendOrder > first.arrival ?? .max
+                    && $0.sendOrder > first.arrivalOrder ?? .max
             })
         else { return nil }
 
@@ -105,30 +106,30 @@ extension Diagnosis {
     /// Returns a breakdown of the messages and the latency per value.
     func observationOfCosts() -> Observation? {
         guard !peerMessages.isEmpty else { return nil }
-        let types = Dictionary(grouping: peerMessages, by: \.type.typeName).map {
+        let types = Dictionary(grouping: peerMessages, by: \.type.displayedTypeName).map {
             ($0.value.count, $0.key)
         }
         .sorted(by: >).map { "\(100 * $0 / peerMessages.count) % \($1)" }
         let linkCount = Set(peerMessages.map { Set([$0.source, $0.destination]) }).count
         var parts = [
             "the messages between nodes are \(types.listed(atMost: 3, separator: ", ")), over "
-                + linkCount.of("link")
+                + linkCount.withNoun("link")
         ]
-        if let flow = valueFlow, flow.isComplete { parts.append(spread(in: flow)) }
+        if let flow = valueFlow, flow.explainsAllReads { parts.append(spread(in: flow)) }
         return Observation(.traffic, at: trafficLog.timing.end, parts.joined(separator: "; "))
     }
 
     /// Returns the batch size, the hops and the waits of values, as a clause.
     private func spread(in flow: ValueFlow) -> String {
-        let arrived = flow.carriers.filter { $0.message.arrival != nil }
+        let arrived = flow.carriers.filter { $0.message.arrivalOrder != nil }
         let copyCount = arrived.reduce(0) { $0 + $1.values.count }
         let deliveries = flow.deliveries
         let waits = deliveries.map(\.lastWait)
         let maxHops = deliveries.map(\.path.hopCount).max() ?? 0
         let batchSize = Double(copyCount) / Double(max(1, arrived.count))
         return "a message with values has \(batchSize.fixed(1)) of them; "
-            + "a value takes up to \(maxHops.of("hop")), and "
-            + "waits a median of \((waits.median ?? .zero).text) before each"
+            + "a value takes up to \(maxHops.withNoun("hop")), and "
+            + "waits a median of \((waits.median ?? .zero).millisecondsText) before each"
     }
 
     // MARK: Senders that have stopped
@@ -148,7 +149,7 @@ extension Diagnosis {
                 // A loop for one receiver stops if it waits for a reply without a time-out.
                 return Dictionary(grouping: messages, by: \.destination).compactMap {
                     guard let last = $1.last, last.id != nil, answeredTypes.contains(last.type),
-                        trafficLog.answer(to: last)?.arrival == nil
+                        trafficLog.answer(to: last)?.arrivalOrder == nil
                     else { return nil }
                     return stop(of: $1, to: $0, despite: updates)
                 }
@@ -180,7 +181,7 @@ extension Diagnosis {
             return gaps.count >= 3 && regular * 10 >= gaps.count * 7 ? median : nil
         }
         // In a log, only the updates of some keys may need a message.
-        guard period != nil || workload.hasRepeatableReads else { return nil }
+        guard period != nil || workload.canRepeatFinalReads else { return nil }
         return StoppedSender(
             messages: messages, receiver: receiver, burstCount: bursts.count, period: period,
             updateCount: later.count)
@@ -188,12 +189,12 @@ extension Diagnosis {
 
     func observation(of stopped: [StoppedSender]) -> Observation? {
         guard let first = stopped.first else { return nil }
-        let pace = first.period.map { "every \($0.text)" } ?? first.burstCount.times
-        let others = stopped.dropFirst().map { "\($0.node) at \($0.last.sentAt.seconds)" }
+        let pace = first.period.map { "every \($0.millisecondsText)" } ?? first.burstCount.times
+        let others = stopped.dropFirst().map { "\($0.node) at \($0.last.sentAt.secondsText)" }
         return Observation(
             .stoppedTimer, at: first.last.sentAt,
             "\(first.node) sent \(first.last.type)\(first.receiver.map { " to \($0)" } ?? "") "
-                + "\(pace) until \(first.last.sentAt.seconds), and never again, although clients "
+                + "\(pace) until \(first.last.sentAt.secondsText), and never again, although clients "
                 + "gave it \(first.updateCount) more updates"
                 + (others.isEmpty
                     ? "" : "; others stopped, too: \(others.listed(atMost: 3, separator: ", "))"),

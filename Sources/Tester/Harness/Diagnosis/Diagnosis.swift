@@ -14,7 +14,7 @@ import Workloads
 final class Diagnosis {
     typealias Message = TrafficLog.Message
 
-    let names: [String]
+    let nodeNames: [String]
     let workload: any MaelstromWorkload
     let trafficLog: TrafficLog
     /// The indices of each node's neighbours; nil if the nodes received no topology.
@@ -32,46 +32,52 @@ final class Diagnosis {
         isNode($0.sender) && !trafficLog.clients.contains($0.destination)
     }
     /// The types of requests between nodes that received a reply.
-    private(set) lazy var answeredTypes = Set(peerMessages.filter { $0.answer != nil }.map(\.type))
+    private(set) lazy var answeredTypes = Set(
+        peerMessages.filter { $0.answerIndex != nil }.map(\.type))
     /// The requests to services, in their order.
-    private(set) lazy var accesses = StoreAccess.all(in: trafficLog)
+    private(set) lazy var storeAccesses = StoreAccess.all(in: trafficLog)
     /// The requests of each node to services, in the order in which it sent them.
-    private(set) lazy var accessesByNode = Dictionary(
-        grouping: accesses.sorted { $0.request.sendOrder < $1.request.sendOrder }, by: \.node)
+    private(set) lazy var storeAccessesByNode = Dictionary(
+        grouping: storeAccesses.sorted { $0.request.sendOrder < $1.request.sendOrder }, by: \.node)
     /// The requests of clients to each node, in order.
     private(set) lazy var requestsByNode = Dictionary(
-        grouping: names.flatMap { trafficLog.requests(to: $0) }, by: \.destination)
+        grouping: nodeNames.flatMap { trafficLog.requests(to: $0) }, by: \.destination)
     private(set) lazy var counterFailure = CounterFailure(self)
-    private(set) lazy var storedCounter = counterFailure.map { StoredCounter(accesses, for: $0) }
+    private(set) lazy var storedCounter = counterFailure.map {
+        StoredCounter(storeAccesses, for: $0)
+    }
     /// The messages of other nodes to each node, with their numbers.
     private(set) lazy var counterUpdates = Dictionary(
-        grouping: peerMessages.map { [all = Set(names)] in CounterModel.update($0, all) },
+        grouping: peerMessages.map { [all = Set(nodeNames)] in CounterModel.parseUpdate($0, all) },
         by: \.message.destination)
     private(set) lazy var identifiers = allIdentifiers()
-    private(set) lazy var valueFlow = readValueFlow()
-    private(set) lazy var gaps = findGaps()
+    private(set) lazy var valueFlow = traceValueFlow()
+    private(set) lazy var incompleteReads = findIncompleteReads()
     private(set) lazy var backlog = findBacklog()
     private(set) lazy var retransmission = findRetransmission()
     private(set) lazy var sends = allSends()
     private(set) lazy var polls = allPolls()
-    private(set) lazy var registers = allKeyOperations()
+    private(set) lazy var keyOperations = allKeyOperations()
 
     init(
         _ names: [String], _ workload: any MaelstromWorkload, _ trafficLog: TrafficLog,
         neighbors: [[NodeID]]? = nil, findings: Findings = Findings(.unknown, reason: ""),
         clientCount: Int? = nil
     ) {
-        (self.names, self.workload, self.trafficLog) = (names, workload, trafficLog)
+        (self.nodeNames, self.workload, self.trafficLog) = (names, workload, trafficLog)
         (self.neighbors, self.findings, self.clientCount) = (neighbors, findings, clientCount)
     }
 
     // MARK: The tables of rules
 
     /// Returns the first mistake that is proven, unless one of its kind is `known`.
-    func cause(isValid: Bool, besides known: [Mistake]) -> Mistake? {
+    func findCause(isValid: Bool, excluding known: [Mistake]) -> Mistake? {
         // The rules that explain a wrong result, with causes before their consequences.
-        let rules = isValid ? [causeOfResult, noReplication] : [noReplication, causeOfResult]
-        for rule in rules + setRules + [errorLoop] {
+        let rules =
+            isValid
+            ? [causeOfWrongResult, findMissingReplication]
+            : [findMissingReplication, causeOfWrongResult]
+        for rule in rules + setRules + [findErrorLoop] {
             if let found = rule(), !known.contains(where: { $0.kind == found.kind }) {
                 return found
             }
@@ -82,7 +88,7 @@ final class Diagnosis {
     // MARK: The record
 
     /// Returns true if `name` is the name of a node.
-    func isNode(_ name: String) -> Bool { names.contains(name) }
+    func isNode(_ name: String) -> Bool { nodeNames.contains(name) }
 
     /// Returns the requests of clients to a node that have one of `types`, each with the reply.
     func calls(to node: String, _ types: [String]) -> [(request: Message, answer: Message?)] {
@@ -91,8 +97,8 @@ final class Diagnosis {
     }
 
     /// Returns the calls of `types` that got a reply; without a `node`, the calls of all nodes.
-    func answered(_ types: String..., by node: String? = nil) -> [CompletedCall] {
-        (node.map { [$0] } ?? names).flatMap { calls(to: $0, types) }.compactMap {
+    func completedCalls(_ types: String..., by node: String? = nil) -> [CompletedCall] {
+        (node.map { [$0] } ?? nodeNames).flatMap { calls(to: $0, types) }.compactMap {
             request, answer in
             answer.map { CompletedCall(request: request, answer: $0) }
         }
@@ -109,7 +115,7 @@ struct CompletedCall {
     /// The key in the request; null if there is none. O(length).
     var key: JSONValue { request.body["key"] ?? .null }
     /// The positions in the traffic log between which the node handled the request.
-    var start: Int { request.arrival ?? request.sendOrder }
+    var start: Int { request.arrivalOrder ?? request.sendOrder }
     var end: Int { answer.sendOrder }
 
     /// Returns a mistake in the reply. By default it blames the node that was asked, and its

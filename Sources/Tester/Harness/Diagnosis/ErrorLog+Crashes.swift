@@ -12,7 +12,7 @@ extension ErrorLog {
     /// Returns true if the entry is a runtime's report of an uncaught error, and `end` is how that
     /// runtime exits afterwards. A program may log the same words and keep running.
     func isCrashReport(_ entry: Entry, before end: Termination) -> Bool {
-        let (line, all) = (lines[entry.index], lines[entry.range])
+        let (line, all) = (lines[entry.errorLineIndex], lines[entry.range])
         if line.contains(" panicked at ") { return [.exited(status: 101), .abort].contains(end) }
         if line.hasPrefix("terminate called") { return end == .abort }
         if line.hasPrefix("panic: ") || line.hasPrefix("fatal error: ") {
@@ -24,7 +24,8 @@ extension ErrorLog {
         if all.last?.hasPrefix("Node.js v") == true { return true }
         // The trace of a caught exception begins with the function that has caught it.
         let outermost = all.first { $0.hasPrefix("  File \"") }
-        return entry.index == lines.count - 1 && all.contains { $0.hasPrefix(Self.traceback) }
+        return entry.errorLineIndex == lines.count - 1
+            && all.contains { $0.hasPrefix(Self.pythonTracebackHeader) }
             && !all.contains(where: \.announcesPythonTrace)
             && outermost.map { $0.hasSuffix("in <module>") || $0.contains("runpy") } ?? true
     }

@@ -8,45 +8,47 @@ extension ErrorLog {
     /// The first entry with each pattern, errors before warnings.
     var distinctEntries: [Entry] {
         var seen: Set<[UInt8]> = []
-        let distinct = entries.filter { seen.insert(pattern(of: $0)).inserted }
+        let distinct = entries.filter { seen.insert(deduplicationKey(of: $0)).inserted }
         return distinct.filter(\.isError) + distinct.filter { !$0.isError }
     }
 
     /// Returns a key that is equal for entries that differ only in numbers or in a quoted message.
-    func pattern(of entry: Entry) -> [UInt8] { Self.pattern(of: lines[entry.index]) }
+    func deduplicationKey(of entry: Entry) -> [UInt8] {
+        Self.deduplicationKey(of: lines[entry.errorLineIndex])
+    }
 
     /// Returns the indices of the lines that summarize an entry: the error, its continuation, and
     /// the innermost frame in the author's code. `shown` is text that the report already has.
-    func excerpt(of entry: Entry, besides shown: String) -> [Int] {
-        let later = entry.index + 1..<entry.range.upperBound
+    func excerptIndices(of entry: Entry, excluding shown: String) -> [Int] {
+        let later = entry.errorLineIndex + 1..<entry.range.upperBound
         let message = later.prefix(Self.continuationLimit).prefix { !isFrame($0) }
         let cause = later.last { lines[$0].hasPrefix("Caused by: ") }
         let continuation = (message + [cause].compactMap(\.self)).filter { !isIn(shown, lines[$0]) }
         let error = error(of: entry)
-        if isIn(shown, error.words.prefix(100)) { return continuation }
-        let candidates = (entry.range.lowerBound..<entry.index).suffix(60).reversed()
-        let frame = (candidates + [entry.index] + later.prefix(60)).first { index in
+        if isIn(shown, error.message.prefix(100)) { return continuation }
+        let candidates = (entry.range.lowerBound..<entry.errorLineIndex).suffix(60).reversed()
+        let frame = (candidates + [entry.errorLineIndex] + later.prefix(60)).first { index in
             error.location != nil && ProgramError.location(in: lines[index]) == error.location
         }
-        return Set([entry.index] + continuation + [frame].compactMap(\.self)).sorted()
+        return Set([entry.errorLineIndex] + continuation + [frame].compactMap(\.self)).sorted()
     }
 
     /// Returns the indices of the last lines that add information, and of the first and the last
     /// error, which may be much earlier.
-    func lastLines(besides shown: String) -> [Int] {
+    func lastLineIndices(excluding shown: String) -> [Int] {
         var told = Array(distinctEntries.prefix(1))
         if let last = entries.last {
-            told = told.filter { pattern(of: $0) != pattern(of: last) } + [last]
+            told = told.filter { deduplicationKey(of: $0) != deduplicationKey(of: last) } + [last]
         }
         let inEntries = Set(entries.flatMap(\.range))
         var seen: Set<[UInt8]> = []
         // The last logged message shows how far the program got.
         let plain = lines.indices.suffix(1_000).reversed().filter { index in
             !inEntries.contains(index) && (roles[index] == .other || index == lines.count - 1)
-                && seen.insert(Self.pattern(of: lines[index])).inserted
+                && seen.insert(Self.deduplicationKey(of: lines[index])).inserted
         }
         let last = plain.prefix(Self.lastLineLimit).filter { !isIn(shown, lines[$0]) }
-        return Set(told.flatMap { excerpt(of: $0, besides: shown) } + last).sorted()
+        return Set(told.flatMap { excerptIndices(of: $0, excluding: shown) } + last).sorted()
     }
 
     /// Returns lines for a report, without colours.

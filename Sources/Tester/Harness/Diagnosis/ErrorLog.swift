@@ -17,7 +17,7 @@ struct ErrorLog {
     /// An error or a warning, with the lines that belong to it.
     struct Entry {
         /// The index of the line that names the error.
-        let index: Int
+        let errorLineIndex: Int
         /// The indices of all of its lines.
         let range: Range<Int>
         /// False for a warning.
@@ -42,16 +42,17 @@ struct ErrorLog {
     /// Returns the error of an entry, with its location in the author's code.
     func error(of entry: Entry) -> ProgramError {
         // The line after an error may be an unrelated one, which names a location of its own.
-        let isPanic = lines[entry.index].contains(" panicked at ")
-        let later = (entry.index + 1..<entry.range.upperBound).filter {
+        let isPanic = lines[entry.errorLineIndex].contains(" panicked at ")
+        let later = (entry.errorLineIndex + 1..<entry.range.upperBound).filter {
             roles[$0] == .trace || isPanic
         }
-        let trace = lines[entry.range.lowerBound...entry.index] + later.map { lines[$0] }
-        return ProgramError(at: entry.index - entry.range.lowerBound, in: Array(trace)[...])
+        let trace = lines[entry.range.lowerBound...entry.errorLineIndex] + later.map { lines[$0] }
+        return ProgramError(
+            at: entry.errorLineIndex - entry.range.lowerBound, in: Array(trace)[...])
     }
 
     /// Returns a key that is equal for lines that differ only in numbers or in a quoted message.
-    static func pattern(of line: Substring) -> [UInt8] {
+    static func deduplicationKey(of line: Substring) -> [UInt8] {
         line.utf8.prefix(200).prefix { $0 != UInt8(ascii: "{") }.filter(\.isLetter)
     }
 
@@ -70,22 +71,24 @@ struct ErrorLog {
         }
         while end < lines.count, roles[end] == .trace, !startsPythonTrace(end) { end += 1 }
         let first = isPython || (start..<index).contains(where: startsPythonTrace) ? start : index
-        return Entry(index: index, range: first..<end, isError: roles[index] == .error)
+        return Entry(errorLineIndex: index, range: first..<end, isError: roles[index] == .error)
     }
 
     private func startsPythonTrace(_ index: Int) -> Bool {
         let text = lines[index].utf8
-        return text.starts(with: Self.traceback.utf8) || text.starts(with: "  File \"".utf8)
+        return text.starts(with: Self.pythonTracebackHeader.utf8)
+            || text.starts(with: "  File \"".utf8)
     }
 
     // MARK: Roles
 
     /// The start of a stack trace in Python.
-    static let traceback = "Traceback (most recent call last)"
+    static let pythonTracebackHeader = "Traceback (most recent call last)"
 
     /// The starts of the lines that runtimes print around stack traces.
     private static let traceStarts = [
-        "\t", "  ", traceback, "During handling of the above", "The above exception was",
+        "\t", "  ", pythonTracebackHeader, "During handling of the above",
+        "The above exception was",
         "future: <", "RuntimeWarning: Enable tracemalloc", "Caused by:", "stack backtrace:",
         "note: run with `RUST_", "note: Some details are omitted", "runtime stack:", "[signal SIG",
         "exit status ", "Node.js v", "}", "Aborted",

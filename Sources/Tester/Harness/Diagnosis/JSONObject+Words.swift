@@ -5,7 +5,7 @@ import Maelstrom
 /// Short summaries of messages, without `msg_id` and `in_reply_to`.
 extension JSONObject {
     /// The type with the other fields, such as `write "n" 3`.
-    var words: String {
+    var bodySummary: String {
         let type = self["type"]?.string ?? "a message"
         if type == "cas", let key = self["key"], let old = self["from"], let new = self["to"] {
             return "cas \(key) from \(old) to \(new)"
@@ -15,7 +15,7 @@ extension JSONObject {
 
     /// The content of a reply, or `ok`.
     var replySummary: String {
-        if self["type"] == "error" { return words }
+        if self["type"] == "error" { return bodySummary }
         return fields.isEmpty ? "ok" : fields.joined(separator: " ")
     }
 
@@ -28,11 +28,12 @@ extension JSONObject {
 
     /// Returns a value as text: the steps of a transaction as `r 9 1, w 8 2`, and others as JSON.
     private static func text(of value: JSONValue) -> String {
-        let steps = value.list
-        guard !steps.isEmpty, steps.allSatisfy({ $0.list.first?.string != nil }) else {
+        let steps = value.arrayOrEmpty
+        guard !steps.isEmpty, steps.allSatisfy({ $0.arrayOrEmpty.first?.string != nil }) else {
             return "\(value)"
         }
-        return steps.map { $0.list.map(\.plainText).joined(separator: " ") }.joined(separator: ", ")
+        return steps.map { $0.arrayOrEmpty.map(\.plainText).joined(separator: " ") }.joined(
+            separator: ", ")
     }
 }
 
@@ -45,19 +46,19 @@ extension ArraySlice<UInt8> {
 
 extension Instant {
     /// The time since the start as text, such as `1.250 s`.
-    var seconds: String {
+    var secondsText: String {
         HistoryOperation.Moment(index: 0, nanoseconds: microseconds * 1_000).text
     }
 }
 
 extension TimeSpan {
     /// The span in milliseconds, such as `31 ms`.
-    var text: String { "\(Int(inMilliseconds.rounded())) ms" }
+    var millisecondsText: String { "\(Int(inMilliseconds.rounded())) ms" }
 }
 
 extension DropReason {
     /// Returns the reason as a clause about a `message` to the node with this name.
-    func words(about message: String, to destination: String) -> String {
+    func clause(about message: String, to destination: String) -> String {
         switch self {
         case .cut: "the link was cut"
         case .lost: "the network lost \(message)"

@@ -109,7 +109,7 @@ package struct Mistake: Hashable, Sendable {
     }
 
     /// The mistake without its evidence and its advice, in one line.
-    package var brief: String {
+    package var sentence: String {
         // The names of nodes are not capitalized.
         "\(node == Self.allNodes ? "The nodes" : node) \(finding)."
     }
@@ -121,8 +121,8 @@ package struct Mistake: Hashable, Sendable {
     static let allNodes = "the nodes"
 
     /// The sentence that withdraws the mistake if it proves false.
-    package var withdrawal: String {
-        "\(node) \(kind.retraction ?? "is cleared by the rest of the run")."
+    package var withdrawalSentence: String {
+        "\(node) \(kind.withdrawalPredicate ?? "is cleared by the rest of the run")."
     }
 
     package let kind: Kind
@@ -204,7 +204,7 @@ extension Mistake.Kind {
     var isConsequence: Bool { Self.consequences.contains(self) }
 
     /// The predicate of the sentence that withdraws such a mistake; nil if it cannot prove false.
-    var retraction: String? {
+    var withdrawalPredicate: String? {
         switch self {
         case .unfinishedLine: "has ended its line after all, so it was only late"
         case .tooMuchInput: "has caught up with its messages, so it was only late"
@@ -227,7 +227,7 @@ extension Mistake: CustomStringConvertible {
     /// The mistake in at most five lines: the finding, the evidence, and the advice.
     package var description: String {
         let lines = shownEvidence.map { "    \($0)" }
-        return ([brief.dropLast() + (lines.isEmpty ? "." : ":")] + lines + [advice])
+        return ([sentence.dropLast() + (lines.isEmpty ? "." : ":")] + lines + [advice])
             .joined(separator: "\n")
     }
 }

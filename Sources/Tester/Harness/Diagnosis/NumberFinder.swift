@@ -17,7 +17,7 @@ struct NumberFinder: Sendable {
     }
 
     /// The names of the nodes.
-    let names: Set<String>
+    let nodeNames: Set<String>
 
     func places(in body: JSONObject) -> [Place] {
         var places: [Place] = []
@@ -52,7 +52,7 @@ struct NumberFinder: Sendable {
             places.append(Place(path: path + ["{}", "[]"], numbers: keys))
             for member in object.members {
                 let isVariable =
-                    names.contains(member.key) || member.key.contains(where: \.isNumber)
+                    nodeNames.contains(member.key) || member.key.contains(where: \.isNumber)
                 collect(member.value, at: path + [isVariable ? "*" : member.key], into: &places)
             }
 

@@ -1,11 +1,11 @@
 /// An error that a program has printed to standard error.
 struct ProgramError: Hashable, Sendable, CustomStringConvertible {
     /// The error in the program's own words, such as `KeyError: 'echo'`.
-    let words: String
+    let message: String
     /// The location in the author's code, such as `line 9 of node.py`; nil if it is not known.
     let location: String?
 
-    var description: String { words + (location.map { " (\($0))" } ?? "") }
+    var description: String { message + (location.map { " (\($0))" } ?? "") }
 
     /// The maximum number of characters shown of an error.
     private static let maxCharacters = 160
@@ -29,7 +29,7 @@ struct ProgramError: Hashable, Sendable, CustomStringConvertible {
         // Python indents the members of an exception group.
         words = words.trimmingPrefix(#/\s+\| /#)
         let text = Self.withoutLocation(words).trimmingPrefix(while: \.isWhitespace)
-        self.words =
+        self.message =
             text.count > Self.maxCharacters
             ? text.prefix(Self.maxCharacters) + " …" : String(text)
         location = Self.location(in: lines, around: index)
@@ -97,8 +97,8 @@ struct ProgramError: Hashable, Sendable, CustomStringConvertible {
 extension NodeLogs {
     /// Returns the error that a node has printed last or, if there is none, its last lines, at most
     /// `count` of them.
-    package static func last(
-        _ count: Int, of node: String, in store: String, isBrief: Bool = true
+    package static func errorOrLastLines(
+        _ count: Int, of node: String, in store: String, prefersError isBrief: Bool = true
     ) -> [String] {
         let end = StderrLines(endOf: path(of: node, in: folder(in: store)))
         if isBrief, let error = ProgramError(endingIn: end) { return [error.description] }

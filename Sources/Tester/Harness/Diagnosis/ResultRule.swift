@@ -18,7 +18,7 @@ enum ResultRule: CaseIterable {
 
 extension Diagnosis {
     /// Returns the mistake of the first rule that applies; nil if none does.
-    func causeOfResult() -> Mistake? {
+    func causeOfWrongResult() -> Mistake? {
         for rule in ResultRule.allCases {
             if let mistake = mistake(by: rule) { return mistake }
         }
@@ -31,36 +31,36 @@ extension Diagnosis {
         // A checker ignores refused requests, so they do not explain its verdict.
         let isWrong = findings.validity != .valid
         switch rule {
-        case .echoedTransaction: return echoedTransaction()
-        case .missingValue: return isWrong ? nil : missingValue()
-        case .spuriousCASFailure: return isWrong ? nil : spuriousCASFailure()
+        case .echoedTransaction: return findEchoedTransaction()
+        case .missingValue: return isWrong ? nil : findKeyReportedMissing()
+        case .spuriousCASFailure: return isWrong ? nil : findSpuriousCASFailure()
         case _ where !isWrong: return nil
-        case .sameIdentifiers: return sameIdentifiers()
-        case .restartedIdentifiers: return restartedIdentifiers()
-        case .roundedIdentifiers: return roundedIdentifiers()
-        case .timeIdentifiers: return timeIdentifiers()
-        case .lostDeltas: return lostDeltas()
-        case .reorderedSums: return reorderedSums()
-        case .doubleCounting: return doubleCounting()
-        case .maxMerge: return maxMerge()
-        case .lostUpdate: return lostUpdate()
-        case .doubleChange: return doubleChange()
-        case .acknowledgedFailedCAS: return acknowledgedFailedCAS()
-        case .staleRead: return staleRead()
-        case .negativeOffset: return negativeOffset()
-        case .swappedPairs: return swappedPairs()
-        case .shiftedOffset: return shiftedOffset()
-        case .wrongPollStart: return wrongPollStart()
-        case .wrongPollOrder: return wrongPollOrder()
-        case .uncoordinatedOffsets: return uncoordinatedOffsets()
-        case .racingOffsets: return racingOffsets()
-        case .changedValue: return changedValue()
-        case .prependedElements: return prependedElements()
-        case .sharedRegister: return sharedRegister()
-        case .ignoredComparison: return ignoredComparison()
-        case .nonAtomicCAS: return nonAtomicCAS()
-        case .divergentReplicas: return divergentReplicas()
-        case .staleCopy: return staleCopy()
+        case .sameIdentifiers: return findSameIDSequences()
+        case .restartedIdentifiers: return findIDsReusedAfterRestart()
+        case .roundedIdentifiers: return findRoundedIDs()
+        case .timeIdentifiers: return findTimestampOnlyIDs()
+        case .lostDeltas: return findLostDeltas()
+        case .reorderedSums: return findReorderedSums()
+        case .doubleCounting: return findDoubleCounting()
+        case .maxMerge: return findMergeByMaximum()
+        case .lostUpdate: return findLostUpdate()
+        case .doubleChange: return findCASAppliedTwice()
+        case .acknowledgedFailedCAS: return findAcknowledgedFailedCAS()
+        case .staleRead: return findStaleStoreRead()
+        case .negativeOffset: return findNegativeOffset()
+        case .swappedPairs: return findSwappedPollPairs()
+        case .shiftedOffset: return findShiftedOffsets()
+        case .wrongPollStart: return findWrongPollStart()
+        case .wrongPollOrder: return findWrongPollOrder()
+        case .uncoordinatedOffsets: return findUncoordinatedOffsets()
+        case .racingOffsets: return findRacingOffsets()
+        case .changedValue: return findChangedValueType()
+        case .prependedElements: return findPrependedElements()
+        case .sharedRegister: return findRegisterSharedByKeys()
+        case .ignoredComparison: return findIgnoredCASComparison()
+        case .nonAtomicCAS: return findNonAtomicCAS()
+        case .divergentReplicas: return findDivergentReplicas()
+        case .staleCopy: return findStaleLocalRead()
         }
     }
 }

@@ -54,7 +54,7 @@ struct StackSummary {
         let isOne = isComplete ? most == 1 : least == 1
         let count =
             !isComplete ? "at least \(least)" : least < most ? "\(least) to \(most)" : "\(most)"
-        var words = ["\(count) \(group.unit)\(isOne ? "" : "s")"]
+        var words = ["\(count) \(group.threadNoun)\(isOne ? "" : "s")"]
         if let name = group.name { words.append("(\(name))") }
         words.append(isOne ? group.activity.singular : group.activity.rawValue)
         if let location = group.locations.first { words.append("at \(location)") }

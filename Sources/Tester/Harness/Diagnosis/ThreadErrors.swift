@@ -45,7 +45,7 @@ struct ThreadErrors: Sendable {
             return .endedThread
         }
         guard line.announcesPythonTrace,
-            lines.dropFirst().first?.hasPrefix(ErrorLog.traceback) == true
+            lines.dropFirst().first?.hasPrefix(ErrorLog.pythonTracebackHeader) == true
         else { return nil }
         // The trace of a caught exception begins with the function that has caught it.
         let outermost = lines.first { $0.hasPrefix("  File \"") }
@@ -64,7 +64,7 @@ struct ThreadErrors: Sendable {
             case _ where count > 2:
                 "runs on after at least \(count) uncaught errors, such as \(first)"
             case .panic:
-                "runs on after a \(first.words.hasPrefix("panic") ? "" : "panic: ")\(first)"
+                "runs on after a \(first.message.hasPrefix("panic") ? "" : "panic: ")\(first)"
             case .endedThread: "runs on without a thread, which ended with \(first)"
             case .endedTask: "runs on without a task, which ended with \(first)"
             }

@@ -70,7 +70,7 @@ extension ThreadStack {
             let creator = frames.first { $0.function.hasPrefix("created by main.") }
             guard let creator, calls.isEmpty, activity == .running else { return nil }
             return ThreadStack(
-                unit: "goroutine", activity: .running, name: "from \(creator.location)")
+                threadNoun: "goroutine", activity: .running, name: "from \(creator.location)")
         }
         let inner = calls.prefix { $0.function != first.function }
         if activity == .waiting || activity == .systemCall {
@@ -82,7 +82,7 @@ extension ThreadStack {
         let isInLibrary = outside.first?.function != first.function
         let callee = isInLibrary && activity != .read || activity == .waiting ? inner.last : nil
         return ThreadStack(
-            unit: "goroutine", activity: activity,
+            threadNoun: "goroutine", activity: activity,
             locations: (own.isEmpty ? [first] : own).map(\.location),
             detail: callee.map { "in \($0.function.afterLast("/"))" })
     }
@@ -168,13 +168,13 @@ extension ThreadStack {
     ]
 
     /// Reads the format of the `PythonHook`. `states` has the kernel's view of the threads.
-    static func python(in lines: [Substring], _ states: [ThreadState]) -> [ThreadStack] {
+    static func pythonStacks(in lines: [Substring], _ states: [ThreadState]) -> [ThreadStack] {
         let stacks = sections(of: lines[...]) {
             $0.hasPrefix("Python ") && $0.hasSuffix("(most recent call first):")
         }
         .compactMap { pythonStack($0, states) }
         // The tasks are more informative than the event loop that waits on their behalf.
-        let hasTasks = stacks.contains { $0.unit == "task" }
+        let hasTasks = stacks.contains { $0.threadNoun == "task" }
         return stacks.filter { !hasTasks || $0.activity != .events }
     }
 
@@ -209,7 +209,7 @@ extension ThreadStack {
         }
         let code = first.code.drop(while: \.isWhitespace)
         return ThreadStack(
-            unit: isTask ? "task" : "thread", activity: activity,
+            threadNoun: isTask ? "task" : "thread", activity: activity,
             locations: (own.isEmpty ? [first] : own).map(\.call.location),
             detail: code.isEmpty ? nil : "`\(code.prefix(80))\(code.count > 80 ? " …" : "")`")
     }

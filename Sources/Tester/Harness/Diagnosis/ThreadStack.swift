@@ -35,7 +35,7 @@ struct ThreadStack: Hashable, Sendable {
     }
 
     /// The runtime's word for a thread, such as `goroutine`.
-    var unit = "thread"
+    var threadNoun = "thread"
     let activity: Activity
     /// The frames in the author's code, such as `main.go:31`, the innermost first.
     var locations: [String] = []
@@ -51,7 +51,7 @@ struct ThreadStack: Hashable, Sendable {
         let lines = dump.text.split(separator: UInt8(ascii: "\n")).dropLast(dump.isComplete ? 0 : 1)
             .map { Substring(decoding: $0.prefix(1_000), as: UTF8.self) }
         let printed =
-            goroutines(in: lines) + javaThreads(in: lines) + python(in: lines, dump.threads)
+            goroutines(in: lines) + javaThreads(in: lines) + pythonStacks(in: lines, dump.threads)
         guard printed.isEmpty else { return printed }
         return dump.threads.map { ThreadStack(activity: Activity($0.activity), name: $0.name) }
     }

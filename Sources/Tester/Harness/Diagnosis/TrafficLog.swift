@@ -15,24 +15,24 @@ struct TrafficLog: Sendable {
         let type: String
         /// The message's `msg_id`, and its `in_reply_to`; nil if it has none.
         let id: Int?
-        let repliesTo: Int?
+        let inReplyTo: Int?
         /// The JSON text of the body. With `listed`, its list has only the first elements.
-        let text: [UInt8]
+        let bodyBytes: [UInt8]
         /// The values in a long reply to a read, and the length of their list; nil for other
         /// messages.
-        fileprivate(set) var listed: (values: ValueSet, byteCount: Int)?
+        fileprivate(set) var longReadList: (values: ValueSet, byteCount: Int)?
         let sentAt: Instant
         /// The position of the send in the order of all sends and arrivals.
         let sendOrder: Int
         /// The position of its arrival in that order; nil if it has not arrived.
-        fileprivate(set) var arrival: Int?
+        fileprivate(set) var arrivalOrder: Int?
         fileprivate(set) var arrivedAt: Instant?
         /// The reason why the message was dropped; nil if it was not.
-        fileprivate(set) var loss: DropReason?
+        fileprivate(set) var dropReason: DropReason?
         /// The index of the message that it answers; nil if there is none.
-        fileprivate(set) var request: Int?
+        fileprivate(set) var requestIndex: Int?
         /// The index of the first reply to it; nil if there is none.
-        fileprivate(set) var answer: Int?
+        fileprivate(set) var answerIndex: Int?
         /// True for a request that timed out at a running node.
         fileprivate(set) var hasTimedOut = false
 
@@ -43,15 +43,15 @@ struct TrafficLog: Sendable {
         var isOk: Bool { type.hasSuffix("_ok") }
 
         /// True for a reply, and for an acknowledgement that does not name its request.
-        var isReply: Bool { repliesTo != nil || isOk || isBareAcknowledgement }
+        var isReply: Bool { inReplyTo != nil || isOk || isBareAcknowledgement }
 
-        var isBareAcknowledgement: Bool { type.namesAcknowledgement }
+        var isBareAcknowledgement: Bool { type.isAcknowledgementType }
 
         /// The message as one line, such as `n0 → n1: {"type":"add","delta":3}`.
-        var line: String { "\(source) → \(destination): \(text[...].excerpt(length: 120))" }
+        var line: String { "\(source) → \(destination): \(bodyBytes[...].excerpt(length: 120))" }
 
         /// The body. O(length).
-        var body: JSONObject { (try? JSONValue(parsing: text[...]))?.object ?? [:] }
+        var body: JSONObject { (try? JSONValue(parsing: bodyBytes[...]))?.object ?? [:] }
     }
 
     /// The times by which requests are judged.
@@ -100,18 +100,20 @@ struct TrafficLog: Sendable {
     // MARK: Recording
 
     /// Adds a message. It arrives at once, unless it has a number in the simulated network.
-    mutating func add(
-        _ body: JSONObject, _ text: [UInt8], from sender: String, signed source: String? = nil,
+    mutating func recordSend(
+        _ body: JSONObject, _ text: [UInt8], from sender: String, source: String? = nil,
         to destination: String, number: Int? = nil, at instant: Instant
     ) {
         if messages.count >= Self.maxMessages || size > Self.maxBytes { forgetOldest() }
         var message = Message(
             sender: sender, source: source ?? sender, destination: destination, type: body.type,
-            id: body["msg_id"]?.integer, repliesTo: body["in_reply_to"]?.integer, text: text,
+            id: body["msg_id"]?.integer, inReplyTo: body["in_reply_to"]?.integer, bodyBytes: text,
             sentAt: instant, sendOrder: nextPosition())
         let index = messages.count
-        if let id = message.repliesTo { message.request = answer(id, with: message, at: index) }
-        if let id = message.id, message.repliesTo == nil {
+        if let id = message.inReplyTo {
+            message.requestIndex = answer(id, with: message, at: index)
+        }
+        if let id = message.id, message.inReplyTo == nil {
             requests[key(id, of: message.source, to: destination), default: []].append(index)
         }
         if clients.contains(sender) {
@@ -126,8 +128,8 @@ struct TrafficLog: Sendable {
 
     /// Adds the whole list to the latest message. The list counts with the length of its text,
     /// because the diagnosis examines each value.
-    mutating func list(_ values: ValueSet, byteCount: Int) {
-        messages[messages.count - 1].listed = (values, byteCount)
+    mutating func attachReadList(_ values: ValueSet, byteCount: Int) {
+        messages[messages.count - 1].longReadList = (values, byteCount)
         size += byteCount
     }
 
@@ -139,32 +141,32 @@ struct TrafficLog: Sendable {
     private mutating func answer(_ id: Int, with reply: Message, at index: Int) -> Int? {
         let number = key(id, of: reply.destination, to: reply.source)
         guard let answered = requests[number], let last = answered.last else { return nil }
-        for request in answered where messages[request].answer == nil {
-            messages[request].answer = index
+        for request in answered where messages[request].answerIndex == nil {
+            messages[request].answerIndex = index
         }
         requests[number] = [last]
         return last
     }
 
     /// Records the arrival of the message with this number.
-    mutating func arrive(number: Int, at instant: Instant) {
+    mutating func recordArrival(number: Int, at instant: Instant) {
         if let index = inFlight.removeValue(forKey: number) { arrive(index, at: instant) }
     }
 
     private mutating func arrive(_ index: Int, at instant: Instant) {
-        messages[index].arrival = nextPosition()
+        messages[index].arrivalOrder = nextPosition()
         messages[index].arrivedAt = instant
     }
 
     /// Records that the message with this number never arrives.
-    mutating func lose(number: Int, because reason: DropReason) {
+    mutating func recordDrop(number: Int, because reason: DropReason) {
         guard let index = inFlight.removeValue(forKey: number) else { return }
-        messages[index].loss = reason
+        messages[index].dropReason = reason
         timing.lastFault = max(timing.lastFault ?? .zero, messages[index].sentAt)
     }
 
     /// Records that a request timed out. Returns the request; nil if it is not in the log.
-    mutating func timeOut(_ id: Int, of client: String, at node: String) -> Message? {
+    mutating func recordTimeout(_ id: Int, of client: String, at node: String) -> Message? {
         let index = clientRequests[node]?.last {
             messages[$0].source == client && messages[$0].id == id
         }
@@ -174,7 +176,7 @@ struct TrafficLog: Sendable {
     }
 
     /// Records that a node was killed.
-    mutating func kill(_ node: String) { kills.append((node, nextPosition())) }
+    mutating func recordKill(_ node: String) { kills.append((node, nextPosition())) }
 
     private mutating func nextPosition() -> Int {
         defer { position += 1 }
@@ -188,28 +190,28 @@ struct TrafficLog: Sendable {
         messages.removeFirst(count)
         let moved = { (index: Int) in index < count ? nil : index - count }
         for index in messages.indices {
-            messages[index].request = messages[index].request.flatMap(moved)
-            messages[index].answer = messages[index].answer.flatMap(moved)
+            messages[index].requestIndex = messages[index].requestIndex.flatMap(moved)
+            messages[index].answerIndex = messages[index].answerIndex.flatMap(moved)
         }
         inFlight = inFlight.compactMapValues(moved)
         requests = requests.mapValues { $0.compactMap(moved) }.filter { !$0.value.isEmpty }
         clientRequests = clientRequests.mapValues { $0.compactMap(moved) }
-        size = messages.reduce(0) { $0 + $1.text.count + ($1.listed?.byteCount ?? 0) }
+        size = messages.reduce(0) { $0 + $1.bodyBytes.count + ($1.longReadList?.byteCount ?? 0) }
     }
 
     // MARK: Queries
 
     /// The messages that have reached a program, in the order of their arrival.
     func arrivals(at name: String) -> [Message] {
-        messages.filter { $0.destination == name && $0.arrival != nil }
-            .sorted { $0.arrival ?? 0 < $1.arrival ?? 0 }
+        messages.filter { $0.destination == name && $0.arrivalOrder != nil }
+            .sorted { $0.arrivalOrder ?? 0 < $1.arrivalOrder ?? 0 }
     }
 
     /// The indices of all messages in the order in which they were sent and have arrived.
-    var order: [(index: Int, isArrival: Bool)] {
+    var sendsAndArrivals: [(index: Int, isArrival: Bool)] {
         let steps = messages.indices.flatMap { index in
             [(messages[index].sendOrder, index, false)]
-                + (messages[index].arrival.map { [($0, index, true)] } ?? [])
+                + (messages[index].arrivalOrder.map { [($0, index, true)] } ?? [])
         }
         return steps.sorted { $0.0 < $1.0 }.map { ($0.1, $0.2) }
     }
@@ -220,7 +222,7 @@ struct TrafficLog: Sendable {
     }
 
     /// Returns the first reply to a message; nil if there is none.
-    func answer(to message: Message) -> Message? { message.answer.map { messages[$0] } }
+    func answer(to message: Message) -> Message? { message.answerIndex.map { messages[$0] } }
 
     /// Returns the position at which a node was next killed; nil if it was not.
     func firstKill(of node: String, after position: Int) -> Int? {
@@ -235,7 +237,7 @@ struct TrafficLog: Sendable {
 
 extension TrafficLog.Message {
     /// The body without `msg_id`, which a retransmission may change. O(length).
-    var content: [UInt8] {
+    var bodyWithoutMessageID: [UInt8] {
         var body = body
         body["msg_id"] = nil
         return body.bytes
@@ -249,9 +251,10 @@ extension TrafficLog.Message {
             .sorted { $0.sendOrder < $1.sendOrder }.map { message in
                 let isSlow = message.time - message.sentAt >= .milliseconds(10)
                 let fate =
-                    message.loss?.words(about: "it", to: message.destination)
-                    ?? (isSlow ? "arrived at \(message.time.seconds)" : nil)
-                return "\(message.sentAt.seconds)  \(message.line)\(fate.map { "  (\($0))" } ?? "")"
+                    message.dropReason?.clause(about: "it", to: message.destination)
+                    ?? (isSlow ? "arrived at \(message.time.secondsText)" : nil)
+                return
+                    "\(message.sentAt.secondsText)  \(message.line)\(fate.map { "  (\($0))" } ?? "")"
             }
     }
 }

@@ -6,7 +6,7 @@ import Maelstrom
 ///
 /// Programs name their fields as they like, so the fields that carry values are inferred: such a
 /// field never holds a number that its sender had not received before. Values in other encodings,
-/// such as ranges or bitmaps, are not found, and `isComplete` is false then.
+/// such as ranges or bitmaps, are not found, and `explainsAllReads` is false then.
 struct ValueFlow {
     typealias Message = TrafficLog.Message
 
@@ -43,9 +43,9 @@ struct ValueFlow {
     private(set) var hasSpread = false
     /// True if values have spread, and the carriers explain every value that a read shows. Only
     /// then does the absence of a carrier prove anything.
-    private(set) var isComplete = false
+    private(set) var explainsAllReads = false
     /// The numbers that were sent to each node and might be values, whatever they mean.
-    private(set) var listed: [String: ValueSet] = [:]
+    private(set) var possibleValuesByReceiver: [String: ValueSet] = [:]
 
     private let finder: NumberFinder
     private let valueKeys: Set<String>
@@ -54,10 +54,10 @@ struct ValueFlow {
 
     /// Reads a complete traffic log. `shown` has the values that each node's reads have shown.
     init(
-        _ trafficLog: TrafficLog, names: [String], valueKeys: Set<String>,
-        shown: [String: ValueSet]
+        _ trafficLog: TrafficLog, nodeNames names: [String], valueKeys: Set<String>,
+        shownValues shown: [String: ValueSet]
     ) {
-        finder = NumberFinder(names: Set(names))
+        finder = NumberFinder(nodeNames: Set(names))
         self.valueKeys = valueKeys
         let messages = trafficLog.messages
         // A request that is forwarded in a client's name is a message between nodes, too.
@@ -77,10 +77,10 @@ struct ValueFlow {
         }
         // A sender that knows all values never refutes an index. So a doubtful field counts only if
         // its message has no better field, and the reads cannot be explained without it.
-        let (candidates, order) = (fields, trafficLog.order)
+        let (candidates, order) = (fields, trafficLog.sendsAndArrivals)
         let explicitTypes = Set(
             fields.filter { !$0.isDoubtful && !$0.isRefuted }.map(\.messageType))
-        for acceptsDoubtful in [false, true] where !isComplete {
+        for acceptsDoubtful in [false, true] where !explainsAllReads {
             fields = candidates
             for index in fields.indices where fields[index].isDoubtful {
                 if acceptsDoubtful && !explicitTypes.contains(fields[index].messageType) {
@@ -90,7 +90,8 @@ struct ValueFlow {
             }
             var known: [String: ValueSet]?
             while known == nil { known = follow(contents, in: trafficLog, order: order) }
-            isComplete = hasSpread && shown.allSatisfy { $1.isSubset(of: known?[$0] ?? ValueSet()) }
+            explainsAllReads =
+                hasSpread && shown.allSatisfy { $1.isSubset(of: known?[$0] ?? ValueSet()) }
         }
         for (message, content) in zip(messages, contents) {
             var values = ValueSet()
@@ -101,7 +102,8 @@ struct ValueFlow {
                     && !candidates[numbers.field].isRefuted
                 if !field.isRefuted { values.formUnion(numbers.values) }
                 if field.isInList || isPossible {
-                    listed[message.destination, default: ValueSet()].formUnion(numbers.values)
+                    possibleValuesByReceiver[message.destination, default: ValueSet()].formUnion(
+                        numbers.values)
                 }
             }
             if !values.isEmpty { carriers.append(Carrier(message: message, values: values)) }
@@ -183,8 +185,8 @@ extension TrafficLog.Message {
 
     /// The values in the reply to a client's read.
     var shownValues: ValueSet {
-        if let listed { return listed.values }
-        let list = (body["messages"] ?? body["value"])?.list ?? []
+        if let longReadList { return longReadList.values }
+        let list = (body["messages"] ?? body["value"])?.arrayOrEmpty ?? []
         return ValueSet(list.compactMap { $0.integer.flatMap(ValueID.init(ofClient:)) })
     }
 }

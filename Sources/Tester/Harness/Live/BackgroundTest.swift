@@ -21,16 +21,16 @@ package final class BackgroundTest: Sendable {
         /// True if `ClusterCommand.heal` would end one of the faults.
         package var isHealable = false
         /// The run's folder; nil until it is created.
-        package var store: String?
+        package var runFolder: String?
         /// The counterexample of the first anomaly; nil until an anomaly is detected.
         package var counterexample: Counterexample?
         /// The verdict, once the run is over.
         package var judgement: Judgement?
         /// True if the latest step reached its event, and false if it reached its time limit; nil
         /// during a step, or if there was none.
-        package var hasReachedStep: Bool?
+        package var hasReachedStepEvent: Bool?
         /// True if the run has paused at a mistake since the previous snapshot.
-        package var hasStopped = false
+        package var hasPausedAtMistake = false
         /// The reason why the nodes need real time; nil as long as their speed can be chosen.
         package var realTimeReason: String?
         /// The rerun that replaces this run once it is over; nil if the result stands.
@@ -71,14 +71,14 @@ package final class BackgroundTest: Sendable {
         /// As fast as possible to the end of the step. `isReached` is true after its event.
         case step(Step, isReached: Bool)
         /// Paused after a step. `isReached` is false if the step's event did not occur.
-        case rest(isReached: Bool)
+        case pausedAfterStep(isReached: Bool)
 
         /// The speed in thousandths; nil for as fast as possible.
         var speed: Int? {
             switch self {
             case .speed(let speed): speed
             case .step: nil
-            case .rest: 0
+            case .pausedAfterStep: 0
             }
         }
 
@@ -89,7 +89,7 @@ package final class BackgroundTest: Sendable {
                 let rest = Step(until: min(step.limit, now + step.rest))
                 return Pace.step(rest, isReached: true).following([], at: now)
             }
-            return now >= step.limit ? .rest(isReached: isReached) : self
+            return now >= step.limit ? .pausedAfterStep(isReached: isReached) : self
         }
     }
 
@@ -105,11 +105,13 @@ package final class BackgroundTest: Sendable {
             var news = Status()
 
             /// The speed in thousandths of the wall clock's; nil for as fast as possible.
-            var speed: Int? { news.hasStopped ? 0 : pace.speed }
+            var speed: Int? { news.hasPausedAtMistake ? 0 : pace.speed }
 
             /// Pauses the run if the breakpoint is armed.
             mutating func noteMistake() {
-                if isBreakpointArmed { (isBreakpointArmed, news.hasStopped) = (false, true) }
+                if isBreakpointArmed {
+                    (isBreakpointArmed, news.hasPausedAtMistake) = (false, true)
+                }
             }
         }
 
@@ -119,10 +121,10 @@ package final class BackgroundTest: Sendable {
         var isWanted: Bool { entries.withLock { $0.isWanted } }
 
         func publish(
-            _ news: [ProcessRun.Notification], of run: TestRun, _ transcript: inout Transcript
+            _ news: [ProcessRun.Notification], of run: TestRun, _ transcript: inout EventTranscriber
         ) {
-            let events = news.flatMap { transcript.events($0) }
-            let nodes = run.nodes
+            let events = news.flatMap { transcript.transcribe($0) }
+            let nodes = run.processRun
             let (now, obstacle) = (nodes.timeOfRun, nodes.machine.virtualTimeObstacle)
             let (faults, isHealable) = (
                 nodes.simulation?.faults ?? [], nodes.simulation?.isHealable ?? false
@@ -142,7 +144,7 @@ package final class BackgroundTest: Sendable {
                 // The diagnosis after the last event is no part of the run.
                 entries.news.now = max(entries.news.now, run.state == .over ? run.record.end : now)
                 (entries.news.faults, entries.news.isHealable) = (faults, isHealable)
-                entries.news.store = run.store.path
+                entries.news.runFolder = run.store.path
                 entries.news.realTimeReason = obstacle
                 entries.pace = entries.pace.following(events.map(\.event), at: now)
                 entries.news.failure = run.store.failure.map { "the log is cut off: \($0)" }
@@ -161,7 +163,8 @@ package final class BackgroundTest: Sendable {
     /// Starts the nodes of `plan`. Their results go to a folder inside `root`.
     package init(_ plan: TestPlan, storingIn root: String) {
         // A separate queue keeps the run on one thread. The nodes die when that thread exits.
-        DispatchQueue(label: "nodes", qos: .userInteractive).submit(group: work) { [shared] in
+        DispatchQueue(label: "nodes", qos: .userInteractive).asyncWithSignalStack(group: work) {
+            [shared] in
             do {
                 try plan.build?.run(for: plan.program) { shared.isWanted }
                 Self.awaitProgram(at: plan.program, shared)
@@ -169,7 +172,7 @@ package final class BackgroundTest: Sendable {
             } catch let failure as Build.Failure {
                 shared.entries.withLock { $0.news.failure = "\(failure)" }
             } catch {
-                let reason = TestRun.reason(for: error, plan, storingIn: root)
+                let reason = TestRun.startFailureReason(for: error, plan, storingIn: root)
                 shared.entries.withLock { $0.news.failure = reason }
             }
         }
@@ -209,7 +212,7 @@ package final class BackgroundTest: Sendable {
 
     /// Pauses at the next mistake if `isWanted` is true. The breakpoint fires once, and is armed
     /// again by switching it off and on.
-    package func stopAtMistake(_ isWanted: Bool) {
+    package func setPausesAtMistake(_ isWanted: Bool) {
         shared.entries.withLock { entries in
             if isWanted != entries.wantsStop { entries.isBreakpointArmed = isWanted }
             entries.wantsStop = isWanted
@@ -227,18 +230,18 @@ package final class BackgroundTest: Sendable {
             defer {
                 entries.news.events = []
                 // The caller now knows about the pause, and decides when to resume.
-                if entries.news.hasStopped { entries.pace = .speed(0) }
-                entries.news.hasStopped = false
+                if entries.news.hasPausedAtMistake { entries.pace = .speed(0) }
+                entries.news.hasPausedAtMistake = false
             }
-            entries.news.hasReachedStep =
-                if case .rest(let isReached) = entries.pace { isReached } else { nil }
+            entries.news.hasReachedStepEvent =
+                if case .pausedAfterStep(let isReached) = entries.pace { isReached } else { nil }
             return entries.news
         }
     }
 
     private static func perform(_ run: TestRun, _ shared: SharedState) {
-        var transcript = Transcript(run.record.plan)
-        run.reportFirstAnomaly(pause: .milliseconds(5), namesCause: true)
+        var transcript = EventTranscriber(run.record.plan)
+        run.reportFirstAnomaly(checkInterval: .milliseconds(5), reportsCause: true)
         var speed: Int?
         while run.state.isActive {
             let (commands, wantedSpeed, isWanted) = shared.entries.withLock { entries in
@@ -249,12 +252,12 @@ package final class BackgroundTest: Sendable {
             // Startup runs at full speed, so that the first frame appears quickly.
             if run.state == .running && wantedSpeed != speed {
                 speed = wantedSpeed
-                run.nodes.machine.setSpeed(thousandths: speed)
+                run.processRun.machine.setSpeed(thousandths: speed)
             }
-            for command in commands { run.nodes.apply(command) }
-            shared.publish(run.turn(atMost: maxTurnDuration(at: speed)), of: run, &transcript)
+            for command in commands { run.processRun.apply(command) }
+            shared.publish(run.runTurn(atMost: maxTurnDuration(at: speed)), of: run, &transcript)
         }
-        shared.publish(run.end(), of: run, &transcript)
+        shared.publish(run.endAndWriteResults(), of: run, &transcript)
         let (judgement, rerun) = (run.record.judgement, run.rerun)
         shared.entries.withLock { ($0.news.judgement, $0.news.rerun) = (judgement, rerun) }
     }

@@ -12,7 +12,7 @@ extension MessageReader {
             !plan.workload.valueKeys.isEmpty && path != "-" && !TextFile.mayBlock(path: path)
         // The caller reads the whole log, and reports what is wrong with it.
         let findings = mayHaveFields ? try? Self.findings(loggedAt: path) : nil
-        self.init(plan, fields: findings?.fields ?? [])
+        self.init(plan, fields: findings?.valueFields ?? [])
     }
 
     private static func findings(loggedAt path: String) throws -> TrafficFindings? {

@@ -16,15 +16,19 @@ extension ProcessRun {
         let isBroken =
             record.exitStatus != 0 && !record.isPartial || record.defect != nil
             || found.contains(where: \.isDefect)
-        if isBroken || record.causes.contains(where: { [.noReply, .blocked].contains($0.kind) }) {
+        if isBroken
+            || record.mistakesToReport.contains(where: { [.noReply, .blocked].contains($0.kind) })
+        {
             found += observeFailure(diagnosis, stalls: stalls, isPartial: record.isPartial)
         } else {
             found = []
         }
-        if record.isJudged || monitor.isStorm {
+        if record.isJudged || monitor.hasMessageStorm {
             found += [diagnosis.observationOfRetransmission()].compactMap(\.self)
         }
-        if monitor.isStorm || (record.exitStatus == 0 && !record.judgement.excesses.isEmpty) {
+        if monitor.hasMessageStorm
+            || (record.exitStatus == 0 && !record.judgement.exceededLimits.isEmpty)
+        {
             found += [diagnosis.observationOfCosts()].compactMap(\.self)
         }
         return Observation.Kind.allCases.flatMap { kind in found.filter { $0.kind == kind } }
@@ -39,25 +43,25 @@ extension ProcessRun {
         let stuck =
             simulation == nil
             ? Array(monitor.timeoutCounts.keys)
-            : (stalls.map(\.node) + stopped.map(\.node)).compactMap(plan.names.firstIndex)
-        var found = standardError(ofNodesAt: stuck + monitor.ends.keys, isFailure: true)
-        guard !monitor.isStorm else { return found }
+            : (stalls.map(\.node) + stopped.map(\.node)).compactMap(plan.nodeNames.firstIndex)
+        var found = stderrObservations(ofNodesAt: stuck + monitor.exitsByNode.keys, isFailure: true)
+        guard !monitor.hasMessageStorm else { return found }
         // After Ctrl-C there is no time for stacks.
-        if !isPartial { found += stacks(ofNodesAt: Set(stuck).sorted()) }
+        if !isPartial { found += takeStackObservations(ofNodesAt: Set(stuck).sorted()) }
         guard simulation != nil else { return found }
         let aboutMessages = [
-            diagnosis.observation(of: stopped), diagnosis.observationOfClientRequests(),
-            diagnosis.observationOfPeerRequests(), diagnosis.observationOfPeerErrors(),
+            diagnosis.observation(of: stopped), diagnosis.observationOfOpenClientCalls(),
+            diagnosis.observationOfOpenPeerRequests(), diagnosis.observationOfPeerErrors(),
         ]
         return found + aboutMessages.compactMap(\.self) + diagnosis.observationsOfResults()
     }
 
     /// The nodes that are running, and whose output is still read.
     private var runningNodes: [String] {
-        plan.names.indices.filter { nodeIndex in
+        plan.nodeNames.indices.filter { nodeIndex in
             guard let program = programs[nodeIndex] else { return false }
-            return program.end == nil && program.isOutputRead
+            return program.termination == nil && program.isOutputRead
                 && !pausedNodes.contains(NodeID(nodeIndex))
-        }.map { plan.names[$0] }
+        }.map { plan.nodeNames[$0] }
     }
 }

@@ -54,7 +54,7 @@ struct ResultsEDN {
 
     private static func text(ofKey key: String, isValue: Bool) -> String {
         guard isValue, let value = try? JSONValue(parsing: Array(key.utf8)[...]) else {
-            return JSONValue.edn(name: key)
+            return JSONValue.ednKeywordOrString(for: key)
         }
         var text = ""
         ResultsEDN(value, under: "range", isAnswer: true).write(at: nil, into: &text)

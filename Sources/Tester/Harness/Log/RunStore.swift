@@ -72,7 +72,7 @@ package final class RunStore {
     package private(set) var failure: SystemFailure?
 
     /// Returns the path of the log if `path` is the folder of a run, and otherwise `path` itself.
-    package static func log(in path: String) -> String {
+    package static func logPath(in path: String) -> String {
         let log = "\(path)/log.ndjson"
         return LineFile.exists(at: log) ? log : path
     }
@@ -108,7 +108,7 @@ package final class RunStore {
     /// Points `latest` and `current` in `root` at the earlier run in the folder `path`.
     package static func linkAsLatest(_ path: String, in root: String) {
         let (folder, name) = path.pathParts
-        guard SourceTree.isNameOfRun(name) else { return }
+        guard SourceTree.isRunFolderName(name) else { return }
         let workload = String(folder.dropLast()).pathParts.name
         for (path, target) in links(to: name, of: workload, in: root) {
             link(path, toRunAt: target)
@@ -127,7 +127,9 @@ package final class RunStore {
     /// Points the symbolic link at `path` to the folder of a run. Anything at `path` other than a
     /// link to a run is the user's, and stays.
     private static func link(_ path: String, toRunAt target: String) {
-        Folder.link(path, to: target) { SourceTree.isNameOfRun($0.pathParts.name) }
+        Folder.updateSymbolicLink(path, to: target) {
+            SourceTree.isRunFolderName($0.pathParts.name)
+        }
     }
 
     deinit {
@@ -172,7 +174,7 @@ package final class RunStore {
     func append(_ operations: [HistoryOperation]) {
         guard failure == nil, var file = history.take() else { return }
         for operation in operations {
-            operation.writeEntry(into: &file.block) { listed, bytes in
+            operation.writeEDNEntry(into: &file.block) { listed, bytes in
                 let start = bytes.count
                 for value in listed as? ValueSet ?? ValueSet() {
                     if bytes.count > start { bytes.append(UInt8(ascii: " ")) }
@@ -243,7 +245,7 @@ package final class RunStore {
     }
 
     /// The failure with advice, as a sentence without its full stop; nil if there is none.
-    package var obstacle: String? {
+    package var failureMessage: String? {
         failure.map {
             "'\(path)' cannot be written: \($0): make room, or name another folder with '--store'"
         }

@@ -12,7 +12,7 @@ extension TestRecord {
             ChallengeLimits.areMeant(for: plan.scenario) && !plan.scenario.hasFaults
             && !plan.isStressed
         let challenges = Challenge.all.filter {
-            $0.name == plan.challenge
+            $0.name == plan.challengeName
                 || (areLimitsMeant && $0.limits != nil && $0.workload.name == plan.workload.name)
         }
         var values: [Metric: Double] = [:]
@@ -36,9 +36,10 @@ extension TestRecord {
 
     /// The latency along the diameter of the links in use; nil if values may also take other ways.
     private var longestPathTime: TimeSpan? {
-        let usesServices = receivers.joined().contains { $0.index >= receivers.count }
+        let usesServices = receiversByNode.joined().contains { $0.index >= receiversByNode.count }
         guard !usesServices, forwardCount == 0 else { return nil }
-        let hops = TopologyGraph(neighbors: receivers.map(Array.init)).hopStatistics()?.diameter
+        let hops = TopologyGraph(neighbors: receiversByNode.map(Array.init)).hopStatistics()?
+            .diameter
         return hops.map { plan.scenario.network.latency.mean * Int64($0) }
     }
 
@@ -64,7 +65,7 @@ extension TestRecord {
         if !lines.isEmpty && trafficFindings?.predictedCost == nil {
             lines = ["This log is from an earlier version. Test again to get advice."]
         }
-        if isStarved {
+        if isCPUStarved {
             lines.append(
                 "The machine is too busy, with other programs or with the nodes themselves. Try "
                     + "again when it is idle, or on more cores.")
@@ -75,14 +76,14 @@ extension TestRecord {
     private var findingOnCost: String {
         let valueCount = measurements.traffic.broadcastCount
         let total =
-            "sent \(measurements.traffic.serverSendCount.per(valueCount)) messages per value"
+            "sent \(measurements.traffic.serverSendCount.textPerValue(valueCount)) messages per value"
         guard let trafficFindings, trafficFindings.outcomes != nil else { return total }
-        return "\(total): \(trafficFindings.division(per: valueCount))"
+        return "\(total): \(trafficFindings.breakdownText(per: valueCount))"
     }
 
     /// The sentences that qualify a failure, if the machine lost at least a second and a tenth
     /// of the run; nil also if no delay can cause that failure.
-    var remarkOnBusyMachine: String? {
+    var busyMachineWarning: String? {
         let duration = plan.scenario.workload.timeLimit ?? end.sinceStart
         guard isJudged, let lateness, lateness.total >= max(.seconds(1), duration / 10),
             !verdict.findings.anomalies.contains(where: { $0.isForbidden && $0.isCertain })
@@ -92,7 +93,7 @@ extension TestRecord {
     }
 
     /// True if a node waited for a CPU for a quarter of the time in which clients worked.
-    var isStarved: Bool {
+    var isCPUStarved: Bool {
         plan.scenario.workload.timeLimit.map { cpuWait.inSeconds > $0.inSeconds / 4 } ?? false
     }
 
@@ -101,7 +102,7 @@ extension TestRecord {
         let path = slowestPath.map {
             "the slowest value took \($0.text(withHopsOf: hop))"
         }
-        if isStarved {
+        if isCPUStarved {
             let wait = "a node waited \(cpuWait.inSeconds.fixed(1)) s in all for a CPU"
             return "are too slow: \([wait, path].compactMap(\.self).joined(separator: "; "))"
         }
@@ -119,12 +120,12 @@ extension TestPlan {
         }
         let differences: [(name: String, isDifferent: Bool)] = [
             ("workload", workload.name != challenge.workload.name),
-            ("availability", challenge.isAvailable && availability != 1),
+            ("availability", challenge.requiresTotalAvailability && availability != 1),
             ("consistency-models", hasModel == false),
-            ("stress", isStressed && challenge.limits != nil), ("seq-kv", isSequential),
+            ("stress", isStressed && challenge.limits != nil), ("seq-kv", hasMonotonicSeqKV),
         ]
-        let numbers: [String] = options.nonDefaultNumbers.map { "\($0.0)" }
+        let numbers: [String] = options.nonDefaultNumericOptions.map { "\($0.0)" }
         return differences.filter(\.isDifferent).map(\.name)
-            + numbers.filter { name in workload.options.contains { $0.rawValue == name } }
+            + numbers.filter { name in workload.supportedOptions.contains { $0.rawValue == name } }
     }
 }

@@ -13,25 +13,25 @@ extension TestPlan {
     /// The first line.
     var json: JSONValue {
         // The engine draws the requests and the random faults from the seed.
-        var members: [(String, JSONValue)] = [("trace", 1)] + Origin.current.members
+        var members: [(String, JSONValue)] = [("trace", 1)] + Provenance.current.jsonMembers
         members += [
-            ("nodes", .array(names.map { .string($0) })),
+            ("nodes", .array(nodeNames.map { .string($0) })),
             ("command", .array(command.map { .string($0) })),
             ("workload", .string(workload.name)),
-            ("challenge", challenge.map { .string($0) } ?? .null),
+            ("challenge", challengeName.map { .string($0) } ?? .null),
             ("availability", availability.map { JSONValue($0) } ?? .null),
             ("clients", JSONValue(clientCount)),
         ]
-        if workload.options.contains(.consistencyModels) {
+        if workload.supportedOptions.contains(.consistencyModels) {
             let names = options.consistencyModels.map { JSONValue.string($0.name) }
             members.append(("consistency-models", .array(names)))
         }
         // The other options matter only for repeating the run, so default values are omitted.
-        members += options.nonDefaultNumbers.map { ($0.name, JSONValue($0.value)) }
+        members += options.nonDefaultNumericOptions.map { ($0.name, JSONValue($0.value)) }
         if let topologyFormat { members.append(("topology-format", .string(topologyFormat))) }
         if isStressed { members.append(("stress", true)) }
         if isForgiving { members.append(("forgiving", true)) }
-        if isSequential { members.append(("seq-kv", "correct")) }
+        if hasMonotonicSeqKV { members.append(("seq-kv", "correct")) }
         if valueKeys != workload.valueKeys {
             let keys = valueKeys.sorted().map { JSONValue.string($0) }
             members.append(("value-keys", .array(keys)))
@@ -41,7 +41,8 @@ extension TestPlan {
 
     /// Reads the first line of a log. Throws a `ValidationError` if it is wrong.
     init(_ json: JSONValue) throws {
-        let texts = { (key: String) in json.value(at: key)?.list.compactMap(\.string) ?? [] }
+        let texts = { (key: String) in json.value(at: key)?.arrayOrEmpty.compactMap(\.string) ?? []
+        }
         guard let workload = json.value(at: "workload")?.string.flatMap(Workloads.named) else {
             throw ValidationError("its workload is not one of \(Workloads.names)")
         }
@@ -62,19 +63,19 @@ extension TestPlan {
         arguments = Array(command.dropFirst())
         let models = texts("consistency-models").compactMap { ConsistencyModel(named: $0) }
         if !models.isEmpty { options.consistencyModels = models }
-        for (option, keyPath) in WorkloadOptions.numbers {
+        for (option, keyPath) in WorkloadOptions.numericOptions {
             if let number = json.value(at: option.rawValue)?.integer, number > 0 {
                 options[keyPath: keyPath] = number
             }
         }
-        challenge = json.value(at: "challenge")?.string
+        challengeName = json.value(at: "challenge")?.string
         if case .number(let share) = json.value(at: "availability") {
             availability = Double(share.text)
         }
         topologyFormat = json.value(at: "topology-format")?.string
         isStressed = json.value(at: "stress") == true
         isForgiving = json.value(at: "forgiving") == true
-        isSequential = json.value(at: "seq-kv") == "correct"
+        hasMonotonicSeqKV = json.value(at: "seq-kv") == "correct"
         let keys = texts("value-keys")
         if !keys.isEmpty { valueKeys = Set(keys) }
     }
@@ -109,7 +110,7 @@ extension Observation {
         else { return nil }
         self.init(
             kind, at: Instant(microseconds: Int64(time)), text,
-            evidence: json.value(at: "evidence")?.list.compactMap(\.string) ?? [],
+            evidence: json.value(at: "evidence")?.arrayOrEmpty.compactMap(\.string) ?? [],
             isDefect: json.value(at: "defect") == true)
     }
 }
@@ -162,7 +163,7 @@ extension TestRecord {
     var endJSON: JSONValue {
         [
             "at-us": JSONValue(end.microseconds), "event": "end",
-            "event-count": JSONValue(eventCount), "ends": .array(ends.map { .string($0) }),
+            "event-count": JSONValue(eventCount), "ends": .array(nodeExits.map { .string($0) }),
             "failure": failure.map { .string($0) } ?? .null,
             "skipped-us": JSONValue(skippedTime.microseconds),
             "real-time": virtualTimeObstacle.map { .string($0) } ?? .null,
@@ -192,12 +193,13 @@ extension TestRecord {
 
     /// Reads the run's outcome from the last line of its log.
     fileprivate mutating func readEnd(_ line: JSONValue) {
-        lacksEnd = false
+        lacksEndLine = false
         failure = line.value(at: "failure")?.string
         virtualTimeObstacle = line.value(at: "real-time")?.string
         skippedTime = .microseconds(Int64(line.value(at: "skipped-us")?.integer ?? 0))
-        ends = line.value(at: "ends")?.list.compactMap(\.string) ?? []
-        observations = line.value(at: "observations")?.list.compactMap { Observation($0) } ?? []
+        nodeExits = line.value(at: "ends")?.arrayOrEmpty.compactMap(\.string) ?? []
+        observations =
+            line.value(at: "observations")?.arrayOrEmpty.compactMap { Observation($0) } ?? []
         trafficFindings = TrafficFindings(line.value(at: "traffic"))
         let delays = ["total-us", "peak-us"].compactMap { line.value(at: "lateness", $0)?.integer }
         if delays.count == 2 {
@@ -226,20 +228,24 @@ extension TestRecord {
     package var json: JSONValue {
         let net = measurements.traffic.json(
             forwardCount: forwardCount, outcomes: trafficFindings?.outcomes)
-        var parts = Origin.current.members
+        var parts = Provenance.current.jsonMembers
         parts += [
             ("scenario", plan.scenario.json),
             ("workload-name", .string(plan.workload.name)),
             ("net", net),
         ]
-        parts += verdict.json.dropLast()
+        parts += verdict.jsonMembers.dropLast()
         parts.append(("mistakes", .array(mistakes.map { $0.json() })))
         if !observations.isEmpty {
             parts.append(("observations", .array(observations.map(\.json))))
         }
         if let failure { parts.append(("failure", .string(failure))) }
-        if !ends.isEmpty { parts.append(("ended-nodes", .array(ends.map { .string($0) }))) }
-        if let result = judgement.ownResult { parts.append((ChallengeResult.key, result.json)) }
+        if !nodeExits.isEmpty {
+            parts.append(("ended-nodes", .array(nodeExits.map { .string($0) })))
+        }
+        if let result = judgement.ownChallengeResult {
+            parts.append((ChallengeResult.jsonKey, result.json))
+        }
         parts.append(("valid?", isJudged ? verdict.validity.json : "unknown"))
         return JSONValue(members: parts)
     }
@@ -264,8 +270,8 @@ extension TestRecord {
             var plan = try TestPlan(head)
             change(&plan.options)
             record = TestRecord(plan)
-            record.lacksEnd = true
-            trace = TraceReader(names: record.plan.addresses, scenario: record.plan.scenario)
+            record.lacksEndLine = true
+            trace = TraceReader(nodeNames: record.plan.addresses, scenario: record.plan.scenario)
         }
 
         /// Reads the next line. Returns the notification in it; nil if there is none, or if its
@@ -278,10 +284,10 @@ extension TestRecord {
                 return news
             case "end":
                 record.readEnd(line)
-                record.conclude()
+                record.finalizeVerdict()
                 return nil
             default:
-                guard let entry = try trace.entry(line) else { return nil }
+                guard let entry = try trace.readEvent(line) else { return nil }
                 let message = message(of: entry.event, in: line)
                 _ = record.record(entry, message)
                 return .event(entry, text: text(of: entry.event, in: line), message)
@@ -305,7 +311,7 @@ extension TestRecord {
                     body,
                     client: client.map { (0..<count).contains($0) ? $0 : operation.node.index })
             case .completed(let operation) where operation.action == .read:
-                return differences.restore(body, of: operation.node).map {
+                return differences.decode(body, of: operation.node).map {
                     .values($0.values, key: $0.key, in: body)
                 } ?? .reply(body)
             case .completed, .failed: return .reply(body)

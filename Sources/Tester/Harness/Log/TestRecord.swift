@@ -19,7 +19,7 @@ package struct TestRecord: Sendable {
     /// The observations made at the end of the run, in report order.
     package internal(set) var observations: [Observation] = []
     /// The nodes that exited on their own, each with its exit status. Any entry prevents a verdict.
-    package var ends: [String] = []
+    package var nodeExits: [String] = []
     /// The reason why the run could not start or continue; nil if there is none.
     package var failure: String?
     /// The idle time that virtual time skipped.
@@ -43,16 +43,16 @@ package struct TestRecord: Sendable {
     package internal(set) var trafficFindings: TrafficFindings?
     private var finalReads = FinalReads()
     /// Entry i holds the nodes and services to which node i has sent a message.
-    private(set) var receivers: [NodeSet]
+    private(set) var receiversByNode: [NodeSet]
 
     /// True while a log is being read, until its last line, which alone says whether nodes exited.
-    var lacksEnd = false
+    var lacksEndLine = false
 
     init(_ plan: TestPlan) {
         self.plan = plan
         judge = plan.judge
-        receivers = Array(repeating: NodeSet(), count: plan.names.count)
-        measurements = Measurements(nodeCount: plan.names.count)
+        receiversByNode = Array(repeating: NodeSet(), count: plan.nodeNames.count)
+        measurements = Measurements(nodeCount: plan.nodeNames.count)
     }
 
     /// Adds an event with the message that belongs to it. Returns the operations that it begins or
@@ -64,8 +64,8 @@ package struct TestRecord: Sendable {
         end = entry.instant
         switch entry.event {
         case .entered(let phase): self.phase = phase
-        case .sent(let message) where message.source.index < receivers.count:
-            receivers[message.source.index].insert(message.destination)
+        case .sent(let message) where message.source.index < receiversByNode.count:
+            receiversByNode[message.source.index].insert(message.destination)
         case .nodes(let nodes, let change) where change == .killed || change == .paused:
             for node in nodes { outageCounts[change, default: [:]][node, default: 0] += 1 }
         default: break
@@ -76,8 +76,8 @@ package struct TestRecord: Sendable {
         guard let remark, case .completed(let operation) = entry.event else {
             return (operations, nil)
         }
-        var node = plan.names[operation.node.index]
-        if case .reply(_, let other?)? = message { node = plan.names[other.index] }
+        var node = plan.nodeNames[operation.node.index]
+        if case .reply(_, let other?)? = message { node = plan.nodeNames[other.index] }
         let kind: Mistake.Kind = remark.isHarmful ? .wrongReply : .oddReply
         let isNew = !mistakes.contains { $0.kind == kind && $0.node == node }
         let mistake = Mistake(
@@ -112,12 +112,12 @@ package struct TestRecord: Sendable {
 
     /// Discards all findings about the nodes, because the run failed for another reason.
     mutating func discard(because reason: String) {
-        (failure, ends, mistakes, observations) = (reason, [], [], [])
+        (failure, nodeExits, mistakes, observations) = (reason, [], [], [])
         finalVerdict = judge.verdict(obstacle: reason)
     }
 
     /// Computes the verdict after the last event.
-    mutating func conclude() { finalVerdict = verdict(isPartial: isCutShort) }
+    mutating func finalizeVerdict() { finalVerdict = verdict(isPartial: isCutShort) }
 
     /// Returns the history of a key in time order; nil if no client used the key, or if the
     /// workload has no keys.
@@ -162,7 +162,7 @@ package struct TestRecord: Sendable {
     }
 
     /// True if the run was ended early, or its log is cut off.
-    package var isPartial: Bool { failure == nil && (phase != .finished || lacksEnd) }
+    package var isPartial: Bool { failure == nil && (phase != .finished || lacksEndLine) }
 
     /// True if the history has all operations of the run, or the run never started.
     var isHistoryComplete: Bool { phase == .finished || eventCount == 0 && failure != nil }
@@ -171,7 +171,7 @@ package struct TestRecord: Sendable {
     private var isCutShort: Bool { isPartial || failure != nil && eventCount > 0 }
 
     /// True if Maelstrom would give a verdict.
-    package var isJudged: Bool { failure == nil && ends.isEmpty && !isPartial }
+    package var isJudged: Bool { failure == nil && nodeExits.isEmpty && !isPartial }
 
     /// The exit status that Maelstrom would have.
     package var exitStatus: Int32 { isJudged ? verdict.validity.exitStatus : 255 }
@@ -180,7 +180,7 @@ package struct TestRecord: Sendable {
 
     /// The mistakes to report, one of each kind, with causes first. Likely consequences of a
     /// decisive mistake are omitted.
-    package var causes: [Mistake] {
+    package var mistakesToReport: [Mistake] {
         let kinds = Mistake.Kind.allCases.filter { kind in mistakes.contains { $0.kind == kind } }
         let isClear = kinds.contains(where: \.isDecisive)
         return kinds.filter { kind in
@@ -191,9 +191,9 @@ package struct TestRecord: Sendable {
     /// The mistake that explains why the run is not valid; nil if it is valid, or no mistake does.
     package var likelyCause: Mistake? {
         guard !isJudged || verdict.validity != .valid else { return nil }
-        let causes = causes
+        let causes = mistakesToReport
         let findings = verdict.findings
-        let hasWrongResult = findings.validity == .invalid || findings.firstAnomaly != nil
+        let hasWrongResult = findings.validity == .invalid || findings.worstForbiddenAnomaly != nil
         // Any mistake may explain the verdict, unless a replicated workload has a wrong result.
         return causes.first(where: \.kind.isDecisive)
             ?? (hasWrongResult && plan.workload.needsReplication ? nil : causes.first)

@@ -7,22 +7,22 @@ extension TestRun {
         let traffic = record.measurements.traffic
         guard traffic.serverSendCount > 0, traffic.broadcastCount > 0 else { return nil }
 
-        var findings = TrafficFindings(hasHiddenValues: !messages.hiddenValues.isEmpty)
-        var audit = messages.audit
-        if !messages.isReliable {
+        var findings = TrafficFindings(hasHiddenValues: !messageReader.hiddenValues.isEmpty)
+        var audit = messageReader.audit
+        if !messageReader.explainsShownValues {
             // After Ctrl-C, there is no time to search all messages for values.
             guard !record.isPartial else { return nil }
             guard let fields = diagnosis.valueFlow?.valueFields,
                 let second = self.audit(with: fields)
             else { return findings }
-            findings.fields = fields
+            findings.valueFields = fields
             audit = second
         }
-        findings.counts = audit.counts
+        findings.countsByRole = audit.countsByRole
 
         if let advisor = advisor(for: audit), let recommendation = advisor.recommendation {
             let cost = advisor.cost(after: recommendation)
-            findings.advice = recommendation.lines(for: advisor.limits, cost: cost)
+            findings.advice = recommendation.adviceLines(for: advisor.limits, predictedCost: cost)
             findings.predictedCost = cost
         }
         return findings
@@ -37,8 +37,8 @@ extension TestRun {
         guard !fields.isEmpty, store.failure == nil else { return nil }
 
         var reader = MessageReader(record.plan, fields: fields)
-        let isRead = (try? reader.readLog(at: RunStore.log(in: store.path))) != nil
-        return isRead && reader.isReliable ? reader.audit : nil
+        let isRead = (try? reader.readLog(at: RunStore.logPath(in: store.path))) != nil
+        return isRead && reader.explainsShownValues ? reader.audit : nil
     }
 
     /// Returns the advisor for the run's challenge or, without one, for the last that it has
@@ -49,8 +49,8 @@ extension TestRun {
             let limits = judgement.decisiveResults.last?.limits
         else { return nil }
 
-        let isOnlySlow = judgement.excesses.allSatisfy(\.metric.isTime)
-        let isDueToMachine = record.isStarved && isOnlySlow && audit.deliveries.maxHops <= 2
+        let isOnlySlow = judgement.exceededLimits.allSatisfy(\.metric.isTime)
+        let isDueToMachine = record.isCPUStarved && isOnlySlow && audit.deliveries.maxHops <= 2
         return isDueToMachine ? nil : CostAdvisor(audit, of: record, limits: limits)
     }
 }
@@ -60,6 +60,6 @@ extension CostAdvisor {
         self.init(
             audit: audit, traffic: record.measurements.traffic, plan: record.plan, limits: limits,
             stableLatencies: record.judgement.stableLatencies,
-            isMachineBusy: record.remarkOnBusyMachine != nil || record.isStarved)
+            isMachineBusy: record.busyMachineWarning != nil || record.isCPUStarved)
     }
 }

@@ -10,20 +10,20 @@ import Workloads
 
 /// A run of real nodes together with its record and its store.
 package final class TestRun {
-    let nodes: ProcessRun
+    let processRun: ProcessRun
     package let store: RunStore
     package private(set) var record: TestRecord
     /// The time at which the log was last written to the disk.
     private var flushedAt = Instant.zero
     private var differences = ReadDeltaCodec()
-    private var picture: MessagePicture
-    private(set) var messages: MessageReader
+    private var picture: MessageDiagram
+    private(set) var messageReader: MessageReader
     /// The monitor that detects the first anomaly; nil if no caller needs it.
     private var monitor: AnomalyMonitor?
     /// The time at which the run was stopped because it could no longer be valid; nil otherwise.
-    package private(set) var provenAt: Instant?
+    package private(set) var provenInvalidAt: Instant?
     /// The longest time that a node waited for a CPU in virtual time.
-    private(set) var lateness = TimeSpan.zero
+    private(set) var longestCPUWait = TimeSpan.zero
     /// True if a cause may be named before the end of the run.
     private var namesCausesEarly = false
     /// The causes that were named before the end of the run.
@@ -36,7 +36,7 @@ package final class TestRun {
     package convenience init(_ plan: TestPlan, storingIn root: String) throws {
         let store = try RunStore(in: root, workload: plan.workload.name)
         let machine = try LocalMachine(
-            programCount: plan.names.count, name: FileIdentity.resolved(store.path),
+            programCount: plan.nodeNames.count, name: FileIdentity.resolved(store.path),
             usesVirtualTime: plan.usesVirtualTime, isPaced: plan.isPaced,
             isLowPriority: plan.isLowPriority)
         try self.init(plan, on: machine, storingIn: store)
@@ -48,10 +48,10 @@ package final class TestRun {
     ) throws(ProgramFailure) {
         self.store = store
         let path = FileIdentity.resolved(store.path)
-        nodes = try ProcessRun(plan, on: machine, errorFolder: NodeLogs.folder(in: path))
+        processRun = try ProcessRun(plan, on: machine, errorFolder: NodeLogs.folder(in: path))
         record = TestRecord(plan)
-        picture = MessagePicture(plan)
-        messages = MessageReader(plan)
+        picture = MessageDiagram(plan)
+        messageReader = MessageReader(plan)
         monitor = plan.failsFast ? AnomalyMonitor(record.plan) : nil
         store.linkAsLatest()
         store.append(plan.json)
@@ -59,7 +59,9 @@ package final class TestRun {
     }
 
     /// Returns the reason why a run could not begin, without a full stop.
-    package static func reason(for error: any Error, _ plan: TestPlan, storingIn root: String)
+    package static func startFailureReason(
+        for error: any Error, _ plan: TestPlan, storingIn root: String
+    )
         -> String
     {
         error is ProgramFailure
@@ -68,30 +70,32 @@ package final class TestRun {
     }
 
     /// The progress of the run.
-    package var state: ProcessRun.State { nodes.state }
+    package var state: ProcessRun.State { processRun.state }
 
     /// The time since the first operation.
-    package var now: Instant { nodes.now }
+    package var now: Instant { processRun.now }
 
     /// Enables a notification of the first anomaly, unless that anomaly ends the run. Checks are at
     /// least `pause` apart. Must be called before the first turn.
     ///
     /// With `namesCause`, the anomaly's cause is reported instead. That suits a screen, which can
     /// withdraw it later.
-    package func reportFirstAnomaly(pause: TimeSpan, namesCause: Bool = false) {
+    package func reportFirstAnomaly(
+        checkInterval pause: TimeSpan, reportsCause namesCause: Bool = false
+    ) {
         namesCausesEarly = namesCause
-        monitor = monitor ?? AnomalyMonitor(record.plan, pause: pause)
+        monitor = monitor ?? AnomalyMonitor(record.plan, checkInterval: pause)
     }
 
     /// Runs one turn of the event loop, and returns its notifications.
-    package func turn(atMost limit: TimeSpan = .milliseconds(50)) -> [ProcessRun.Notification] {
-        nodes.turn(atMost: limit)
+    package func runTurn(atMost limit: TimeSpan = .milliseconds(50)) -> [ProcessRun.Notification] {
+        processRun.runTurn(atMost: limit)
         var news = takeUpdates()
-        monitor?.follow(news, at: now)
-        if state == .running && failedDueToTracing { news += finish() }
+        monitor?.observe(news, at: now)
+        if state == .running && failedDueToTracing { news += stopAsInvalid() }
         if record.plan.failsFast {
-            if state == .running, monitor?.isProvenInvalid == true { news += finish() }
-        } else if let fault = monitor?.found {
+            if state == .running, monitor?.isProvenInvalid == true { news += stopAsInvalid() }
+        } else if let fault = monitor?.firstAnomaly {
             news += explain(fault)
             monitor = nil
         }
@@ -109,16 +113,16 @@ package final class TestRun {
     /// error there, so their failures then prove nothing.
     private func discardIfDiskIsFull() -> Bool {
         store.checkDiskSpace()
-        guard let obstacle = store.obstacle else { return false }
-        nodes.state = .abandoned(obstacle)
+        guard let obstacle = store.failureMessage else { return false }
+        processRun.state = .abandoned(obstacle)
         record.discard(because: obstacle)
         return true
     }
 
     /// Stops a run that can no longer be valid, and returns the remaining notifications.
-    func finish() -> [ProcessRun.Notification] {
-        provenAt = now
-        nodes.finish()
+    func stopAsInvalid() -> [ProcessRun.Notification] {
+        provenInvalidAt = now
+        processRun.endSimulation()
         return takeUpdates()
     }
 
@@ -128,8 +132,8 @@ package final class TestRun {
         if record.mistakes.contains(where: \.kind.isDecisive) { return [] }
         let findings = Findings(.invalid, reason: fault.summary, anomalies: [fault])
         if namesCausesEarly {
-            provisionalCauses = nodes.causes(
-                in: nodes.diagnosis(of: findings, until: record.end), isValid: false,
+            provisionalCauses = processRun.causes(
+                in: processRun.diagnosis(of: findings, until: record.end), isValid: false,
                 besides: record.mistakes)
         }
         return provisionalCauses.isEmpty
@@ -139,10 +143,10 @@ package final class TestRun {
 
     /// Adds the pending notifications to the record and the log, and returns them.
     private func takeUpdates() -> [ProcessRun.Notification] {
-        var news = nodes.takeUpdates()
-        let names = nodes.addresses
+        var news = processRun.takeUpdates()
+        let names = processRun.addresses
         for item in news {
-            messages.read(item)
+            messageReader.read(item)
             guard case .event(let entry, let text, let message) = item else {
                 note(item)
                 continue
@@ -150,7 +154,7 @@ package final class TestRun {
             picture.record(entry, text: text, message)
             let body = body(of: entry.event, text, message)
             store.append { bytes in
-                entry.writeJSON(into: &bytes, names: names, client: message?.client, body: body)
+                entry.writeJSON(into: &bytes, nodeNames: names, client: message?.client, body: body)
                 bytes.append(UInt8(ascii: "\n"))
             }
             let (operations, mistake) = record.record(entry, message)
@@ -168,9 +172,9 @@ package final class TestRun {
         // The body was already logged when the message was sent.
         case (.delivered, _): return nil
         case (.completed(let operation), .reply(let reply, _)) where operation.action == .read:
-            return differences.shorten(reply, of: operation.node).bytes
+            return differences.encode(reply, of: operation.node).bytes
         case (.completed(let operation), .values(let values, let key, let reply)):
-            return differences.shorten(reply, listing: values, as: key, of: operation.node).bytes
+            return differences.encode(reply, listing: values, as: key, of: operation.node).bytes
         case (_, .reply(let body, _)), (_, .request(let body, _)):
             return body.bytes
         default: return text
@@ -179,7 +183,7 @@ package final class TestRun {
 
     @discardableResult
     private func note(_ news: ProcessRun.Notification) -> ProcessRun.Notification {
-        if case .mistake(let mistake) = news, !record.plan.admits(mistake.kind) { return news }
+        if case .mistake(let mistake) = news, !record.plan.mayReport(mistake.kind) { return news }
         record.record(news)
         if let line = news.json { store.append(line) }
         return news
@@ -188,14 +192,16 @@ package final class TestRun {
     /// Computes the verdict, its cause and the observations. A cause that was named during the run
     /// is withdrawn unless the whole run supports it.
     private func diagnose() -> [ProcessRun.Notification] {
-        record.conclude()
+        record.finalizeVerdict()
         let verdict = record.verdict
-        let diagnosis = nodes.diagnosis(of: verdict.findings, until: record.end)
-        record.lateness = nodes.lateness(
-            diagnosis, traffic: record.measurements.traffic, cpuWait: lateness)
+        let diagnosis = processRun.diagnosis(of: verdict.findings, until: record.end)
+        record.lateness = processRun.lateness(
+            diagnosis, traffic: record.measurements.traffic, cpuWait: longestCPUWait)
         var news: [ProcessRun.Notification] = []
-        if nodes.state == .over || nodes.monitor.isStorm || !provisionalCauses.isEmpty {
-            let causes = nodes.causes(
+        if processRun.state == .over || processRun.monitor.hasMessageStorm
+            || !provisionalCauses.isEmpty
+        {
+            let causes = processRun.causes(
                 in: diagnosis, isValid: verdict.validity == .valid,
                 besides: record.mistakes.filter { !provisionalCauses.contains($0) })
             let isAlike = { (a: Mistake, b: Mistake) in a.kind == b.kind && a.node == b.node }
@@ -204,9 +210,9 @@ package final class TestRun {
             news += causes.filter { new in !provisionalCauses.contains { isAlike($0, new) } }
                 .map { note(.mistake($0)) }
         }
-        record.observations = nodes.observe(diagnosis, in: record)
+        record.observations = processRun.observe(diagnosis, in: record)
         if record.judgement.cause?.kind == .tooSlow {
-            record.cpuWait = nodes.longestCPUWait
+            record.cpuWait = processRun.longestCPUWait
             record.slowestPath = diagnosis.valueFlow?.slowestPath
         }
         record.trafficFindings = trafficFindings(diagnosis)
@@ -214,17 +220,18 @@ package final class TestRun {
     }
 
     /// Kills all programs, and writes the results. Returns the final notifications.
-    package func end() -> [ProcessRun.Notification] {
-        record.ends = nodes.collectExits()
-        record.skippedTime = nodes.machine.skippedTime
-        lateness = nodes.machine.takeLateness()
+    package func endAndWriteResults() -> [ProcessRun.Notification] {
+        record.nodeExits = processRun.collectExits()
+        record.skippedTime = processRun.machine.skippedTime
+        longestCPUWait = processRun.machine.takeLongestCPUWait()
         // If the nodes do not get ready even untraced, tracing was not the problem.
-        let reason = nodes.tracker.pendingSetupCalls.isEmpty ? record.plan.reasonForRealTime : nil
-        record.virtualTimeObstacle = reason ?? nodes.machine.virtualTimeObstacle
+        let reason =
+            processRun.clientTracker.pendingSetupCalls.isEmpty ? record.plan.reasonForRealTime : nil
+        record.virtualTimeObstacle = reason ?? processRun.machine.virtualTimeObstacle
         var news = takeUpdates()
-        if case .abandoned(let reason) = nodes.state { record.failure = reason }
+        if case .abandoned(let reason) = processRun.state { record.failure = reason }
         news += diagnose()
-        nodes.end()
+        processRun.killAllPrograms()
         // A full disk is not a node's fault, so no node is blamed unless a small file can still be
         // written. A valid run keeps its verdict, with a note that its log is incomplete.
         let isBlamed = !record.mistakes.isEmpty || record.exitStatus != 0 && !record.isPartial
@@ -233,8 +240,8 @@ package final class TestRun {
         store.flush()
         if record.isHistoryComplete { store.finishHistory() }
         store.write(record.json.prettyDescription, to: "results.json")
-        store.write(record.resultsText, to: "results.edn")
-        store.write(record.logText, to: "jepsen.log")
+        store.write(record.resultsEDNText, to: "results.edn")
+        store.write(record.jepsenLogText, to: "jepsen.log")
         store.write(picture.svg(of: record.plan), to: "messages.svg")
         return news
     }
@@ -273,7 +280,7 @@ final class AnomalyMonitor: Sendable {
     /// Creates the monitor for a new run; nil if the workload is judged only by its final reads.
     /// Checks are at least `pause` apart.
     init?(
-        _ plan: TestPlan, pause: TimeSpan = .milliseconds(5),
+        _ plan: TestPlan, checkInterval pause: TimeSpan = .milliseconds(5),
         clock: @escaping @Sendable () -> UInt64 = { DispatchTime.now().uptimeNanoseconds }
     ) {
         guard plan.workload.hasKeys || !plan.workload.hasFinalReads else { return nil }
@@ -285,7 +292,7 @@ final class AnomalyMonitor: Sendable {
     }
 
     /// The first anomaly that no later operation can disprove; nil if there is none yet.
-    var found: Anomaly? { tracker.withLock { $0.found } }
+    var firstAnomaly: Anomaly? { tracker.withLock { $0.found } }
 
     /// True if the run can no longer be valid.
     var isProvenInvalid: Bool { tracker.withLock { $0.isProvenInvalid } }
@@ -294,7 +301,7 @@ final class AnomalyMonitor: Sendable {
     func wait() { queue.sync {} }
 
     /// Collects the client events in `news`, and starts a check if it is due.
-    func follow(_ news: [ProcessRun.Notification], at now: Instant) {
+    func observe(_ news: [ProcessRun.Notification], at now: Instant) {
         let time = clock()
         let isDue = tracker.withLock { tracker in
             guard !tracker.isProvenInvalid, tracker.eventCount <= Self.maxEvents else {
@@ -310,7 +317,7 @@ final class AnomalyMonitor: Sendable {
             tracker.isBusy = true
             return true
         }
-        if isDue { queue.submit { self.scan(at: now) } }
+        if isDue { queue.asyncWithSignalStack { self.scan(at: now) } }
     }
 
     private func scan(at now: Instant) {

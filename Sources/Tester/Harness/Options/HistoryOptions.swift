@@ -30,14 +30,14 @@ package struct HistoryOptions: ParsableArguments {
     package init() {}
 
     /// The options that were given.
-    var given: [WorkloadOption] {
+    var givenOptions: [WorkloadOption] {
         let values: [Any?] = [consistencyModels, keyCount, maxTxnLength, maxWritesPerKey]
         return zip(WorkloadOption.testOptions, values).compactMap { $1 == nil ? nil : $0 }
     }
 
     /// Returns the workload's options. Omitted values come from `challenge` or Maelstrom's
     /// defaults.
-    func options(_ challenge: Challenge?) throws -> WorkloadOptions {
+    func workloadOptions(_ challenge: Challenge?) throws -> WorkloadOptions {
         var options = WorkloadOptions()
         if let names = consistencyModels ?? challenge?.consistencyModel {
             options.consistencyModels = try ConsistencyModel.models(named: names)
@@ -53,7 +53,7 @@ extension ConsistencyModel {
     /// Returns the models in the text of `--consistency-models`. Throws a `ValidationError` if one
     /// is not known.
     package static func models(named text: String) throws -> [ConsistencyModel] {
-        let names = text.listWords
+        let names = text.distinctListItems
         guard !names.isEmpty else {
             throw ValidationError("'--consistency-models' needs a name, such as serializable.")
         }

@@ -19,6 +19,6 @@ extension Option {
     /// Creates an option for the setting called `name`, with custom help.
     init(setting name: String, _ valueName: String, _ help: String) where Value == GivenSetting? {
         self.init(
-            help: ArgumentHelp(help, valueName: valueName), transform: Setting.reader(of: name))
+            help: ArgumentHelp(help, valueName: valueName), transform: Setting.parser(of: name))
     }
 }

@@ -38,7 +38,7 @@ extension TestOptions {
         let given = [
             topology, topologyFormat, rate, timeLimit, latency, latencyDist, latencyMap,
             linkLatency, nemesis.last, nemesisInterval, seed, recovery,
-            roundTrip ? try Setting.reader(of: "round-trip")("on") : nil,
+            roundTrip ? try Setting.parser(of: "round-trip")("on") : nil,
         ].compactMap(\.self)
         var scenario = try GivenSettings(given + fault).scenario(base: base, skipsInactive: true)
         scenario.workload.clientCount =
@@ -49,28 +49,30 @@ extension TestOptions {
             scenario: scenario)
         plan.arguments = try protocolArguments + arguments
         plan.topologyFormat = topologyFormat.flatMap { _ in scenario.overlay.metadata.format }
-        plan.options = try history.options(challenge)
-        plan.availability = try requiredShare ?? (challenge?.isAvailable == true ? 1 : nil)
+        plan.options = try history.workloadOptions(challenge)
+        plan.availability =
+            try requiredShare ?? (challenge?.requiresTotalAvailability == true ? 1 : nil)
         plan.isForgiving = forgiving
         plan.isStressed = stress
         plan.build = build.map(Build.init)
-        plan.challenge = challenge?.name
-        if let valueKeys { plan.valueKeys = Set(valueKeys.listWords) }
+        plan.challengeName = challenge?.name
+        if let valueKeys { plan.valueKeys = Set(valueKeys.distinctListItems) }
         guard seqKv == nil || seqKv == "correct" else {
             throw ValidationError("'--seq-kv' must be correct, or left out.")
         }
-        plan.isSequential = seqKv != nil
+        plan.hasMonotonicSeqKV = seqKv != nil
         if seed == nil, let drawn = plan.seedThatCanBeJudged { plan.scenario.seed = drawn }
         return plan
     }
 
     /// Warnings about ignored options, and about arguments that look like options.
-    package var notes: [String] {
-        let known = (try? chosenWorkload(try chosenChallenge))?.options ?? []
-        let meaningless = history.given.filter { !known.contains($0) }
+    package var warnings: [String] {
+        let known = (try? chosenWorkload(try chosenChallenge))?.supportedOptions ?? []
+        let meaningless = history.givenOptions.filter { !known.contains($0) }
         let dashes: Set<Character> = ["‐", "‑", "‒", "–", "—", "―", "−"]
         let mistyped = arguments.filter { $0.first.map(dashes.contains) ?? false }
-        let remarks: [String] = idle.notes + [linkNote, countNote, nemesisNote].compactMap(\.self)
+        let remarks: [String] =
+            idle.warnings + [linkNote, countNote, nemesisNote].compactMap(\.self)
         return remarks
             + meaningless.map { "'--\($0.rawValue)' has no meaning for this workload." }
             + mistyped.map { word in
@@ -133,17 +135,17 @@ extension TestOptions {
         if let workload = Workloads.named(name) { return workload }
         throw ValidationError(
             "'-w \(name)' is not a workload: there are \(names)"
-                + name.suggestion(among: Workloads.names, or: "."))
+                + name.didYouMeanSuffix(among: Workloads.names, or: "."))
     }
 
     private var program: String {
         get throws {
-            if `protocol` != nil, bin == nil { return try Self.ownNode }
+            if `protocol` != nil, bin == nil { return try Self.builtInNodePath }
             guard let bin else {
                 let suggestion = arguments.first.flatMap { word in
                     ProgramFile(path: word) == .missing
                         ? nil
-                        : ". Did you mean '--\(Self.isProtocolFile(word) ? "protocol" : "bin") \(word.shellWord)'?"
+                        : ". Did you mean '--\(Self.isProtocolFile(word) ? "protocol" : "bin") \(word.shellQuoted)'?"
                 }
                 throw ValidationError(
                     "name the program with '--bin'\(suggestion ?? ", or one of our protocols with '--protocol'.")"
@@ -162,10 +164,10 @@ extension TestOptions {
             case .directory: throw ValidationError("'--bin \(bin)' is a folder: name a program.")
             case .notExecutable where Self.isProtocolFile(bin):
                 throw ValidationError(
-                    "'\(bin)' is a protocol file: write '--protocol \(bin.shellWord)'.")
+                    "'\(bin)' is a protocol file: write '--protocol \(bin.shellQuoted)'.")
             case .notExecutable:
                 throw ValidationError(
-                    "'--bin \(bin)' may not be run: type 'chmod +x \(bin.shellWord)' first.")
+                    "'--bin \(bin)' may not be run: type 'chmod +x \(bin.shellQuoted)' first.")
             }
         }
     }
@@ -195,7 +197,7 @@ extension TestOptions {
         guard words.count > 1 else {
             return bin.contains("/")
                 ? ""
-                : ": give the path of a program, such as the one that 'which \(bin.shellWord)' prints"
+                : ": give the path of a program, such as the one that 'which \(bin.shellQuoted)' prints"
         }
         let rule = ": it must be one file, without arguments"
         guard let script = words.dropFirst().first(where: { FileVersion(path: $0) != nil }) else {
@@ -203,7 +205,7 @@ extension TestOptions {
         }
         let path = script.contains("/") ? script : "./\(script)"
         return "\(rule). Put '#!/usr/bin/env \(words[0])' into the first line of \(script), type "
-            + "'chmod +x \(script.shellWord)', and give '--bin \(path.shellWord)'"
+            + "'chmod +x \(script.shellQuoted)', and give '--bin \(path.shellQuoted)'"
     }
 
     /// Returns the names that the options give, or else `count` numbered names.
@@ -221,13 +223,13 @@ extension TestOptions {
             throw ValidationError("the list of nodes has no names: give some, such as n1,n2,n3.")
         }
         let isTaken = { (name: String) in
-            name.isEmpty || name.unicodeScalars.contains("/") || Services.names.contains(name)
+            name.isEmpty || name.unicodeScalars.contains("/") || Services.addresses.contains(name)
                 || name.hasPrefix("c") && Int(digits: name.dropFirst()) != nil
         }
         if let name = names.first(where: isTaken) {
             throw ValidationError(
                 "a node cannot be called '\(name)': clients are called c0, c1 …, services "
-                    + "\(Services.names.joined(separator: ", ")), and a name has no slash.")
+                    + "\(Services.addresses.joined(separator: ", ")), and a name has no slash.")
         }
         if !names.isEmpty { return names }
         return (count.map { 0..<$0 } ?? 1..<6).map { "n\($0)" }
@@ -280,7 +282,7 @@ extension String {
     }
 
     /// The distinct words of a list, in order.
-    var listWords: [String] {
+    var distinctListItems: [String] {
         var seen: Set<String> = []
         return words.filter { seen.insert($0).inserted }
     }

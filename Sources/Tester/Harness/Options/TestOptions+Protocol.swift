@@ -24,7 +24,7 @@ extension TestOptions {
     }
 
     /// The path of the `maelstrom-broadcast` beside this program, or else of that in `PATH`.
-    static var ownNode: String {
+    static var builtInNodePath: String {
         get throws {
             let program = CommandLine.arguments.first ?? ""
             let search = unsafe getenv("PATH").map { unsafe String(cString: $0) } ?? ""

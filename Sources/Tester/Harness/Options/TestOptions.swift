@@ -74,7 +74,7 @@ package struct TestOptions: ParsableArguments {
                 + "number of nodes. Maelstrom's tree is tree2. (default: grid)",
             valueName: "name|file"),
         completion: .list(Overlay.choices),
-        transform: Setting.reader(of: "topology"))
+        transform: Setting.parser(of: "topology"))
     var topology: GivenSetting?
 
     @Option(
@@ -123,7 +123,9 @@ package struct TestOptions: ParsableArguments {
         help: ArgumentHelp(
             "Random faults: partition, kill, pause, and ours: loss, duplicate, clog.",
             valueName: "list"),
-        transform: { try Setting.reader(of: "nemesis")($0.listWords.joined(separator: ",")) })
+        transform: {
+            try Setting.parser(of: "nemesis")($0.distinctListItems.joined(separator: ","))
+        })
     var nemesis: [GivenSetting] = []
 
     @Option(
@@ -136,7 +138,7 @@ package struct TestOptions: ParsableArguments {
         help: ArgumentHelp(
             "A fault at a set time, such as 'cut n3|* at 2s for 4s'; may be repeated.",
             valueName: "text"),
-        transform: Setting.reader(of: "fault"))
+        transform: Setting.parser(of: "fault"))
     var fault: [GivenSetting] = []
 
     // MARK: Run
@@ -193,7 +195,7 @@ struct IgnoredTestOptions: ParsableArguments {
     @Option var sshPrivateKey: String?
 
     /// A line for each option that was given.
-    var notes: [String] {
+    var warnings: [String] {
         // Explicit types keep type checking fast.
         let ofMachines: [(String, Bool)] = [
             ("username", username != nil), ("password", password != nil),

@@ -8,7 +8,7 @@ struct BuildAdvice: CustomStringConvertible {
     private let program: String
 
     /// The options, such as `--build 'go build -o node .' --bin ./node`.
-    var description: String { "--build \(command.shellWord) --bin \(program)" }
+    var description: String { "--build \(command.shellQuoted) --bin \(program)" }
 
     /// The name of the program that a compiler is told to write.
     private static var output: String { ProgramFile(path: "node") == .directory ? "app" : "node" }
@@ -34,7 +34,7 @@ struct BuildAdvice: CustomStringConvertible {
             case ("cargo", "run"):
                 Self.cargo(in: ".", binary: words.drop { $0 != "--bin" }.dropFirst().first)
             case ("swift", "run"):
-                BuildAdvice("swift build", ".build/debug/\(operands.first ?? "NAME")".shellWord)
+                BuildAdvice("swift build", ".build/debug/\(operands.first ?? "NAME")".shellQuoted)
             case ("dotnet", "run"): Self.dotnet
             case ("zig", "run"), ("nim", "r"), ("crystal", "run"), ("dart", "run"):
                 operands.first.flatMap(Self.ofFile)
@@ -60,7 +60,7 @@ struct BuildAdvice: CustomStringConvertible {
 
     private static func ofFile(at path: String) -> BuildAdvice? {
         guard exists(path), let dot = name(path).lastIndex(of: ".") else { return nil }
-        let (stem, file) = (String(name(path)[..<dot]), path.shellWord)
+        let (stem, file) = (String(name(path)[..<dot]), path.shellQuoted)
         let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
         switch name(path)[dot...] {
         case ".go": return go(in: folder) ?? BuildAdvice("go build -o \(output) \(file)")
@@ -72,8 +72,8 @@ struct BuildAdvice: CustomStringConvertible {
         case ".cc", ".cpp", ".cxx": return BuildAdvice("c++ -pthread -o \(output) \(file)")
         case ".java":
             return BuildAdvice(
-                "javac -d classes -sourcepath \(folder.shellWord) \(file)",
-                #""$(which java)" -- -cp "$PWD/classes" "# + stem.shellWord)
+                "javac -d classes -sourcepath \(folder.shellQuoted) \(file)",
+                #""$(which java)" -- -cp "$PWD/classes" "# + stem.shellQuoted)
         case ".kt":
             return BuildAdvice(
                 "kotlinc -include-runtime -d node.jar \(file)",
@@ -96,12 +96,12 @@ struct BuildAdvice: CustomStringConvertible {
     /// Returns the advice for the package in `folder`; nil if that is in no module.
     private static func go(in folder: String) -> BuildAdvice? {
         if folder != "." && exists("\(folder)/go.mod") {
-            let command = "cd \(folder.shellWord) && go build -o \(output) ."
-            return BuildAdvice(command, "\(folder)/\(output)".shellWord)
+            let command = "cd \(folder.shellQuoted) && go build -o \(output) ."
+            return BuildAdvice(command, "\(folder)/\(output)".shellQuoted)
         }
         guard exists("go.mod") else { return nil }
         let package = folder.hasPrefix(".") || folder.hasPrefix("/") ? folder : "./\(folder)"
-        return BuildAdvice("go build -o \(output) \(package.shellWord)")
+        return BuildAdvice("go build -o \(output) \(package.shellQuoted)")
     }
 
     /// Returns the advice for `go run`, which takes several files or one package.
@@ -117,7 +117,8 @@ struct BuildAdvice: CustomStringConvertible {
         let package = manifest.firstMatch(of: /\bname\s*=\s*"([^"]+)"/).map { String($0.1) }
         let program = "target/debug/\(binary ?? package ?? "NAME")"
         return folder == "."
-            ? BuildAdvice("cargo build", program.shellWord)
-            : BuildAdvice("cd \(folder.shellWord) && cargo build", "\(folder)/\(program)".shellWord)
+            ? BuildAdvice("cargo build", program.shellQuoted)
+            : BuildAdvice(
+                "cd \(folder.shellQuoted) && cargo build", "\(folder)/\(program)".shellQuoted)
     }
 }

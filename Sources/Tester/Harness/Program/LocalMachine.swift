@@ -41,7 +41,7 @@ final class LocalMachine: Machine {
     /// The latest process of each node; nil if none could be started.
     private var processes: [Process?]
     /// The real time that runtimes have to print their stacks.
-    var timeForStacks = TimeSpan.milliseconds(900)
+    var stackDumpTimeout = TimeSpan.milliseconds(900)
 
     /// Creates a machine for `count` programs. `name` distinguishes them from the programs of other
     /// runs. `isPaced` allows virtual time to be slowed down or paused, and `isLowPriority` lowers
@@ -74,7 +74,7 @@ final class LocalMachine: Machine {
 
     var isTraced: Bool { virtualClock != nil }
 
-    var refusal: String? { virtualClock?.refusal }
+    var tracingRefusal: String? { virtualClock?.tracingRefusal }
 
     func setSpeed(thousandths: Int?) { virtualClock?.setSpeed(thousandths: thousandths) }
 
@@ -82,20 +82,20 @@ final class LocalMachine: Machine {
 
     func setStalling(_ isOn: Bool) { virtualClock?.setStalling(isOn) }
 
-    func takeLateness() -> TimeSpan {
+    func takeLongestCPUWait() -> TimeSpan {
         .microseconds(virtualClock?.takeLatenessInMicroseconds() ?? 0)
     }
 
     private func threads(of nodeIndex: Int) -> [SystemProcess.ThreadSample] {
         guard let process = processes[nodeIndex] else { return [] }
-        return SystemProcess(id: process.number).family.flatMap { $0.sampleThreads() }
+        return SystemProcess(id: process.number).selfAndDescendants.flatMap { $0.sampleThreads() }
     }
 
     func totalCPUWait(of nodeIndex: Int) -> TimeSpan {
         threads(of: nodeIndex).map(\.cpuWait).max() ?? .zero
     }
 
-    func cpuWait(of nodeIndex: Int) -> TimeSpan {
+    func starvedCPUWait(of nodeIndex: Int) -> TimeSpan {
         threads(of: nodeIndex).filter { thread in
             thread.isRunnable
                 && thread.cpuWait.microseconds > 3 * thread.processorTime.microseconds
@@ -114,7 +114,7 @@ final class LocalMachine: Machine {
         // Skipping time would let time-outs expire while the programs print their stacks.
         virtualClock?.setSpeed(thousandths: 1_000)
         virtualClock?.release()
-        return StackRequest.perform(requests, on: self, within: timeForStacks)
+        return StackRequest.perform(requests, on: self, within: stackDumpTimeout)
     }
 
     // MARK: Start and end
@@ -129,7 +129,7 @@ final class LocalMachine: Machine {
         unsafe words.append(nil)
         defer { unsafe words.forEach { unsafe free($0) } }
         let code = unsafe program_start(
-            words, reaper.mark, PythonHook.variable, Self.workingFolder, errors.rawValue,
+            words, reaper.mark, PythonHook.environmentEntry, Self.workingFolder, errors.rawValue,
             virtualClock?.handle, &program)
         guard code == 0 else { throw ProgramFailure(code: code, program: command.first) }
         if isLowPriority { program_give_way(program.process) }
@@ -159,7 +159,7 @@ final class LocalMachine: Machine {
         kill(-process.number, number)
     }
 
-    func end(of nodeIndex: Int, waits: Bool) -> Termination? {
+    func reap(at nodeIndex: Int, waits: Bool) -> Termination? {
         guard let process = processes[nodeIndex],
             let status = status(of: process.number, waits: waits)
         else { return nil }

@@ -18,7 +18,7 @@ protocol Machine: AnyObject {
     var isTraced: Bool { get }
 
     /// The first operation that tracing denied to a program, as a clause; nil if there is none.
-    var refusal: String? { get }
+    var tracingRefusal: String? { get }
 
     /// Sets the speed of virtual time while all programs sleep, in thousandths of real time: 0
     /// pauses, and nil skips idle time. Does nothing in real time.
@@ -32,12 +32,12 @@ protocol Machine: AnyObject {
     func setStalling(_ isOn: Bool)
 
     /// Returns the longest known time that a program waited for a CPU since the previous call.
-    func takeLateness() -> TimeSpan
+    func takeLongestCPUWait() -> TimeSpan
 
     /// Returns the longest total time that a thread of a program has waited for a CPU; zero if
     /// unknown. A thread counts only if it is runnable now, and has waited over three times as long
     /// as it has run.
-    func cpuWait(of nodeIndex: Int) -> TimeSpan
+    func starvedCPUWait(of nodeIndex: Int) -> TimeSpan
 
     /// Returns that time for any thread of a program, whatever it does now.
     func totalCPUWait(of nodeIndex: Int) -> TimeSpan
@@ -74,19 +74,19 @@ protocol Machine: AnyObject {
 
     /// Returns how a program terminated, and kills its remaining children; nil if it is still
     /// running. Blocks until it terminates if `waits` is true.
-    func end(of nodeIndex: Int, waits: Bool) -> Termination?
+    func reap(at nodeIndex: Int, waits: Bool) -> Termination?
 }
 
 extension Machine {
     var skippedTime: TimeSpan { .zero }
     var virtualTimeObstacle: String? { nil }
     var isTraced: Bool { false }
-    var refusal: String? { nil }
+    var tracingRefusal: String? { nil }
     func setSpeed(thousandths: Int?) {}
     func allowStalls(seed: UInt64) {}
     func setStalling(_ isOn: Bool) {}
-    func takeLateness() -> TimeSpan { .zero }
-    func totalCPUWait(of nodeIndex: Int) -> TimeSpan { cpuWait(of: nodeIndex) }
+    func takeLongestCPUWait() -> TimeSpan { .zero }
+    func totalCPUWait(of nodeIndex: Int) -> TimeSpan { starvedCPUWait(of: nodeIndex) }
 }
 
 /// A signal to a program.

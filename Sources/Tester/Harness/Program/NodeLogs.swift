@@ -14,11 +14,11 @@ package enum NodeLogs {
     static func path(of node: String, in folder: String) -> String { "\(folder)/\(node).log" }
 
     /// The size in bytes at which a log is truncated.
-    static let limit: Int64 = 64 << 20
+    static let maxByteCount: Int64 = 64 << 20
 
     /// Truncates the file at `path` to half of `limit` if it exceeds `limit`, and returns true if
     /// it did. The node's later output is appended.
-    static func cut(_ path: String, limit: Int64 = limit) -> Bool {
+    static func truncateIfTooLong(_ path: String, limit: Int64 = maxByteCount) -> Bool {
         // This runs for each node many times a second, and making a `FilePath` is slow.
         let descriptor = unsafe Platform.open(path, O_RDWR | O_APPEND | O_CLOEXEC)
         guard descriptor >= 0 else { return false }
@@ -50,7 +50,7 @@ package enum NodeLogs {
     private static let stacksEnding = "--- End of the stacks, which begin at byte "
 
     /// Returns the line after the stacks whose heading is at `offset`.
-    static func endOfStacks(from offset: Int64) -> String { "\n\(stacksEnding)\(offset). ---\n" }
+    static func stacksFooter(from offset: Int64) -> String { "\n\(stacksEnding)\(offset). ---\n" }
 
     /// Returns the length of the file at `path` without the stacks at its end.
     static func lengthWithoutStacks(of path: String) -> Int64 {
@@ -96,7 +96,7 @@ package struct StderrTail {
     }
 
     /// Returns the complete lines since the previous call, each prefixed with its node's name.
-    package mutating func next() -> [String] {
+    package mutating func readNewLines() -> [String] {
         names.flatMap { node -> [String] in
             // The file may have been truncated.
             let part = FilePart(of: NodeLogs.path(of: node, in: folder), atMost: 1 << 16) {

@@ -36,7 +36,7 @@ package struct ProgramFailure: Error, CustomStringConvertible {
 }
 
 /// A program's file, which may explain why the program does not get ready.
-struct ProgramSource {
+struct ProgramFileCheck {
     private let path: String
     /// The file when the program was started; nil if there was none.
     private let version: FileVersion?

@@ -10,7 +10,7 @@ import Platform
 /// `-I` or `-S`.
 enum PythonHook {
     /// The environment variable that loads the module; nil on systems without in-memory files.
-    static let variable: String? = {
+    static let environmentEntry: String? = {
         let bytes = archive(of: Array(source.utf8), named: Array("sitecustomize.py".utf8))
         let file = unsafe create_memory_file(bytes, bytes.count)
         guard file >= 0 else { return nil }
@@ -20,7 +20,7 @@ enum PythonHook {
     }()
 
     /// Returns the line with which a process ends its stacks.
-    static func ending(of process: pid_t) -> String { "End of Python process \(process)." }
+    static func endMarker(of process: pid_t) -> String { "End of Python process \(process)." }
 
     /// The module's source. It avoids import statements, which tools would take for Swift imports.
     private static let source = #"""

@@ -6,7 +6,7 @@ import Maelstrom
 /// I/O never blocks: input that the program has not read is queued, up to a limit.
 final class RunningProgram {
     /// The maximum number of queued input bytes.
-    static let waitingLimit = 64 << 20
+    static let maxQueuedByteCount = 64 << 20
 
     private let machine: any Machine
     /// The index of the program's node.
@@ -17,29 +17,29 @@ final class RunningProgram {
     /// The number of bytes written of the next line.
     private var written = 0
     /// The number of queued bytes.
-    private(set) var waitingByteCount = 0
+    private(set) var queuedByteCount = 0
     /// The number of bytes written to the program so far.
-    private(set) var takenByteCount = 0
+    private(set) var writtenByteCount = 0
     private var printed = PrintedLines()
     /// The program's termination; nil while it runs.
-    private(set) var end: Termination?
+    private(set) var termination: Termination?
     /// False once the program's output is ignored.
     var isOutputRead = true
     /// True if the program has closed its standard output.
-    private(set) var isSilent = false
+    private(set) var hasClosedOutput = false
     /// True if the program was killed, perhaps in the middle of a line.
     private var isKilled = false
     /// True if the program has printed anything.
     private(set) var hasPrinted = false
     /// The offset in the node's log at which the standard error of this program begins.
-    let errorStart: Int64
+    let stderrStartOffset: Int64
 
     /// Starts a program for the node at `nodeIndex`. `command` is its path and arguments. Its
     /// standard error is appended to the file at `errorPath`.
     init(
         _ command: [String], on machine: any Machine, at nodeIndex: Int, errorPath: String
     ) throws(ProgramFailure) {
-        errorStart = NodeLogs.length(of: errorPath)
+        stderrStartOffset = NodeLogs.length(of: errorPath)
         try machine.start(command, at: nodeIndex, errorPath: errorPath)
         self.machine = machine
         self.nodeIndex = nodeIndex
@@ -49,24 +49,24 @@ final class RunningProgram {
 
     /// Sends a signal to the program's process group.
     func send(_ signal: ProgramSignal) {
-        guard end == nil else { return }
+        guard termination == nil else { return }
         if signal == .kill { isKilled = true }
         machine.send(signal, to: nodeIndex)
     }
 
     /// Checks whether the program has terminated and, if so, kills its remaining children. Blocks
     /// until it terminates if `waits` is true.
-    func checkEnd(waits: Bool = false) {
-        if end == nil { end = machine.end(of: nodeIndex, waits: waits) }
+    func checkTermination(waits: Bool = false) {
+        if termination == nil { termination = machine.reap(at: nodeIndex, waits: waits) }
     }
 
     // MARK: Input
 
     /// Queues a line of input, or drops it if the queue is full.
     func write(_ line: [UInt8]) {
-        guard end == nil, waitingByteCount < Self.waitingLimit else { return }
+        guard termination == nil, queuedByteCount < Self.maxQueuedByteCount else { return }
         lines.append(line)
-        waitingByteCount += line.count
+        queuedByteCount += line.count
     }
 
     /// Writes as much as the pipe takes. Each line has its own write, because some programs treat
@@ -77,12 +77,12 @@ final class RunningProgram {
             guard let count = machine.write(line, from: written, to: nodeIndex) else {
                 // The program will never read again.
                 lines.removeAll()
-                (nextWaiting, written, waitingByteCount) = (0, 0, 0)
+                (nextWaiting, written, queuedByteCount) = (0, 0, 0)
                 break
             }
             written += count
-            waitingByteCount -= count
-            takenByteCount += count
+            queuedByteCount -= count
+            writtenByteCount += count
             guard written == line.count else { break }
             written = 0
             nextWaiting += 1
@@ -103,7 +103,7 @@ final class RunningProgram {
     func read(into buffer: inout [UInt8]) -> Bool {
         guard let count = machine.read(from: nodeIndex, into: &buffer) else { return false }
         guard count > 0 else {
-            isSilent = true
+            hasClosedOutput = true
             return false
         }
         printed.append(buffer[..<count])
@@ -113,7 +113,7 @@ final class RunningProgram {
 
     /// Returns the next complete line, if any. At the end of the output, the remainder counts as a
     /// line, unless the program was killed.
-    func nextLine() -> PrintedLines.Line? { printed.next(atEnd: isSilent && !isKilled) }
+    func nextLine() -> PrintedLines.Line? { printed.next(atEnd: hasClosedOutput && !isKilled) }
 
     /// The start of the unterminated line.
     var unfinishedLine: ArraySlice<UInt8> { printed.unfinishedLine.prefix(1_000) }
@@ -122,20 +122,20 @@ final class RunningProgram {
     var unfinishedLength: Int { printed.unfinishedLength }
 
     /// True if the output is open and not ignored.
-    var isReadable: Bool { isOutputRead && !isSilent }
+    var isReadable: Bool { isOutputRead && !hasClosedOutput }
 
     /// True if the program has not read everything that was sent to it.
-    var hasUnreadInput: Bool { waitingByteCount > 0 || machine.hasUnreadInput(nodeIndex) }
+    var hasUnreadInput: Bool { queuedByteCount > 0 || machine.hasUnreadInput(nodeIndex) }
 
     /// True if input is queued for a running program.
-    var hasWaitingInput: Bool { waitingByteCount > 0 && end == nil }
+    var hasQueuedInput: Bool { queuedByteCount > 0 && termination == nil }
 }
 
 /// The lines that a program prints. Long lines are outlined incrementally, so that finding their
 /// receiver never needs megabytes to be parsed at once.
 struct PrintedLines {
     /// The length from which lines have an outline, in bytes.
-    static let longLength = 1 << 20
+    static let outlineThresholdBytes = 1 << 20
 
     /// A line with its outline, which is nil for a short line.
     typealias Line = (line: LineSplitter.Line, outline: [UInt8]?)
@@ -153,11 +153,11 @@ struct PrintedLines {
     /// line.
     mutating func next(atEnd isAtEnd: Bool) -> Line? {
         guard let line = splitter.next() ?? (isAtEnd ? splitter.takeUnterminatedLine() : nil) else {
-            if unfinishedLength > Self.longLength { extendOutline(to: unfinishedLine) }
+            if unfinishedLength > Self.outlineThresholdBytes { extendOutline(to: unfinishedLine) }
             return nil
         }
         defer { (outline, outlinedLength) = (JSONOutline(depth: 2), 0) }
-        guard case .whole(let bytes) = line, bytes.count > Self.longLength else {
+        guard case .whole(let bytes) = line, bytes.count > Self.outlineThresholdBytes else {
             return (line, nil)
         }
         extendOutline(to: bytes)

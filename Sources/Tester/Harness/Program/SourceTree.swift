@@ -31,8 +31,8 @@ struct SourceTree: Sendable {
     ]
 
     /// Returns true if a folder is named as the folder of a run is, after its time.
-    static func isNameOfRun(_ name: String) -> Bool {
-        FileKind(start: "%T%").isStart(Array(name.utf8))
+    static func isRunFolderName(_ name: String) -> Bool {
+        FileKind(prefix: "%T%").matchesPrefix(Array(name.utf8))
     }
 
     private static func words(_ text: String) -> Set<Substring> {
@@ -88,6 +88,6 @@ struct SourceTree: Sendable {
     /// Returns the names in a folder in ascending order; none if it cannot be read. Symbolic links
     /// do not count as folders, and the folders of runs are left out.
     private static func entries(of path: String) -> [(name: String, mayBeFolder: Bool)] {
-        Folder.entries(of: path).filter { !($0.mayBeFolder && isNameOfRun($0.name)) }
+        Folder.entries(of: path).filter { !($0.mayBeFolder && isRunFolderName($0.name)) }
     }
 }

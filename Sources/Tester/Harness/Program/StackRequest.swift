@@ -34,10 +34,10 @@ final class StackRequest {
         let root = SystemProcess(id: id)
         if root.name.isEmpty { return nil }
         (self.nodeIndex, self.errorPath) = (nodeIndex, errorPath)
-        workers = root.family.map { ($0, $0.runtime) }.filter { process, runtime in
+        workers = root.selfAndDescendants.map { ($0, $0.runtime) }.filter { process, runtime in
             // A node in Python may do a part of its work in other processes.
             process.children.isEmpty
-                || runtime == .python && process.sampleThreads().first?.call != .waitForChild
+                || runtime == .python && process.sampleThreads().first?.systemCall != .waitForChild
         }
     }
 
@@ -104,7 +104,7 @@ final class StackRequest {
         let work = thread.processorTime - (earlier ?? thread).processorTime
         let activity: ThreadState.Activity? =
             if !thread.isRunnable {
-                thread.call
+                thread.systemCall
             } else {
                 isSteady && earlier?.isRunnable == true && work > .zero ? .spinning : .running
             }
@@ -136,7 +136,7 @@ final class StackRequest {
         asked.allSatisfy { process, runtime in
             switch runtime {
             case .java: hasJavaThreads && isOutputDrained
-            case .python: endOfLog.contains(PythonHook.ending(of: process.id).utf8)
+            case .python: endOfLog.contains(PythonHook.endMarker(of: process.id).utf8)
             default: process.sampleThreads().isEmpty
             }
         }
@@ -159,7 +159,7 @@ final class StackRequest {
         let states = dump.threads.map { thread in
             "thread \(thread.id)\(thread.name.map { " (\($0))" } ?? ""): \(thread.activity.rawValue)"
         }
-        let ending = states.joined(separator: "\n") + NodeLogs.endOfStacks(from: logStart)
+        let ending = states.joined(separator: "\n") + NodeLogs.stacksFooter(from: logStart)
         NodeLogs.append(ending.utf8, to: errorPath)
         return dump
     }

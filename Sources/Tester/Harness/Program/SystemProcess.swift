@@ -18,7 +18,7 @@ struct SystemProcess {
         /// True if it runs, or waits for a CPU.
         let isRunnable: Bool
         /// The system call in which it is blocked; nil if there is none, or if it is not known.
-        let call: ThreadState.Activity?
+        let systemCall: ThreadState.Activity?
         /// The number of times that it has blocked so far.
         let blockCount: Int
         let processorTime: TimeSpan
@@ -42,7 +42,7 @@ struct SystemProcess {
     }
 
     /// The process and its descendants.
-    var family: [SystemProcess] { [self] + children.flatMap(\.family) }
+    var selfAndDescendants: [SystemProcess] { [self] + children.flatMap(\.selfAndDescendants) }
 
     /// The name of its program.
     var name: String { words(in: "comm").joined(separator: " ") }
@@ -76,7 +76,7 @@ struct SystemProcess {
             let nanoseconds = words(in: "task/\(thread)/schedstat").compactMap { Int64($0) }
             return ThreadSample(
                 id: thread, name: words(in: "task/\(thread)/comm").joined(separator: " "),
-                isRunnable: state == "R", call: call(of: thread),
+                isRunnable: state == "R", systemCall: call(of: thread),
                 blockCount: value(of: "voluntary_ctxt_switches:", in: status)
                     .flatMap { Int($0) } ?? 0,
                 processorTime: .microseconds((nanoseconds.first ?? 0) / 1_000),

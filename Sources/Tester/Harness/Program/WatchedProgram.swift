@@ -92,7 +92,7 @@ package final class WatchedProgram: Sendable {
 
     /// Waits until a file has changed since the last call or build, and is completely written.
     /// Returns its name; nil if `shouldContinue` returns false first.
-    package func nextChange(while shouldContinue: () -> Bool) -> String? {
+    package func waitForChange(while shouldContinue: () -> Bool) -> String? {
         let (versions, wasTouched) = state.withLock { ($0.versions, $0.nextCheck == nil) }
         var previous = versions
         while shouldContinue() {

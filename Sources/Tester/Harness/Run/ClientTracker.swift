@@ -19,10 +19,10 @@ struct ClientTracker {
     }
 
     /// A pending request.
-    struct OpenCall {
+    struct PendingCall {
         let client: String
         let messageID: Int
-        let call: Call
+        let call: ClientRequest
         let node: NodeID
         /// The request's operation; nil for setup requests such as `init`.
         let job: Job?
@@ -40,7 +40,7 @@ struct ClientTracker {
 
     private struct Client {
         var lastMessageID = 0
-        var open: OpenCall?
+        var open: PendingCall?
         /// The message IDs of requests that timed out.
         var timedOutIDs: Set<Int> = []
         /// True if a new client will make this slot's next request.
@@ -50,13 +50,13 @@ struct ClientTracker {
     /// The classification of a message to a client.
     enum Disposition {
         /// A reply to the pending request.
-        case reply(OpenCall)
+        case reply(PendingCall)
         /// A reply to a request that timed out.
         case late
         /// A reply to no known request. `open` is the client's pending request.
-        case unexpected(open: OpenCall?)
+        case unexpected(open: PendingCall?)
         /// The client is retired. `hasTimedOut` is true if the request had timed out.
-        case gone(hasTimedOut: Bool)
+        case retired(hasTimedOut: Bool)
         case unknown
     }
 
@@ -67,25 +67,26 @@ struct ClientTracker {
     private var idle: [Int: [String]] = [:]
     private var clientCount = 0
     /// The pending requests of operations, sorted by deadline.
-    private var deadlines: ArraySlice<(at: Instant, call: OpenCall)> = []
+    private var deadlines: ArraySlice<(at: Instant, call: PendingCall)> = []
 
     /// Begins a request of an idle client, or of a new one.
-    mutating func begin(_ call: Call, at node: NodeID, for job: Job? = nil) -> OpenCall {
+    mutating func begin(_ call: ClientRequest, at node: NodeID, for job: Job? = nil) -> PendingCall
+    {
         let name = idleClient(at: job?.client ?? node.index) ?? newName()
         return open(call, by: name, at: node, for: job)
     }
 
     /// Begins the operation's next request, after `call` has received its reply.
-    mutating func proceed(_ call: OpenCall, with next: Call) -> OpenCall {
+    mutating func beginFollowUp(_ call: PendingCall, with next: ClientRequest) -> PendingCall {
         open(next, by: call.client, at: call.node, for: call.job)
     }
 
     private mutating func open(
-        _ call: Call, by name: String, at node: NodeID, for job: Job?
-    ) -> OpenCall {
+        _ call: ClientRequest, by name: String, at node: NodeID, for job: Job?
+    ) -> PendingCall {
         var client = clients[name] ?? Client()
         client.lastMessageID += 1
-        let open = OpenCall(
+        let open = PendingCall(
             client: name, messageID: client.lastMessageID, call: call, node: node, job: job)
         client.open = open
         clients[name] = client
@@ -112,7 +113,7 @@ struct ClientTracker {
         let id = body["in_reply_to"]?.integer
         guard let client = clients[name] else {
             guard let timedOutIDs = retiredClients[name] else { return .unknown }
-            return .gone(hasTimedOut: id.map(timedOutIDs.contains) ?? false)
+            return .retired(hasTimedOut: id.map(timedOutIDs.contains) ?? false)
         }
         if let id, client.timedOutIDs.contains(id) { return .late }
         guard let open = client.open, id == open.messageID else {
@@ -122,7 +123,7 @@ struct ClientTracker {
     }
 
     /// Ends a request. If `isReplaced` is true, a new client makes the next request.
-    mutating func end(_ call: OpenCall, isReplaced: Bool = false, hasTimedOut: Bool = false) {
+    mutating func end(_ call: PendingCall, isReplaced: Bool = false, hasTimedOut: Bool = false) {
         clients[call.client]?.open = nil
         if hasTimedOut { clients[call.client]?.timedOutIDs.insert(call.messageID) }
         clients[call.client]?.isLeaving = isReplaced
@@ -132,23 +133,25 @@ struct ClientTracker {
     }
 
     /// True if `name` belongs to a client, past or present.
-    func contains(_ name: String) -> Bool { clients[name] != nil || retiredClients[name] != nil }
+    func isKnownClient(_ name: String) -> Bool {
+        clients[name] != nil || retiredClients[name] != nil
+    }
 
     /// True if `name` belongs to a client that is not retired.
-    func isLive(_ name: String) -> Bool { clients[name] != nil }
+    func isActiveClient(_ name: String) -> Bool { clients[name] != nil }
 
     /// The earliest deadline; nil if there is none.
     var nextDeadline: Instant? { deadlines.first?.at }
 
     /// Sets the deadline for the reply to `call`.
-    mutating func wait(for call: OpenCall, until deadline: Instant) {
+    mutating func setDeadline(for call: PendingCall, to deadline: Instant) {
         // All clients have the same time-out, so this nearly always appends.
         let previous = deadlines.lastIndex { $0.at <= deadline }
         deadlines.insert((deadline, call), at: previous.map { $0 + 1 } ?? deadlines.startIndex)
     }
 
     /// Removes and returns the next open request whose deadline is at `instant` or before.
-    mutating func takeExpired(at instant: Instant) -> OpenCall? {
+    mutating func takeExpired(at instant: Instant) -> PendingCall? {
         while let (deadline, call) = deadlines.first, deadline <= instant {
             deadlines.removeFirst()
             if clients[call.client]?.open?.messageID == call.messageID { return call }
@@ -157,7 +160,7 @@ struct ClientTracker {
     }
 
     /// The pending setup requests, such as `init` and `topology`.
-    var pendingSetupCalls: [OpenCall] {
+    var pendingSetupCalls: [PendingCall] {
         clients.values.compactMap(\.open).filter { $0.job == nil }
     }
 }

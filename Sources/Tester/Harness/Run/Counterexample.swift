@@ -37,8 +37,8 @@ extension Evidence {
     package static func lines(
         of evidence: [Evidence], naming name: (Int) -> String = { "process \($0)" }
     ) -> [String] {
-        let timeWidth = evidence.map(\.moment.text.columns).max() ?? 0
-        let nameWidth = evidence.map { name($0.process).columns }.max() ?? 0
+        let timeWidth = evidence.map(\.moment.text.displayWidth).max() ?? 0
+        let nameWidth = evidence.map { name($0.process).displayWidth }.max() ?? 0
         return evidence.map { line in
             let time = line.moment.text.rightAligned(to: timeWidth)
             return "  \(time)  \(name(line.process).padded(to: nameWidth))  \(line.text)"

@@ -20,43 +20,43 @@ package struct ForwardedMessage: Sendable {
 extension ProcessRun {
     func forward(_ message: PrintedMessage, from nodeIndex: Int, to destination: NodeID) {
         let forwarded = ForwardedMessage(
-            node: plan.names[nodeIndex], client: message.source, receiver: message.destination,
+            node: plan.nodeNames[nodeIndex], client: message.source, receiver: message.destination,
             body: message.body, at: timeOfRun)
-        news.append(.forwarded(forwarded))
-        trafficLog.add(
-            message.body, message.body.bytes, from: plan.names[nodeIndex],
-            signed: message.source, to: message.destination, at: timeOfRun)
+        pendingNotifications.append(.forwarded(forwarded))
+        trafficLog.recordSend(
+            message.body, message.body.bytes, from: plan.nodeNames[nodeIndex],
+            source: message.source, to: message.destination, at: timeOfRun)
         forwardCount += 1
         let number = -forwardCount
-        (forwards[number], latestForwards[forwarded.client]) = (forwarded, forwarded)
+        (forwardsInFlight[number], latestForwards[forwarded.client]) = (forwarded, forwarded)
         if simulation == nil {
-            arrive(number, at: destination)
+            deliverForwarded(number, at: destination)
         } else {
             simulation?.forward(number, to: destination)
         }
     }
 
     /// Returns the node or service to which a request was forwarded; nil if it was not forwarded.
-    func receiver(of call: ClientTracker.OpenCall) -> String? {
+    func forwardingTarget(of call: ClientTracker.PendingCall) -> String? {
         let message = latestForwards[call.client]
         return message?.body["msg_id"]?.integer == call.messageID ? message?.receiver : nil
     }
 
     /// Delivers the forwarded message with this number. Returns false if there is none.
     @discardableResult
-    func arrive(_ number: Int, at destination: NodeID) -> Bool {
-        guard let message = forwards.removeValue(forKey: number) else { return false }
-        guard destination.index >= plan.names.count else {
+    func deliverForwarded(_ number: Int, at destination: NodeID) -> Bool {
+        guard let message = forwardsInFlight.removeValue(forKey: number) else { return false }
+        guard destination.index >= plan.nodeNames.count else {
             write(message.body.bytes, from: message.client, to: destination)
             return true
         }
         let (body, remark) = services.reply(
-            to: message.body, at: destination.index - plan.names.count, from: message.client)
-        let nodeIndex = plan.names.firstIndex(of: message.node) ?? 0
+            to: message.body, at: destination.index - plan.nodeNames.count, from: message.client)
+        let nodeIndex = plan.nodeNames.firstIndex(of: message.node) ?? 0
         if let remark { report(.wrongCall, nodeIndex, remark) }
         // A reply that the client no longer waits for is dropped silently.
-        if let body, case .reply = tracker.disposition(of: body, by: message.client) {
-            reply(
+        if let body, case .reply = clientTracker.disposition(of: body, by: message.client) {
+            handleReply(
                 body, to: message.client, from: message.receiver, by: nodeIndex,
                 body.bytes[...])
         }

@@ -25,7 +25,7 @@ struct MessageBodies {
     subscript(number: Int) -> [UInt8] { texts[number]?.bytes ?? [] }
 
     /// Returns true if nothing more may be read from the node at `nodeIndex` for now.
-    func isFull(_ nodeIndex: Int) -> Bool {
+    func isBackpressured(_ nodeIndex: Int) -> Bool {
         size > Self.limit && sizeOfSender[nodeIndex, default: 0] > Self.share
     }
 

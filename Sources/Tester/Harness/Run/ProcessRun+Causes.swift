@@ -9,15 +9,15 @@ extension ProcessRun {
     func diagnosis(of findings: Findings, until end: Instant) -> Diagnosis {
         let neighbors =
             plan.workload.hasTopology
-            ? plan.scenario.overlay.neighbors(nodeCount: plan.names.count) : nil
+            ? plan.scenario.overlay.neighbors(nodeCount: plan.nodeNames.count) : nil
         var trafficLog = trafficLog
         (trafficLog.timing.end, trafficLog.timing.timeout) = (end, clients.timeout)
-        let faults = Array(monitor.faults.values) + (pausedNodes.isEmpty ? [] : [end])
+        let faults = Array(monitor.latestFaultTimes.values) + (pausedNodes.isEmpty ? [] : [end])
         trafficLog.timing.lastFault =
             (faults + [trafficLog.timing.lastFault].compactMap(\.self)).max()
         trafficLog.additionCount = valueCount
         return Diagnosis(
-            plan.names, plan.workload, trafficLog, neighbors: neighbors, findings: findings,
+            plan.nodeNames, plan.workload, trafficLog, neighbors: neighbors, findings: findings,
             clientCount: plan.clientCount)
     }
 
@@ -33,7 +33,7 @@ extension ProcessRun {
         if !decisive.isEmpty || timeoutCauses.contains(where: \.kind.isDecisive) {
             return timeoutCauses
         }
-        let cause = diagnosis.cause(isValid: isValid, besides: known)
+        let cause = diagnosis.findCause(isValid: isValid, excluding: known)
         return timeoutCauses + (isValid ? [] : notLeaderErrors) + [cause].compactMap(\.self)
     }
 }

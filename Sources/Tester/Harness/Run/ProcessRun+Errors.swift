@@ -4,14 +4,14 @@ import Maelstrom
 /// Programs and threads that have ended, and the errors that they printed.
 extension ProcessRun {
     /// Returns the path of a node's standard error log.
-    func errorPath(of nodeIndex: Int) -> String {
-        NodeLogs.path(of: plan.names[nodeIndex], in: errorFolder)
+    func stderrPath(of nodeIndex: Int) -> String {
+        NodeLogs.path(of: plan.nodeNames[nodeIndex], in: errorFolder)
     }
 
     /// Returns the last lines that the latest program of a node has printed to standard error.
     private func errorLines(of nodeIndex: Int, length: Int64) -> StderrLines {
         StderrLines(
-            endOf: errorPath(of: nodeIndex), from: programs[nodeIndex]?.errorStart ?? 0,
+            endOf: stderrPath(of: nodeIndex), from: programs[nodeIndex]?.stderrStartOffset ?? 0,
             length: length)
     }
 
@@ -21,20 +21,20 @@ extension ProcessRun {
     }
 
     /// Reports the uncaught errors of all programs that are still running.
-    func noteThreadErrors() {
+    func reportThreadErrors() {
         for (nodeIndex, program) in programs.enumerated()
-        where program != nil && program?.end == nil {
+        where program != nil && program?.termination == nil {
             guard let errors = threadErrors(of: nodeIndex) else { continue }
-            report(errors.mistake(errors.kind, of: plan.names[nodeIndex], at: timeOfRun))
+            report(errors.mistake(errors.kind, of: plan.nodeNames[nodeIndex], at: timeOfRun))
         }
     }
 
     // MARK: Ends
 
     /// Reports that a program has exited, or could not be restarted.
-    func noteExit(of nodeIndex: Int, _ end: String) {
+    func reportExit(of nodeIndex: Int, _ end: String) {
         let rule = "A node must run until it is killed."
-        guard let way = programs[nodeIndex]?.end else {
+        guard let way = programs[nodeIndex]?.termination else {
             return report(.ended, nodeIndex, end, advice: rule)
         }
         let log = ErrorLog(errorLines(of: nodeIndex, length: 1 << 18).lines)
@@ -42,7 +42,7 @@ extension ProcessRun {
             let evidence = log.lines.suffix(2).joined(separator: "\n")
             return report(.ended, nodeIndex, end, evidence: [evidence], advice: flaw)
         }
-        let arrivals = trafficLog.arrivals(at: plan.names[nodeIndex])
+        let arrivals = trafficLog.arrivals(at: plan.nodeNames[nodeIndex])
         var finding = end
         var advice = (log.lines.isEmpty ? "It printed nothing to standard error. " : "") + rule
         var evidence = arrivals.last.map { "the last message delivered to it: \($0.line)" }
@@ -54,7 +54,7 @@ extension ProcessRun {
             finding =
                 log.isCrashReport(entry, before: way)
                 ? "ended with \(error)" : "\(end) after it printed \(error)"
-            let text = String(log.lines[entry.index]) + error.words
+            let text = String(log.lines[entry.errorLineIndex]) + error.message
             if let reply = Self.unknownReply(namedBy: text, among: arrivals) {
                 evidence = "the last \(reply.type) delivered to it: \(reply.line)"
                 advice = "Nodes get replies to what they send: handle \(reply.type), or ignore it."
@@ -95,11 +95,11 @@ extension ProcessRun {
 
     /// Returns a line about machine load if the node is runnable and has waited long for a CPU; an
     /// empty string otherwise.
-    func loadAdvice(for nodeIndex: Int) -> String {
-        let wait = machine.cpuWait(of: nodeIndex)
+    func busyMachineAdvice(for nodeIndex: Int) -> String {
+        let wait = machine.starvedCPUWait(of: nodeIndex)
         guard wait >= .seconds(1) else { return "" }
         return
-            "\nOr the machine is too busy: \(plan.names[nodeIndex]) has waited \(Int(wait.inSeconds)) s "
+            "\nOr the machine is too busy: \(plan.nodeNames[nodeIndex]) has waited \(Int(wait.inSeconds)) s "
             + "for a CPU. Then try again later, or with fewer nodes."
     }
 }

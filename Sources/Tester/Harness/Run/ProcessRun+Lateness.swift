@@ -10,7 +10,7 @@ extension ProcessRun {
     {
         let wholeRun = diagnosis.trafficLog.timing.end.sinceStart
         let duration = plan.scenario.workload.timeLimit ?? wholeRun
-        let whileClientsWork = delays.prefix(until: .zero + duration)
+        let whileClientsWork = eventLoopDelays.prefix(until: .zero + duration)
         let latencies = diagnosis.findings.stableLatencies
         let maximum = TimeSpan.milliseconds(Int64(latencies.last ?? 0))
         var lateness = whileClientsWork.lateness(maxLatency: maximum, cpuWait: cpuWait)
@@ -35,14 +35,14 @@ extension ProcessRun {
             // therefore miss a single slow value.
             lateness.possibleUnderstatement.maximum =
                 plan.isSecondAttempt
-                ? whileClientsWork.lowSuspension(within: longestWait, of: duration)
+                ? whileClientsWork.lowerQuartileSuspension(within: longestWait, of: duration)
                 : whileClientsWork.peakSuspension(within: max(.zero, maximum - hop))
         }
 
         // Timers also send messages in the recovery period.
         let stalledShare = max(
             whileClientsWork.stall.inSeconds / duration.inSeconds,
-            delays.stall.inSeconds / max(duration, wholeRun).inSeconds)
+            eventLoopDelays.stall.inSeconds / max(duration, wholeRun).inSeconds)
         lateness.possibleUnderstatement.messagesPerOperation = diagnosis.hiddenMessagesPerOperation(
             in: traffic, stalledShare: stalledShare)
 
@@ -60,7 +60,7 @@ extension Diagnosis {
     /// The numbers of hops by which values reached their last nodes: the median, and that of the
     /// slowest value. Both are 1 unless the messages explain all values.
     fileprivate var hopCounts: (median: Int64, slowest: Int64) {
-        guard let flow = valueFlow, flow.isComplete else { return (1, 1) }
+        guard let flow = valueFlow, flow.explainsAllReads else { return (1, 1) }
         let lastDeliveries = Dictionary(grouping: flow.deliveries, by: \.start).values
             .compactMap(\.last)
         let counts = lastDeliveries.map(\.path.hopCount).sorted()
@@ -81,7 +81,7 @@ extension Diagnosis {
         let isNearLimit = ChallengeLimits.all.contains {
             (measured...measured + roughAmount).contains($0.messagesPerOperation)
         }
-        guard isNearLimit, let flow = valueFlow, flow.isComplete else { return roughAmount }
+        guard isNearLimit, let flow = valueFlow, flow.explainsAllReads else { return roughAmount }
 
         // A batch cannot split into more messages than it has values, and neither can its reply.
         // Stalls therefore hide no messages of a flood.
@@ -92,7 +92,7 @@ extension Diagnosis {
     /// Returns the messages per operation that a timer may have prompted: all but those that
     /// forward a single new value, and their replies. Nil unless the messages explain all values.
     fileprivate func timedMessagesPerOperation(in traffic: TrafficCounts) -> Double? {
-        guard let flow = valueFlow, flow.isComplete else { return nil }
+        guard let flow = valueFlow, flow.explainsAllReads else { return nil }
         let forwardedCount = batchSizes(in: flow).count { $0 == 1 }
         return traffic.perOperation(peerMessages.count - forwardedCount)
     }
@@ -115,7 +115,7 @@ extension Diagnosis {
         }
 
         return peerMessages.compactMap { message in
-            let request = message.request.map { trafficLog.messages[$0] }
+            let request = message.requestIndex.map { trafficLog.messages[$0] }
             return sizes[message.sendOrder] ?? request.flatMap { sizes[$0.sendOrder] }
         }
     }

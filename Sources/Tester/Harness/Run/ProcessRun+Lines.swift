@@ -13,11 +13,11 @@ extension ProcessRun {
         let consequence =
             plan.isForgiving
             ? "The line is skipped."
-            : "Maelstrom reads nothing more from \(plan.names[nodeIndex]); with --forgiving, only the "
+            : "Maelstrom reads nothing more from \(plan.nodeNames[nodeIndex]); with --forgiving, only the "
                 + "line is skipped."
         // Always report the line that silences a node, even after a harmless mistake of its kind.
-        if !plan.isForgiving { monitor.reported[plan.names[nodeIndex]]?.remove(kind) }
-        report(kind, nodeIndex, Remark(finding, advice: "\(advice)\n\(consequence)"), line)
+        if !plan.isForgiving { monitor.reportedKinds[plan.nodeNames[nodeIndex]]?.remove(kind) }
+        report(kind, nodeIndex, ReplyMistake(finding, advice: "\(advice)\n\(consequence)"), line)
         if !plan.isForgiving { programs[nodeIndex]?.isOutputRead = false }
     }
 
@@ -69,7 +69,7 @@ extension ProcessRun {
     }
 
     /// Reports a reply of which only the outline was read.
-    func noteLongReply(to call: Call, _ nodeIndex: Int, _ line: ArraySlice<UInt8>) {
+    func reportLongReply(to call: ClientRequest, _ nodeIndex: Int, _ line: ArraySlice<UInt8>) {
         report(
             .longReply, nodeIndex, "answered \(call.type) with \(line.count >> 10) KB",
             evidence: [line.excerpt()],
@@ -88,11 +88,13 @@ extension ProcessRun {
 
     /// True if the node at `nodeIndex` has not answered `init` yet.
     func awaitsInitialization(_ nodeIndex: Int) -> Bool {
-        tracker.pendingSetupCalls.contains { $0.node.index == nodeIndex && $0.call.type == "init" }
+        clientTracker.pendingSetupCalls.contains {
+            $0.node.index == nodeIndex && $0.call.type == "init"
+        }
     }
 
     /// Reports that a node has continued a line after a message.
-    func noteTrailingText(from nodeIndex: Int) {
+    func reportTrailingText(from nodeIndex: Int) {
         guard let line = monitor.mergedLines.removeValue(forKey: nodeIndex) else { return }
         let finding =
             line.hasTwoEnvelopes

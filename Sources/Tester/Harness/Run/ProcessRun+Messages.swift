@@ -10,10 +10,11 @@ extension ProcessRun {
         while let program = programs[nodeIndex], program.isOutputRead,
             let (line, outline) = program.nextLine()
         {
-            monitor.lines[nodeIndex, default: NodeMonitor.Lines(since: machine.time)].count += 1
+            monitor.recentLineCounts[nodeIndex, default: NodeMonitor.Lines(since: machine.time)]
+                .count += 1
             switch line {
             case .whole(let bytes):
-                if receiveRead(bytes, from: nodeIndex) { break }
+                if receiveLongReadReply(bytes, from: nodeIndex) { break }
                 do throws(PrintedLineError) {
                     receive(try message(in: bytes, outline), from: nodeIndex, bytes)
                 } catch {
@@ -28,7 +29,7 @@ extension ProcessRun {
 
     /// The maximum length of a reply that is parsed in full. All values sent so far fit into half
     /// of it, and typically 25 times over, because Maelstrom accepts duplicates.
-    var maxReplyLength: Int { PrintedLines.longLength + 16 * operationCount }
+    var maxReplyLength: Int { PrintedLines.outlineThresholdBytes + 16 * operationCount }
 
     /// Returns the message in a line, or only its outline if it is too long for a client.
     private func message(
@@ -36,7 +37,7 @@ extension ProcessRun {
     ) throws(PrintedLineError) -> PrintedMessage {
         if let outline, line.count > maxReplyLength,
             let message = try? PrintedMessage(parsing: outline[...]),
-            numbers[message.destination] == nil
+            idsByAddress[message.destination] == nil
         {
             return message
         }
@@ -49,11 +50,11 @@ extension ProcessRun {
             monitor.mergedLines[nodeIndex] = Array(line)[...]
         }
         guard isSenderKnown(message, at: nodeIndex, line) else { return }
-        guard let destination = numbers[message.destination] else {
-            return reply(
+        guard let destination = idsByAddress[message.destination] else {
+            return handleReply(
                 message.body, to: message.destination, from: message.source, by: nodeIndex, line)
         }
-        if let source = numbers[message.source] {
+        if let source = idsByAddress[message.source] {
             send(message.body, from: source, to: destination)
         } else {
             forward(message, from: nodeIndex, to: destination)
@@ -65,28 +66,32 @@ extension ProcessRun {
     private func isSenderKnown(
         _ message: PrintedMessage, at nodeIndex: Int, _ line: ArraySlice<UInt8>
     ) -> Bool {
-        if message.source == plan.names[nodeIndex] || tracker.isLive(message.source) { return true }
+        if message.source == plan.nodeNames[nodeIndex]
+            || clientTracker.isActiveClient(message.source)
+        {
+            return true
+        }
         let advice =
             awaitsInitialization(nodeIndex) && message.body["type"] != "init_ok"
             ? Self.initializationAdvice
             : "'src' must be the node's own name, which 'init' gives as 'node_id'."
         let source = JSONValue.string(message.source).summary
-        if numbers[message.source] != nil {
+        if idsByAddress[message.source] != nil {
             // A node may forward another node's message, but must reply to clients under its own
             // name.
-            if numbers[message.destination] == nil {
+            if idsByAddress[message.destination] == nil {
                 report(
                     .unknownSender, nodeIndex,
-                    Remark("signed a message as \(source)", advice: advice),
+                    ReplyMistake("signed a message as \(source)", advice: advice),
                     line)
             }
             return true
         }
-        if tracker.contains(message.source) {
+        if clientTracker.isKnownClient(message.source) {
             reject(
                 nodeIndex, .lateReply,
                 "signed a message as the client \(source), which had given up", line,
-                advice: "Clients wait \(timeout) for a reply. Pass requests on sooner.")
+                advice: "Clients wait \(clientTimeoutText) for a reply. Pass requests on sooner.")
         } else {
             reject(
                 nodeIndex, .unknownSender, "signed a message as \(source), which does not exist",
@@ -102,32 +107,33 @@ extension ProcessRun {
         let text = body.bytes
         var values: [ValueID] = []
         collectValues(in: .object(body), into: &values)
-        if let span = holds?.nextHold(of: source, at: timeOfRun) {
+        if let span = stressDelays?.nextHold(of: source, at: timeOfRun) {
             simulation?.hold(from: source, to: destination, for: span)
         }
         let number = simulation?.send(values, from: source, to: destination)
-        trafficLog.add(
+        trafficLog.recordSend(
             body, text, from: addresses[source.index], to: addresses[destination.index],
             number: number, at: timeOfRun)
         // Before the first operation there is no network yet.
         guard let number else { return arrive(text, from: source, at: destination) }
-        texts.add(text, number: number, from: source)
-        noteEvents()
+        messageBodies.add(text, number: number, from: source)
+        queueSimulationEvents()
     }
 
     /// Gives a message to its receiver, a node or a service.
     private func arrive(_ text: [UInt8], from source: NodeID, at destination: NodeID) {
-        guard destination.index >= plan.names.count else {
-            if source.index < plan.names.count {
+        guard destination.index >= plan.nodeNames.count else {
+            if source.index < plan.nodeNames.count {
                 monitor.deliveredCount += 1
-                monitor.usedLinks.insert(source.index * plan.names.count + destination.index)
+                monitor.usedLinks.insert(source.index * plan.nodeNames.count + destination.index)
             }
             return write(text, from: addresses[source.index], to: destination)
         }
         guard case .object(let request)? = try? JSONValue(parsing: text[...]) else { return }
         let (body, remark) = services.reply(
-            to: request, at: destination.index - plan.names.count, from: addresses[source.index])
-        if let remark, source.index < plan.names.count {
+            to: request, at: destination.index - plan.nodeNames.count, from: addresses[source.index]
+        )
+        if let remark, source.index < plan.nodeNames.count {
             report(.wrongCall, source.index, remark)
         }
         guard let body else { return }
@@ -157,11 +163,12 @@ extension ProcessRun {
 
     /// Begins or ends the bursts of requests, held messages and stalled threads.
     func setStress(_ isOn: Bool) {
-        if holds != nil && simulation?.phase == .recovering {
+        if stressDelays != nil && simulation?.phase == .recovering {
             skippedUnderStress = machine.skippedTime
         }
         simulation?.hasBursts = isOn
-        holds = isOn ? MessageDelays(seed: plan.scenario.seed, senderCount: addresses.count) : nil
+        stressDelays =
+            isOn ? MessageDelays(seed: plan.scenario.seed, senderCount: addresses.count) : nil
         machine.setStalling(isOn)
     }
 
@@ -169,12 +176,12 @@ extension ProcessRun {
 
     /// Delivers everything that is due, and times out requests in order. A reply that is printed
     /// but not yet read is not late.
-    func deliver() {
+    func deliverDueMessages() {
         guard simulation != nil else { return }
         let now = now
-        while let deadline = tracker.nextDeadline, deadline <= min(now, readUntil) {
+        while let deadline = clientTracker.nextDeadline, deadline <= min(now, readUntil) {
             deliver(until: deadline)
-            giveUp(at: deadline)
+            timeOutRequests(dueBy: deadline)
         }
         deliver(until: now)
     }
@@ -182,28 +189,28 @@ extension ProcessRun {
     private func deliver(until now: Instant) {
         while let deliveries = simulation?.advance(to: now) {
             let entries = simulation?.takeTrace() ?? []
-            let ended = entries.compactMap { begin($0) }
+            let ended = entries.compactMap { beginOperation($0) }
             // Recording a delivery frees its body, so copy the bodies first.
             let due = deliveries.map { ($0, text(of: $0)) }
             note(entries)
-            for (job, step) in ended { end(job, step) }
+            for (job, step) in ended { endOperation(job, step) }
             for (delivery, text) in due { perform(delivery, text) }
-            noteEvents()
+            queueSimulationEvents()
             if deliveries.isEmpty { return }
         }
     }
 
     private func text(of delivery: LiveSimulation.DueInput) -> [UInt8] {
-        if case .message(let number, _, _) = delivery { texts[number] } else { [] }
+        if case .message(let number, _, _) = delivery { messageBodies[number] } else { [] }
     }
 
     private func perform(_ delivery: LiveSimulation.DueInput, _ text: [UInt8]) {
         switch delivery {
         case .message(let number, let source, let destination):
-            trafficLog.arrive(number: number, at: now)
+            trafficLog.recordArrival(number: number, at: now)
             arrive(text, from: source, at: destination)
         case .request(let operation):
-            if arrive(operation.number, at: operation.node) { return }
+            if deliverForwarded(operation.number, at: operation.node) { return }
             if let (call, line) = requestsInFlight.removeValue(forKey: operation.number) {
                 sendRequest(call, line)
             }
@@ -213,28 +220,28 @@ extension ProcessRun {
     }
 
     /// Queues the simulated network's latest events as notifications.
-    func noteEvents() { note(simulation?.takeTrace() ?? []) }
+    func queueSimulationEvents() { note(simulation?.takeTrace() ?? []) }
 
     private func note(_ entries: [TimedEvent]) {
         for entry in entries {
             var text: [UInt8]?
             var message: ClientMessage?
             switch entry.event {
-            case .sent(let sent): text = texts[sent.number]
+            case .sent(let sent): text = messageBodies[sent.number]
             case .delivered(let delivered):
-                text = texts[delivered.number]
-                texts.removeCopy(delivered.number)
+                text = messageBodies[delivered.number]
+                messageBodies.removeCopy(delivered.number)
             case .dropped(let dropped, let reason):
-                trafficLog.lose(number: dropped.number, because: reason)
-                texts.removeCopy(dropped.number)
+                trafficLog.recordDrop(number: dropped.number, because: reason)
+                messageBodies.removeCopy(dropped.number)
             // Stress ends with the faults, so that the nodes recover undisturbed.
             case .entered(let phase) where phase != .operating: setStress(false)
-            case .duplicated(let copy): texts.addCopy(copy.number)
+            case .duplicated(let copy): messageBodies.addCopy(copy.number)
             case .invoked(let operation), .completed(let operation), .failed(let operation, _):
                 message = clientMessages.removeValue(forKey: operation.number)
             default: break
             }
-            news.append(.event(entry, text: text, message))
+            pendingNotifications.append(.event(entry, text: text, message))
         }
     }
 }

@@ -9,14 +9,15 @@ extension ProcessRun {
     // MARK: Silence
 
     /// Reports that a request timed out. Its cause is diagnosed at the end of the run.
-    func noteTimeout(of call: ClientTracker.OpenCall) {
+    func reportTimeout(of call: ClientTracker.PendingCall) {
         let nodeIndex = call.node.index
         // If a node's output is ignored, its mistake was already reported.
-        guard let program = programs[nodeIndex], program.end == nil, !hasFault(at: nodeIndex),
+        guard let program = programs[nodeIndex], program.termination == nil,
+            !hasRecentFault(at: nodeIndex),
             program.isOutputRead
         else { return }
-        let name = plan.names[nodeIndex]
-        let request = trafficLog.timeOut(call.messageID, of: call.client, at: name)
+        let name = plan.nodeNames[nodeIndex]
+        let request = trafficLog.recordTimeout(call.messageID, of: call.client, at: name)
         let count = monitor.timeoutCounts[nodeIndex, default: 0] + 1
         monitor.timeoutCounts[nodeIndex] = count
         // Later time-outs may reveal more, but each search costs more, so search at powers of two.
@@ -33,7 +34,7 @@ extension ProcessRun {
         }
         if isExcused(nodeIndex, call) { return }
         let evidence = [call.call.body.bytes[...].excerpt()]
-        if let receiver = receiver(of: call) {
+        if let receiver = forwardingTarget(of: call) {
             if receiver == name {
                 return report(
                     .misdirectedReply, nodeIndex,
@@ -56,7 +57,7 @@ extension ProcessRun {
             }
         report(
             kind, nodeIndex, "did not answer \(call.call.type)", evidence: evidence,
-            advice: question(for: program, silentTo: call) + loadAdvice(for: nodeIndex))
+            advice: question(for: program, silentTo: call) + busyMachineAdvice(for: nodeIndex))
     }
 
     private static let addressAdvice =
@@ -64,7 +65,7 @@ extension ProcessRun {
 
     /// Returns a reply to `request` that went to the wrong receiver; nil if there is none.
     private func misdirectedReply(
-        to request: TrafficLog.Message, _ call: ClientTracker.OpenCall
+        to request: TrafficLog.Message, _ call: ClientTracker.PendingCall
     ) -> TrafficLog.Message? {
         let isReply = { (message: TrafficLog.Message) in
             message.sender == request.destination && message.type == call.call.replyType
@@ -77,7 +78,7 @@ extension ProcessRun {
             }
         }
         let reply = trafficLog.messages.last {
-            isReply($0) && $0.request == nil && $0.repliesTo == request.id
+            isReply($0) && $0.requestIndex == nil && $0.inReplyTo == request.id
                 && $0.sendOrder > request.sendOrder && $0.destination != request.source
         }
         guard let reply, trafficLog.isComplete, !hasAskedToo(reply.destination) else { return nil }
@@ -86,17 +87,17 @@ extension ProcessRun {
 
     /// True if a time-out needs no report: the node's silence or unusable reply was already
     /// reported, or a recent fault may explain it.
-    private func isExcused(_ nodeIndex: Int, _ call: ClientTracker.OpenCall) -> Bool {
-        let reported = monitor.reported[plan.names[nodeIndex]] ?? []
+    private func isExcused(_ nodeIndex: Int, _ call: ClientTracker.PendingCall) -> Bool {
+        let reported = monitor.reportedKinds[plan.nodeNames[nodeIndex]] ?? []
         if reported.contains(.noReply) || reported.contains(.unexpectedReply) { return true }
         // Nodes that need others may be right to wait for them.
         return trafficLog.timing.lastFault.map { now - $0 < .seconds(10) } ?? false
-            || plan.names.indices.contains(where: hasFault)
+            || plan.nodeNames.indices.contains(where: hasRecentFault)
     }
 
     /// Returns debugging hints for a program that did not reply, the most likely first. The log
     /// cannot distinguish between these causes.
-    private func question(for program: RunningProgram, silentTo call: ClientTracker.OpenCall)
+    private func question(for program: RunningProgram, silentTo call: ClientTracker.PendingCall)
         -> String
     {
         if program.unfinishedLength > 1 << 20 {
@@ -106,7 +107,7 @@ extension ProcessRun {
         }
         if program.unfinishedLength > 0 {
             return
-                "It has printed \(program.unfinishedLength.of("byte")) without a line break. End each "
+                "It has printed \(program.unfinishedLength.withNoun("byte")) without a line break. End each "
                 + "message with a newline."
         }
         if !program.hasPrinted {
@@ -116,9 +117,9 @@ extension ProcessRun {
                 : "It has not printed anything yet. Does it flush its output after each message? Does "
                     + "it handle each line when it comes, and not only at the end of its input?"
         }
-        let calls = trafficLog.requests(to: plan.names[call.node.index])
+        let calls = trafficLog.requests(to: plan.nodeNames[call.node.index])
             .filter { $0.type == call.call.type }
-        let answeredCount = calls.count { $0.answer != nil }
+        let answeredCount = calls.count { $0.answerIndex != nil }
         return answeredCount == 0
             ? "The client waits for \(call.call.replyType) with its 'msg_id' as 'in_reply_to'."
             : "Until then, it had answered \(answeredCount) of \(calls.count) such requests."
@@ -131,14 +132,15 @@ extension ProcessRun {
         _ kind: Mistake.Kind, _ nodeIndex: Int, _ finding: String, evidence: [String] = [],
         advice: String
     ) {
-        let node = plan.names[nodeIndex]
+        let node = plan.nodeNames[nodeIndex]
         report(
             Mistake(kind, of: node, at: timeOfRun, finding, evidence: evidence, advice: advice))
     }
 
     /// Reports what a checker or a service has noticed, with the line that shows it.
     func report(
-        _ kind: Mistake.Kind, _ nodeIndex: Int, _ remark: Remark, _ line: ArraySlice<UInt8>? = nil
+        _ kind: Mistake.Kind, _ nodeIndex: Int, _ remark: ReplyMistake,
+        _ line: ArraySlice<UInt8>? = nil
     ) {
         let evidence = line.map { [$0.excerpt()] } ?? []
         report(kind, nodeIndex, remark.finding, evidence: evidence, advice: remark.advice)
@@ -146,21 +148,21 @@ extension ProcessRun {
 
     /// Queues a notification of a mistake, unless its kind was already reported for the node.
     func report(_ mistake: Mistake) {
-        guard monitor.reported[mistake.node, default: []].insert(mistake.kind).inserted else {
+        guard monitor.reportedKinds[mistake.node, default: []].insert(mistake.kind).inserted else {
             return
         }
-        news.append(.mistake(mistake))
+        pendingNotifications.append(.mistake(mistake))
         if firstMistakes[mistake.kind] == nil { firstMistakes[mistake.kind] = mistake }
-        if mistake.kind.retraction != nil { monitor.provisional.append(mistake) }
+        if mistake.kind.withdrawalPredicate != nil { monitor.provisionalMistakes.append(mistake) }
     }
 
     /// Withdraws a mistake that has proved false, such as an unfinished line that the node
     /// completes later.
     func withdraw(_ kind: Mistake.Kind, of nodeIndex: Int) {
-        let index = monitor.provisional.firstIndex {
-            $0.kind == kind && $0.node == plan.names[nodeIndex]
+        let index = monitor.provisionalMistakes.firstIndex {
+            $0.kind == kind && $0.node == plan.nodeNames[nodeIndex]
         }
         guard let index else { return }
-        news.append(.withdrawn(monitor.provisional.remove(at: index)))
+        pendingNotifications.append(.withdrawn(monitor.provisionalMistakes.remove(at: index)))
     }
 }

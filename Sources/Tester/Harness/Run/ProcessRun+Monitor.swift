@@ -14,27 +14,27 @@ struct NodeMonitor {
     /// The time between two checks of all nodes.
     static let interval = TimeSpan.milliseconds(100)
 
-    var next = Instant(microseconds: .min)
+    var nextCheckTime = Instant(microseconds: .min)
     /// The time at which this process last resumed from a suspension.
     var lastSuspension = Instant(microseconds: -1_000_000_000)
     /// The nodes whose programs exited on their own, each with its termination.
-    var ends: [Int: String] = [:]
+    var exitsByNode: [Int: String] = [:]
     /// The time of the latest fault of each node, or of its end.
-    var faults: [Int: Instant] = [:]
+    var latestFaultTimes: [Int: Instant] = [:]
     /// The length of a node's unfinished line, and the time since which it has not grown.
     var unfinishedLines: [Int: (length: Int, since: Instant)] = [:]
     /// The time since which a node's input queue has not shrunk, with the bytes queued and consumed
     /// at that time.
-    var stuckSince: [Int: (at: Instant, waiting: Int, taken: Int)] = [:]
+    var inputBacklogs: [Int: (at: Instant, waiting: Int, taken: Int)] = [:]
     /// The lines that each node has printed lately.
-    var lines: [Int: Lines] = [:]
+    var recentLineCounts: [Int: Lines] = [:]
     /// The first line of each node that had more than one message. A later empty line shows that
     /// two threads printed concurrently.
     var mergedLines: [Int: ArraySlice<UInt8>] = [:]
     /// The number of requests that each node has not answered in time.
     var timeoutCounts: [Int: Int] = [:]
     /// The kinds of mistakes already reported for each node.
-    var reported: [String: Set<Mistake.Kind>] = [:]
+    var reportedKinds: [String: Set<Mistake.Kind>] = [:]
     /// The number of messages between nodes that have arrived.
     var deliveredCount = 0
     /// The links that have carried messages, each as `source * nodeCount + destination`.
@@ -42,15 +42,17 @@ struct NodeMonitor {
     /// The value of `deliveredCount` at the start of the current second.
     var deliveredBefore = (count: 0, at: Instant.zero)
     /// True if a message storm has ended the run.
-    var isStorm = false
+    var hasMessageStorm = false
     /// The mistakes that may still be withdrawn.
-    var provisional: [Mistake] = []
+    var provisionalMistakes: [Mistake] = []
 
     /// Clears all times, because the run's clock restarts at zero.
     mutating func restart() {
         let previous = self
         self = NodeMonitor()
-        (ends, reported, provisional) = (previous.ends, previous.reported, previous.provisional)
+        (exitsByNode, reportedKinds, provisionalMistakes) = (
+            previous.exitsByNode, previous.reportedKinds, previous.provisionalMistakes
+        )
         mergedLines = previous.mergedLines
     }
 }
@@ -60,12 +62,12 @@ extension ProcessRun {
     /// Checks all nodes, at most once per `NodeMonitor.interval`.
     func monitorNodes() {
         let now = now
-        guard now >= monitor.next else { return }
-        monitor.next = now + NodeMonitor.interval
+        guard now >= monitor.nextCheckTime else { return }
+        monitor.nextCheckTime = now + NodeMonitor.interval
         for (nodeIndex, program) in programs.enumerated() {
             guard let program else { continue }
-            if program.end == nil { checkEnd(of: program, at: nodeIndex) }
-            if program.end == nil {
+            if program.termination == nil { checkForExit(of: program, at: nodeIndex) }
+            if program.termination == nil {
                 checkLine(of: program, at: nodeIndex, now)
                 checkInput(of: program, at: nodeIndex, now)
             }
@@ -73,10 +75,10 @@ extension ProcessRun {
             checkOutputRate(of: nodeIndex, now)
         }
         if plan.isUnattended && state == .running { checkStorm(now) }
-        let isLastNode = monitor.ends.count == programs.count && !restartsNodes
+        let isLastNode = monitor.exitsByNode.count == programs.count && !restartsNodes
         // There is no verdict on a run in which a node has exited on its own.
-        if plan.isUnattended && isLastNode || plan.failsFast && !monitor.ends.isEmpty {
-            finish()
+        if plan.isUnattended && isLastNode || plan.failsFast && !monitor.exitsByNode.isEmpty {
+            endSimulation()
         }
     }
 
@@ -91,20 +93,20 @@ extension ProcessRun {
         // as many are a storm if the nodes cannot keep up; far more always are.
         let isOverloaded =
             !monitor.timeoutCounts.isEmpty
-            || monitor.reported.values.contains { $0.contains(.tooMuchInput) }
+            || monitor.reportedKinds.values.contains { $0.contains(.tooMuchInput) }
         let limit = 4 * monitor.usedLinks.count + (isOverloaded ? 100 : 2_000)
         let cost = count / max(1, operationCount)
         guard count > 100_000, rate > 2_000, cost > limit else { return }
-        monitor.isStorm = true
+        monitor.hasMessageStorm = true
         state = .abandoned(
-            "a message storm ended the run at \(now.seconds): the nodes sent each other "
+            "a message storm ended the run at \(now.secondsText): the nodes sent each other "
                 + "\(rate.grouped) messages a second, \(cost.grouped) per operation so far")
     }
 
     /// Ends the run at once. The outcome of open requests stays unknown.
-    func finish() {
+    func endSimulation() {
         simulation?.end()
-        noteEvents()
+        queueSimulationEvents()
     }
 
     /// True if the plan has faults that kill and restart nodes.
@@ -117,11 +119,11 @@ extension ProcessRun {
     /// because the node prints its backlog.
     private func checkOutputRate(of nodeIndex: Int, _ now: Instant) {
         let second = TimeSpan.seconds(1)
-        guard let lines = monitor.lines[nodeIndex], machine.time - lines.since >= second,
+        guard let lines = monitor.recentLineCounts[nodeIndex], machine.time - lines.since >= second,
             now - monitor.lastSuspension >= second, !isPaused(nodeIndex),
-            monitor.faults[nodeIndex].map({ now - $0 >= second }) ?? true
+            monitor.latestFaultTimes[nodeIndex].map({ now - $0 >= second }) ?? true
         else { return }
-        monitor.lines[nodeIndex] = nil
+        monitor.recentLineCounts[nodeIndex] = nil
         let rate = Double(lines.count) / (machine.time - lines.since).inSeconds
         guard rate > maxLinesPerSecond else { return }
         report(
@@ -134,16 +136,16 @@ extension ProcessRun {
     /// The output rate that no sensible protocol exceeds: 20 lines per operation and node, plus a
     /// margin.
     private var maxLinesPerSecond: Double {
-        20 * plan.scenario.workload.rate * Double(plan.names.count) + 5_000
+        20 * plan.scenario.workload.rate * Double(plan.nodeNames.count) + 5_000
     }
 
     /// Reports a program that has exited on its own.
-    func checkEnd(of program: RunningProgram, at nodeIndex: Int) {
-        program.checkEnd()
-        guard let end = program.end else { return }
+    func checkForExit(of program: RunningProgram, at nodeIndex: Int) {
+        program.checkTermination()
+        guard let end = program.termination else { return }
         receiveRest(of: program, at: nodeIndex)
-        monitor.ends[nodeIndex] = "\(end)"
-        noteExit(of: nodeIndex, "\(end)")
+        monitor.exitsByNode[nodeIndex] = "\(end)"
+        reportExit(of: nodeIndex, "\(end)")
     }
 
     /// Reads the remaining output of an exited program.
@@ -156,7 +158,8 @@ extension ProcessRun {
 
     private func checkLine(of program: RunningProgram, at nodeIndex: Int, _ now: Instant) {
         let line = program.unfinishedLine
-        guard !line.isEmpty, program.isOutputRead, !isPaused(nodeIndex), !texts.isFull(nodeIndex)
+        guard !line.isEmpty, program.isOutputRead, !isPaused(nodeIndex),
+            !messageBodies.isBackpressured(nodeIndex)
         else {
             return monitor.unfinishedLines[nodeIndex] = nil
         }
@@ -173,33 +176,33 @@ extension ProcessRun {
     }
 
     private func checkInput(of program: RunningProgram, at nodeIndex: Int, _ now: Instant) {
-        let waiting = program.waitingByteCount
+        let waiting = program.queuedByteCount
         // A program blocks if its output is not read.
-        let isOutputRead = program.isOutputRead && !texts.isFull(nodeIndex)
+        let isOutputRead = program.isOutputRead && !messageBodies.isBackpressured(nodeIndex)
         // A node that catches up while clients are still active was not overloaded.
         if waiting == 0 && simulation?.phase == .operating {
             withdraw(.tooMuchInput, of: nodeIndex)
         }
         guard waiting > 0, isOutputRead, !isPaused(nodeIndex) else {
-            return monitor.stuckSince[nodeIndex] = nil
+            return monitor.inputBacklogs[nodeIndex] = nil
         }
-        let start = monitor.stuckSince[nodeIndex]
+        let start = monitor.inputBacklogs[nodeIndex]
         guard let start, waiting >= start.waiting else {
-            return monitor.stuckSince[nodeIndex] = (now, waiting, program.takenByteCount)
+            return monitor.inputBacklogs[nodeIndex] = (now, waiting, program.writtenByteCount)
         }
         if now - start.at < .seconds(2) { return }
         let backlog = "\(waiting >> 10) KB wait for it; more than 64 MB are dropped."
-        if program.takenByteCount == start.taken {
+        if program.writtenByteCount == start.taken {
             report(
                 .notReading, nodeIndex, "has not read its input for two seconds",
                 advice: "\(backlog) Read standard input all the time, and do not wait for a reply "
-                    + "in the same thread." + loadAdvice(for: nodeIndex))
+                    + "in the same thread." + busyMachineAdvice(for: nodeIndex))
         } else {
             report(
                 .tooMuchInput, nodeIndex, "gets more messages than it can read",
                 advice: "\(backlog) Let nodes send only what is new, several values in one "
                     + "message, and nothing back to where it came from."
-                    + loadAdvice(for: nodeIndex))
+                    + busyMachineAdvice(for: nodeIndex))
         }
     }
 
@@ -207,13 +210,14 @@ extension ProcessRun {
 
     /// True if the node is paused, or if a fault has affected it within the last 10 s, so that
     /// requests and replies may have been lost or late.
-    func hasFault(at nodeIndex: Int) -> Bool {
-        isPaused(nodeIndex) || monitor.faults[nodeIndex].map { now - $0 < .seconds(10) } ?? false
+    func hasRecentFault(at nodeIndex: Int) -> Bool {
+        isPaused(nodeIndex)
+            || monitor.latestFaultTimes[nodeIndex].map { now - $0 < .seconds(10) } ?? false
     }
 
     private func checkErrors(of nodeIndex: Int) {
-        guard NodeLogs.cut(errorPath(of: nodeIndex)) else { return }
-        let size = NodeLogs.limit >> 20
+        guard NodeLogs.truncateIfTooLong(stderrPath(of: nodeIndex)) else { return }
+        let size = NodeLogs.maxByteCount >> 20
         report(
             .errorFlood, nodeIndex, "has printed \(size) MB to standard error",
             advice: "Its log keeps the first \(size / 2) MB and the latest lines. Print less.")
@@ -223,24 +227,24 @@ extension ProcessRun {
 
     /// Kills, restarts, pauses or resumes the program at `nodeIndex`.
     func perform(_ change: NodeChange, at nodeIndex: Int) {
-        monitor.faults[nodeIndex] = now
-        readLists.forget(nodeIndex)
+        monitor.latestFaultTimes[nodeIndex] = now
+        readListParser.forget(nodeIndex)
         switch change {
         case .killed:
-            trafficLog.kill(plan.names[nodeIndex])
+            trafficLog.recordKill(plan.nodeNames[nodeIndex])
             pausedNodes.remove(NodeID(nodeIndex))
-            if let program = programs[nodeIndex], program.end == nil {
-                checkEnd(of: program, at: nodeIndex)
+            if let program = programs[nodeIndex], program.termination == nil {
+                checkForExit(of: program, at: nodeIndex)
             }
             programs[nodeIndex]?.send(.kill)
-            programs[nodeIndex]?.checkEnd(waits: true)
+            programs[nodeIndex]?.checkTermination(waits: true)
         case .restarted:
             do throws(ProgramFailure) {
                 programs[nodeIndex] = try startProgram(at: nodeIndex)
                 initialize(nodeIndex)
             } catch {
                 programs[nodeIndex] = nil
-                noteExit(of: nodeIndex, "could not be started again: \(error)")
+                reportExit(of: nodeIndex, "could not be started again: \(error)")
             }
         case .paused:
             pausedNodes.insert(NodeID(nodeIndex))
@@ -253,6 +257,6 @@ extension ProcessRun {
 
     func startProgram(at nodeIndex: Int) throws(ProgramFailure) -> RunningProgram {
         try RunningProgram(
-            plan.command, on: machine, at: nodeIndex, errorPath: errorPath(of: nodeIndex))
+            plan.command, on: machine, at: nodeIndex, errorPath: stderrPath(of: nodeIndex))
     }
 }

@@ -39,22 +39,24 @@ package final class ProcessRun {
     }
 
     /// The time-outs for `init`, and for the setup requests after it.
-    static let timeout = (initialization: TimeSpan.seconds(10), preparation: TimeSpan.seconds(5))
+    static let setupTimeouts = (
+        initialization: TimeSpan.seconds(10), preparation: TimeSpan.seconds(5)
+    )
 
     package let plan: TestPlan
     package internal(set) var state = State.starting
-    var news: [Notification] = []
+    var pendingNotifications: [Notification] = []
 
     // MARK: Nodes
 
     let machine: any Machine
-    let programSource: ProgramSource
+    let programSource: ProgramFileCheck
     /// The folder for the nodes' standard error logs.
     let errorFolder: String
     /// The program of each node; nil if it could not be restarted.
     var programs: [RunningProgram?] = []
     /// The IDs of nodes and services, by address.
-    let numbers: [String: NodeID]
+    let idsByAddress: [String: NodeID]
     let addresses: [String]
     var services: Services
 
@@ -62,25 +64,25 @@ package final class ProcessRun {
 
     /// The simulated network; nil until all nodes are ready.
     var simulation: LiveSimulation?
-    var texts = MessageBodies()
+    var messageBodies = MessageBodies()
     /// The source of message delays; nil unless stress is active.
-    var holds: MessageDelays?
+    var stressDelays: MessageDelays?
     /// The time that had been skipped when the recovery period began; nil before, and without
     /// stress.
     var skippedUnderStress: TimeSpan?
     /// The forwarded messages in flight, by number. The numbers are negative, so that they do not
     /// collide with operation numbers.
-    var forwards: [Int: ForwardedMessage] = [:]
+    var forwardsInFlight: [Int: ForwardedMessage] = [:]
     var forwardCount = 0
     /// The latest forwarded message of each client.
     var latestForwards: [String: ForwardedMessage] = [:]
     var clients: any WorkloadClients
-    var tracker = ClientTracker()
+    var clientTracker = ClientTracker()
     /// The requests that have not reached their nodes, each with its line, by the number of the
     /// operation.
-    var requestsInFlight: [Int: (call: ClientTracker.OpenCall, line: [UInt8])] = [:]
+    var requestsInFlight: [Int: (call: ClientTracker.PendingCall, line: [UInt8])] = [:]
     var trafficLog = TrafficLog()
-    var readLists = ReadListParser()
+    var readListParser = ReadListParser()
     /// The messages of clients that belong to the next events, by the number of the operation.
     var clientMessages: [Int: ClientMessage] = [:]
     /// The number of values that clients have broadcast.
@@ -97,7 +99,7 @@ package final class ProcessRun {
     var start: Instant
     /// The time on the machine's clock at the latest call of `noteDelay`.
     private var latestTurn: Instant
-    private(set) var delays = DelayLog()
+    private(set) var eventLoopDelays = EventLoopDelays()
     /// The time that each node waited for a CPU while it started; empty unless latencies count.
     private(set) var initialCPUWaits: [TimeSpan] = []
     /// The time up to which all output of the nodes has been read.
@@ -118,20 +120,20 @@ package final class ProcessRun {
     init(_ plan: TestPlan, on machine: any Machine, errorFolder: String) throws(ProgramFailure) {
         self.plan = plan
         self.machine = machine
-        programSource = ProgramSource(path: plan.program)
+        programSource = ProgramFileCheck(path: plan.program)
         self.errorFolder = errorFolder
         addresses = plan.addresses
-        numbers = Dictionary(
+        idsByAddress = Dictionary(
             zip(addresses, addresses.indices.map(NodeID.init)),
             uniquingKeysWith: { first, _ in first })
-        clients = plan.workload.clients(plan.setup)
-        services = Services(seed: plan.scenario.seed, isSequential: plan.isSequential)
+        clients = plan.workload.makeClients(plan.setup)
+        services = Services(seed: plan.scenario.seed, isSequential: plan.hasMonotonicSeqKV)
         start = machine.time
         latestTurn = start
-        setupDeadline = start + Self.timeout.initialization
+        setupDeadline = start + Self.setupTimeouts.initialization
         if plan.isStressed { machine.allowStalls(seed: plan.scenario.seed) }
-        for nodeIndex in plan.names.indices { programs.append(try startProgram(at: nodeIndex)) }
-        for nodeIndex in plan.names.indices { initialize(nodeIndex) }
+        for nodeIndex in plan.nodeNames.indices { programs.append(try startProgram(at: nodeIndex)) }
+        for nodeIndex in plan.nodeNames.indices { initialize(nodeIndex) }
     }
 
     /// The time since the first operation or, during setup, since the programs started. It stands
@@ -142,31 +144,31 @@ package final class ProcessRun {
 
     /// Returns everything that has happened since the last call, in order.
     package func takeUpdates() -> [Notification] {
-        defer { news.removeAll(keepingCapacity: true) }
-        return news
+        defer { pendingNotifications.removeAll(keepingCapacity: true) }
+        return pendingNotifications
     }
 
     /// Runs one turn of the event loop, waiting at most `limit` for something to happen.
-    package func turn(atMost limit: TimeSpan = .milliseconds(50)) {
+    package func runTurn(atMost limit: TimeSpan = .milliseconds(50)) {
         guard state.isActive else { return }
         noteDelay(afterWaiting: .zero)
-        deliver()
+        deliverDueMessages()
         flush()
         var wait = limit
-        for next in [simulation?.nextInstant, tracker.nextDeadline].compactMap(\.self) {
+        for next in [simulation?.nextInstant, clientTracker.nextDeadline].compactMap(\.self) {
             wait = min(wait, max(.zero, next - now))
         }
         let printing = waitForOutput(atMost: wait)
         noteDelay(afterWaiting: wait)
         let heard = now
         // Advance the network first, because output is timestamped when it is read.
-        deliver()
+        deliverDueMessages()
         for nodeIndex in printing {
             _ = programs[nodeIndex]?.read(into: &buffer)
             receiveLines(from: nodeIndex)
         }
         readUntil = heard
-        deliver()
+        deliverDueMessages()
         flush()
         monitorNodes()
         if state == .starting { prepare() }
@@ -185,7 +187,7 @@ package final class ProcessRun {
         let suspension = max(.zero, elapsed - max(wait, Self.maxTurnDuration))
         skipSuspension(suspension)
         if state == .running {
-            delays.record(elapsed - wait, suspension: suspension, endingAt: now)
+            eventLoopDelays.record(elapsed - wait, suspension: suspension, endingAt: now)
         }
     }
 
@@ -201,31 +203,32 @@ package final class ProcessRun {
     /// Checks all programs one last time. Returns a description of each unexpected exit.
     func collectExits() -> [String] {
         for (nodeIndex, program) in programs.enumerated() {
-            if let program, program.end == nil { checkEnd(of: program, at: nodeIndex) }
-            noteTrailingText(from: nodeIndex)
+            if let program, program.termination == nil { checkForExit(of: program, at: nodeIndex) }
+            reportTrailingText(from: nodeIndex)
         }
-        noteThreadErrors()
-        return monitor.ends.sorted { $0.key < $1.key }.map { "\(plan.names[$0]) \($1)" }
+        reportThreadErrors()
+        return monitor.exitsByNode.sorted { $0.key < $1.key }.map { "\(plan.nodeNames[$0]) \($1)" }
     }
 
     /// Kills all programs.
-    func end() {
+    func killAllPrograms() {
         for program in programs { program?.send(.kill) }
-        for program in programs { program?.checkEnd(waits: true) }
+        for program in programs { program?.checkTermination(waits: true) }
     }
 
     // MARK: Preparation
 
     /// Sends `init` to a node that has just started.
     func initialize(_ nodeIndex: Int) {
-        let names = JSONValue.array(plan.names.map { .string($0) })
-        let call = Call("init", [("node_id", .string(plan.names[nodeIndex])), ("node_ids", names)])
-        sendRequest(tracker.begin(call, at: NodeID(nodeIndex)))
+        let names = JSONValue.array(plan.nodeNames.map { .string($0) })
+        let call = ClientRequest(
+            "init", [("node_id", .string(plan.nodeNames[nodeIndex])), ("node_ids", names)])
+        sendRequest(clientTracker.begin(call, at: NodeID(nodeIndex)))
     }
 
     /// Advances the setup once all nodes have replied to the current setup request.
     private func prepare() {
-        let waiting = tracker.pendingSetupCalls
+        let waiting = clientTracker.pendingSetupCalls
         if let call = waiting.first {
             if machine.time > setupDeadline || waiting.contains(where: { !isOutputRead($0.node) }) {
                 abandon(becauseOf: waiting.first { !isOutputRead($0.node) } ?? call)
@@ -234,24 +237,24 @@ package final class ProcessRun {
         }
         if !isInitialized {
             isInitialized = true
-            setupDeadline = machine.time + Self.timeout.preparation
+            setupDeadline = machine.time + Self.setupTimeouts.preparation
             if sendTopology(in: plan.scenario.overlay) { return }
         }
-        if let obstacle = plan.workload.obstacle(to: plan.setup) {
+        if let obstacle = plan.workload.setupProblem(in: plan.setup) {
             state = .abandoned(obstacle)
             return
         }
         if ChallengeLimits.areMeant(for: plan.scenario) {
-            initialCPUWaits = plan.names.indices.map(machine.totalCPUWait)
+            initialCPUWaits = plan.nodeNames.indices.map(machine.totalCPUWait)
         }
         start = Self.nextStart(after: machine.time)
         readUntil = .zero
         monitor.restart()
-        _ = machine.takeLateness()
+        _ = machine.takeLongestCPUWait()
         var scenario = plan.scenario
         // Otherwise, with fast nodes, the first client of a large group would do nearly everything.
-        scenario.workload.hasRandomTurns = clients.takeRandomTurns
-        simulation = LiveSimulation(scenario, serviceCount: Services.names.count)
+        scenario.workload.hasRandomTurns = clients.picksClientsAtRandom
+        simulation = LiveSimulation(scenario, serviceCount: Services.addresses.count)
         simulation?.doClientsTimeOut = false
         setStress(plan.isStressed)
         state = .running
@@ -266,28 +269,28 @@ package final class ProcessRun {
 
     /// Sends each node its neighbours. Returns false if the workload has no `topology` request.
     private func sendTopology(in overlay: Overlay) -> Bool {
-        let lists = overlay.neighbors(nodeCount: plan.names.count)
-        let neighbors = zip(plan.names, lists).map { name, list in
-            (name, list.map { plan.names[$0.index] })
+        let lists = overlay.neighbors(nodeCount: plan.nodeNames.count)
+        let neighbors = zip(plan.nodeNames, lists).map { name, list in
+            (name, list.map { plan.nodeNames[$0.index] })
         }
-        guard let call = plan.workload.preparation(neighbors: neighbors) else { return false }
-        for nodeIndex in plan.names.indices {
-            sendRequest(tracker.begin(call, at: NodeID(nodeIndex)))
+        guard let call = plan.workload.setupRequest(neighbors: neighbors) else { return false }
+        for nodeIndex in plan.nodeNames.indices {
+            sendRequest(clientTracker.begin(call, at: NodeID(nodeIndex)))
         }
         return true
     }
 
     private func isOutputRead(_ node: NodeID) -> Bool {
         guard let program = programs[node.index] else { return false }
-        return program.isOutputRead && program.end == nil
+        return program.isOutputRead && program.termination == nil
     }
 
-    private func abandon(becauseOf call: ClientTracker.OpenCall) {
-        let name = plan.names[call.node.index]
-        noteTimeout(of: call)
-        let end = programs[call.node.index]?.end.map { "\($0) before it answered" }
+    private func abandon(becauseOf call: ClientTracker.PendingCall) {
+        let name = plan.nodeNames[call.node.index]
+        reportTimeout(of: call)
+        let end = programs[call.node.index]?.termination.map { "\($0) before it answered" }
         // A node that is no longer read, or whose reply was dropped, may have answered.
-        let kinds = monitor.reported[name] ?? []
+        let kinds = monitor.reportedKinds[name] ?? []
         let isUnusable =
             !isOutputRead(call.node)
             || !kinds.isDisjoint(with: [.unexpectedReply, .misdirectedReply])
@@ -300,8 +303,8 @@ package final class ProcessRun {
     /// Carries out a command; ignored before the first operation and after the end.
     package func apply(_ command: LiveCommand) {
         guard state == .running else { return }
-        deliver()
-        if case .restart(let node) = command, programs[node.index]?.end != nil {
+        deliverDueMessages()
+        if case .restart(let node) = command, programs[node.index]?.termination != nil {
             // The simulated network may not know that the program has exited.
             simulation?.apply(.strike(.kill(.nodes(.nodes(NodeSet([node]))))))
         }
@@ -309,7 +312,7 @@ package final class ProcessRun {
         if case .change(let change) = command, let overlay = change.overlay {
             _ = sendTopology(in: overlay.seeded(plan.scenario.seed))
         }
-        deliver()
+        deliverDueMessages()
     }
 
     // MARK: Streams
@@ -323,18 +326,20 @@ package final class ProcessRun {
         var (readers, writers): ([Int], [Int]) = ([], [])
         for (nodeIndex, program) in programs.enumerated() {
             guard let program else { continue }
-            if program.isReadable && !texts.isFull(nodeIndex) { readers.append(nodeIndex) }
-            if program.hasWaitingInput { writers.append(nodeIndex) }
+            if program.isReadable && !messageBodies.isBackpressured(nodeIndex) {
+                readers.append(nodeIndex)
+            }
+            if program.hasQueuedInput { writers.append(nodeIndex) }
         }
         return machine.wait(forOutputOf: readers, writableAt: writers, atMost: limit)
     }
 
     /// Sends a client's request to its node. `line` is the encoded request, if already available.
-    func sendRequest(_ call: ClientTracker.OpenCall, _ line: [UInt8]? = nil) {
+    func sendRequest(_ call: ClientTracker.PendingCall, _ line: [UInt8]? = nil) {
         let (body, node) = (call.body, call.node)
-        let line = line ?? self.line(body.bytes, from: call.client, to: node)
+        let line = line ?? self.makeInputLine(body.bytes, from: call.client, to: node)
         trafficLog.clients.insert(call.client)
-        trafficLog.add(
+        trafficLog.recordSend(
             body, body.bytes, from: call.client, to: addresses[node.index], at: timeOfRun)
         programs[node.index]?.write(line)
     }
@@ -344,14 +349,15 @@ package final class ProcessRun {
 
     /// Gives a line with a message to a node. `body` is JSON text.
     func write(_ body: [UInt8], from source: String, to node: NodeID) {
-        let line = line(body, from: source, to: node)
+        let line = makeInputLine(body, from: source, to: node)
         programs[node.index]?.write(line)
     }
 
-    func line(_ body: [UInt8], from source: String, to node: NodeID) -> [UInt8] {
+    func makeInputLine(_ body: [UInt8], from source: String, to node: NodeID) -> [UInt8] {
         defer { lineCount += 1 }
-        if plan.reportsClientMessages && tracker.contains(source) {
-            news.append(.clientMessage(from: source, to: addresses[node.index], body: body))
+        if plan.reportsClientMessages && clientTracker.isKnownClient(source) {
+            pendingNotifications.append(
+                .clientMessage(from: source, to: addresses[node.index], body: body))
         }
         return PrintedMessage.line(
             number: lineCount, from: source, to: addresses[node.index], body: body)

@@ -64,7 +64,7 @@ struct ReadListParser {
     }
 
     /// Returns the values that the node's previous read did not show.
-    mutating func news(in values: ValueSet, of nodeIndex: Int) -> [ValueID] {
+    mutating func takeNewValues(in values: ValueSet, of nodeIndex: Int) -> [ValueID] {
         Array(values.subtracting(shown.updateValue(values, forKey: nodeIndex) ?? ValueSet()))
     }
 

@@ -10,10 +10,10 @@ package struct TestPlan: Sendable {
     /// The arguments of the program.
     package var arguments: [String] = []
     /// The names of the nodes.
-    package var names: [String]
+    package var nodeNames: [String]
     package var workload: any MaelstromWorkload
     /// The challenge whose options these are, such as `3c`; nil for none.
-    package var challenge: String?
+    package var challengeName: String?
     /// The keys under which messages between nodes carry values, at any depth.
     package var valueKeys: Set<String>
     /// The cluster, its clients and its faults. The protocol has no meaning here.
@@ -28,7 +28,7 @@ package struct TestPlan: Sendable {
     /// in Maelstrom.
     package var isForgiving = false
     /// True if clients of the service `seq-kv` never see it go back in time (monotonic reads).
-    package var isSequential = false
+    package var hasMonotonicSeqKV = false
     /// True if the seed disturbs the schedule, with bursts of requests, held messages and, if the
     /// nodes are traced, stalled threads.
     package var isStressed = false
@@ -36,7 +36,7 @@ package struct TestPlan: Sendable {
     package var build: Build?
     /// The kinds of hypotheses that the run may report; nil for all. Shrinking removes
     /// counterexamples, so a shrunk run may report only the full run's hypotheses.
-    var hypotheses: Set<Mistake.Kind>?
+    var allowedHypotheses: Set<Mistake.Kind>?
 
     /// True if the run uses virtual time, as far as the system and the program allow.
     package var usesVirtualTime = false
@@ -75,32 +75,32 @@ package struct TestPlan: Sendable {
     var setup: WorkloadSetup { WorkloadSetup(scenario, options) }
 
     /// The names of all nodes and services.
-    package var addresses: [String] { names + Services.names }
+    package var addresses: [String] { nodeNames + Services.addresses }
 
     /// The program and its arguments; empty for an old log that does not name them.
     package var command: [String] { program.isEmpty ? [] : [program] + arguments }
 
-    var clientCount: Int { scenario.workload.clientCount ?? names.count }
+    var clientCount: Int { scenario.workload.clientCount ?? nodeNames.count }
 
     /// True if the run's challenge requires partitions.
     package var requiresPartitions: Bool {
-        challenge.flatMap(Challenge.named)?.requiresPartitions == true && names.count > 1
+        challengeName.flatMap(Challenge.named)?.requiresPartitions == true && nodeNames.count > 1
     }
 
     /// A new judge for the run.
     var judge: Judge { Judge(workload, options, clientCount: clientCount) }
 
     /// Returns true if the run may name a mistake of this kind.
-    func admits(_ kind: Mistake.Kind) -> Bool {
-        !kind.isHypothesis || hypotheses?.contains(kind) ?? true
+    func mayReport(_ kind: Mistake.Kind) -> Bool {
+        !kind.isHypothesis || allowedHypotheses?.contains(kind) ?? true
     }
 
     /// Returns the node to which a process of the history sends its requests.
-    func node(ofProcess process: Int) -> NodeID { NodeID(process % clientCount % names.count) }
+    func node(ofProcess process: Int) -> NodeID { NodeID(process % clientCount % nodeNames.count) }
 
     /// Returns the name of a process in the history, including its node.
     package func name(ofProcess process: Int) -> String {
-        "process \(process) at \(names[node(ofProcess: process).index])"
+        "process \(process) at \(nodeNames[node(ofProcess: process).index])"
     }
 
     /// Returns the same plan for another scenario. Additional nodes get names such as `n7`.
@@ -116,9 +116,9 @@ package struct TestPlan: Sendable {
         }
         changed.scenario.workload.timeLimit =
             scenario.workload.timeLimit ?? self.scenario.workload.timeLimit
-        changed.names = Array(names.prefix(scenario.nodeCount))
-        let free = (0...).lazy.map { "n\($0)" }.filter { [names] in !names.contains($0) }
-        changed.names += free.prefix(scenario.nodeCount - changed.names.count)
+        changed.nodeNames = Array(nodeNames.prefix(scenario.nodeCount))
+        let free = (0...).lazy.map { "n\($0)" }.filter { [nodeNames] in !nodeNames.contains($0) }
+        changed.nodeNames += free.prefix(scenario.nodeCount - changed.nodeNames.count)
         return changed
     }
 
@@ -127,12 +127,12 @@ package struct TestPlan: Sendable {
         program: String, names: [String], workload: any MaelstromWorkload, scenario: Scenario
     ) {
         self.program = program
-        self.names = names
+        self.nodeNames = names
         self.workload = workload
         valueKeys = workload.valueKeys
         self.scenario = scenario
         self.scenario.nodeCount = names.count
-        self.scenario.workload.requests = workload.requests
+        self.scenario.workload.requests = workload.requestKinds
         self.scenario.workload.hasFinalReads = workload.hasFinalReads
     }
 
@@ -140,23 +140,24 @@ package struct TestPlan: Sendable {
 
     /// The words after `gossip-lab test` that repeat the run.
     package var commandLine: [String] {
-        let areNumbered = names == names.indices.map { "n\($0)" }
+        let areNumbered = nodeNames == nodeNames.indices.map { "n\($0)" }
         var words = ["-w", workload.name]
         words +=
             areNumbered
-            ? ["--node-count", "\(names.count)"] : ["--nodes", names.joined(separator: ",")]
+            ? ["--node-count", "\(nodeNames.count)"]
+            : ["--nodes", nodeNames.joined(separator: ",")]
         words += scenarioWords
         if let topologyFormat, scenario.overlay.givenGraph != nil {
             words += ["--topology-format", topologyFormat]
         }
-        if let count = scenario.workload.clientCount, count != names.count {
-            let isMultiple = count.isMultiple(of: names.count)
-            words += ["--concurrency", isMultiple ? "\(count / names.count)n" : "\(count)"]
+        if let count = scenario.workload.clientCount, count != nodeNames.count {
+            let isMultiple = count.isMultiple(of: nodeNames.count)
+            words += ["--concurrency", isMultiple ? "\(count / nodeNames.count)n" : "\(count)"]
         }
         if let availability { words += ["--availability", "\(availability)"] }
         if isStressed { words.append("--stress") }
         if isForgiving { words.append("--forgiving") }
-        if isSequential { words += ["--seq-kv", "correct"] }
+        if hasMonotonicSeqKV { words += ["--seq-kv", "correct"] }
         if valueKeys != workload.valueKeys {
             words += ["--value-keys", valueKeys.sorted().joined(separator: ",")]
         }
@@ -164,7 +165,9 @@ package struct TestPlan: Sendable {
             let names = options.consistencyModels.map(\.name)
             words += ["--consistency-models", names.joined(separator: ",")]
         }
-        for (name, value) in options.nonDefaultNumbers { words += ["--\(name)", "\(value)"] }
+        for (name, value) in options.nonDefaultNumericOptions {
+            words += ["--\(name)", "\(value)"]
+        }
         if let build { words += ["--build", build.command] }
         return words + ["--bin", program] + (arguments.isEmpty ? [] : ["--"] + arguments)
     }

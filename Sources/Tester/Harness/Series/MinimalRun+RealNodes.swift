@@ -12,7 +12,7 @@ extension MinimalRun {
     /// if none failed. The run is to be repeated with the full `recovery` period.
     init?(_ failed: [TestPool.Outcome], of count: Int, recovery: TimeSpan) throws {
         guard let shown = failed.first else { return nil }
-        var log = try LineReader(path: RunStore.log(in: shown.path))
+        var log = try LineReader(path: RunStore.logPath(in: shown.path))
         var lines: [JSONValue] = []
         while let line = try log.next()?.json { lines.append(line) }
         let (record, timeline) = try RunTimeline.read(lines)
@@ -28,15 +28,15 @@ extension MinimalRun {
             + arguments
         self.init(
             scenario: plan.scenario,
-            length: plan.scenario.workload.timeLimit ?? record.end.sinceStart,
-            timelineEntries: timeline.briefLines, result: "\(judgement.reason).",
+            operationTime: plan.scenario.workload.timeLimit ?? record.end.sinceStart,
+            timelineEntries: timeline.abridgedEntries, verdictReason: "\(judgement.reason).",
             command: "gossip-lab test " + words.shellCommand)
-        isTimelineUseful = timeline.isBrief || plan.workload.hasRepeatableReads
+        isTimelineUseful = timeline.fitsUnabridged || plan.workload.canRepeatFinalReads
         requestCount = timeline.requestCount
-        verdictWord = judgement.word
+        verdictWord = judgement.verdictWord
         path = shown.path
         self.arguments = arguments
-        failure = shown.failure ?? ""
+        failureKind = shown.failure ?? ""
         runCount = count
         failureCount = failed.count
         self.mustPass = mustPass
@@ -60,7 +60,7 @@ extension MinimalRun {
     ) throws -> (run: MinimalRun, isProof: Bool)? {
         var plan = plan.changed(to: scenario)
         (plan.scenario, plan.usesVirtualTime) = (scenario, usesVirtualTime)
-        plan.hypotheses = hypotheses.map { Set($0.compactMap(Mistake.Kind.init)) }
+        plan.allowedHypotheses = hypotheses.map { Set($0.compactMap(Mistake.Kind.init)) }
         // An intermittent failure counts as fixed after three valid runs.
         let plans = Array(repeating: plan, count: failureCount < runCount ? 3 : 1)
         let runs = TestPool(storingIn: store, mustPass: mustPass)
@@ -69,10 +69,10 @@ extension MinimalRun {
         let failed = outcomes.filter { $0.failure != nil }
         guard var new = try MinimalRun(failed, of: outcomes.count, recovery: scenario.recovery)
         else { return nil }
-        new.isShorter = isShorter
+        new.wasShrunk = wasShrunk
         new.wasCutShort = wasCutShort
         new.hypotheses = hypotheses
         if isReproducible { (new.runCount, new.failureCount) = (runCount, failureCount) }
-        return (new, failed[0].isProof)
+        return (new, failed[0].hasConclusiveAnomaly)
     }
 }

@@ -23,13 +23,13 @@ extension TestPlan {
         else { return nil }
         var record = TestRecord(self)
         while nodes.state.isActive {
-            nodes.turn(atMost: .milliseconds(200))
+            nodes.runTurn(atMost: .milliseconds(200))
             for case .event(let entry, _, let message) in nodes.takeUpdates() {
                 _ = record.record(entry, message)
             }
         }
         if case .abandoned(let reason) = nodes.state { record.failure = reason }
-        record.conclude()
+        record.finalizeVerdict()
         return record
     }
 }
@@ -59,7 +59,7 @@ private final class ReferenceMachine: Machine {
     private var model: SequentialModel
 
     init(_ plan: TestPlan) {
-        programs = plan.names.map { _ in Program() }
+        programs = plan.nodeNames.map { _ in Program() }
         model = SequentialModel(workload: plan.workload)
     }
 
@@ -102,9 +102,9 @@ private final class ReferenceMachine: Machine {
         programs[nodeIndex].isPaused = signal == .pause
     }
 
-    func end(of nodeIndex: Int, waits: Bool) -> Termination? { programs[nodeIndex].end }
+    func reap(at nodeIndex: Int, waits: Bool) -> Termination? { programs[nodeIndex].end }
     func hasUnreadInput(_ nodeIndex: Int) -> Bool { !programs[nodeIndex].input.isEmpty }
-    func cpuWait(of nodeIndex: Int) -> TimeSpan { .zero }
+    func starvedCPUWait(of nodeIndex: Int) -> TimeSpan { .zero }
     func takeStacks(of nodeIndices: [Int]) -> [Int: StackDump] { [:] }
 }
 
@@ -126,7 +126,9 @@ private struct SequentialModel {
         }
         reply["type"] = .string("\(request.type)_ok")
         let result = execute(request)
-        if let field = workload.replies[request.type]?.first { reply[field.name] = result }
+        if let field = workload.replyFieldsByType[request.type]?.first {
+            reply[field.name] = result
+        }
         return reply
     }
 
@@ -146,24 +148,25 @@ private struct SequentialModel {
             number += 1
             return JSONValue(number)
         case (.set, "read"): return .array(elements)
-        case (.set, "broadcast"), (.set, "add"): elements.append(workload.value(of: request))
+        case (.set, "broadcast"), (.set, "add"): elements.append(workload.historyValue(of: request))
         case (.counter, "read"): return JSONValue(number)
         case (.counter, "add"): number += field("delta").integer ?? 0
         case (_, "send"):
-            let offset = JSONValue(values[field("key")]?.list.count ?? 0)
+            let offset = JSONValue(values[field("key")]?.arrayOrEmpty.count ?? 0)
             append([offset, field("msg")], to: field("key"))
             return offset
         case (_, "poll"):
             return JSONValue(
                 members: (field("offsets").object?.members ?? []).map { member in
-                    let log = values[.string(member.key)]?.list ?? []
+                    let log = values[.string(member.key)]?.arrayOrEmpty ?? []
                     return (member.key, .array(Array(log.dropFirst(member.value.integer ?? 0))))
                 })
         case (_, "list_committed_offsets"): return .object(JSONObject())
         case (_, "read"): return values[field("key")] ?? .null
         case (_, "write"): values[field("key")] = field("value")
         case (_, "cas"): values[field("key")] = field("to")
-        case (_, "txn"): return .array(field("txn").list.map { execute(step: $0.list) })
+        case (_, "txn"):
+            return .array(field("txn").arrayOrEmpty.map { execute(step: $0.arrayOrEmpty) })
         default: break
         }
         return .null
@@ -180,6 +183,6 @@ private struct SequentialModel {
     }
 
     private mutating func append(_ element: JSONValue, to key: JSONValue) {
-        values[key] = .array((values[key]?.list ?? []) + [element])
+        values[key] = .array((values[key]?.arrayOrEmpty ?? []) + [element])
     }
 }

@@ -18,7 +18,7 @@ extension RunTimeline {
                 ends.append(TimelineEntry(mistake.at, mistake.clause))
             case .forwarded(let message)? where message.body.type != "read":
                 let words =
-                    "\(message.node) passes it on to \(message.receiver): \(message.body.words)"
+                    "\(message.node) passes it on to \(message.receiver): \(message.body.bodySummary)"
                 forwards.append(TimelineEntry(message.at, words))
             default: break
             }
@@ -27,14 +27,14 @@ extension RunTimeline {
         let lost = record.verdict.findings.firstLost.flatMap { $0 >= 0 ? ValueID($0) : nil }
         // If reads are the only requests, they are what the nodes have failed at.
         let hidesReads =
-            record.plan.workload.hasRepeatableReads
+            record.plan.workload.canRepeatFinalReads
             && steps.contains {
                 if case .invoked(let call) = $0.entry.event { call.action != .read } else { false }
             }
         let timeline = RunTimeline(
             hidesReads ? withoutEarlyReads(steps) : steps, about: lost,
-            names: (record.plan.names, Services.names),
-            ends: lost == nil ? forwards + ends : ends,
+            names: (record.plan.nodeNames, Services.addresses),
+            extraEntries: lost == nil ? forwards + ends : ends,
             mistake: record.likelyCause.map { ($0.node, $0.at) })
         return (record, timeline)
     }
@@ -68,7 +68,8 @@ extension RunTimeline.Body {
     fileprivate init(_ body: JSONObject) {
         self.init(
             type: body["type"]?.string,
-            numbers: (body["msg_id"]?.integer, body["in_reply_to"]?.integer), words: body.words,
+            messageIDs: (body["msg_id"]?.integer, body["in_reply_to"]?.integer),
+            requestSummary: body.bodySummary,
             replySummary: body.replySummary)
     }
 }

@@ -12,7 +12,7 @@ package final class TestPool: Sendable {
     /// A proven mistake or an exceeded limit, which Maelstrom's verdict need not show.
     package struct Objection: Hashable, Sendable {
         /// The kind for exceeded limits.
-        static let excess = "too costly or slow"
+        static let exceededLimitsKind = "too costly or slow"
 
         /// The kind in a few words, such as `deadlock`. It is equal for runs with the same mistake.
         package let kind: String
@@ -27,7 +27,7 @@ package final class TestPool: Sendable {
     package struct Outcome: Hashable, Sendable {
         package let seed: UInt64
         /// The exit status that the run alone would have had.
-        package let status: Int32
+        package let exitStatus: Int32
         /// The kinds of failure in a few words, the most important first; empty for a valid run,
         /// unless it must pass and does not.
         package let failures: [String]
@@ -49,24 +49,28 @@ package final class TestPool: Sendable {
         /// True if the challenge requires partitions, and the run has not had them.
         package var lacksPartitions = false
         /// The result in the challenge that was named; nil for none.
-        package var result: ChallengeResult?
+        package var challengeResult: ChallengeResult?
         /// The reasons why the run is not judged in its challenge.
-        package var gaps: [ChallengeVerdict.Gap] = []
+        package var reasonsNotJudged: [ChallengeVerdict.Gap] = []
         /// True if the replies prove the nodes wrong, whatever size of test they are meant for.
-        var isProof = false
+        var hasConclusiveAnomaly = false
 
         /// The most important kind of failure; nil for a valid run.
         package var failure: String? { failures.first }
 
         /// True if the run is valid, has no objection, and has passed its challenge if it has one.
-        package var isPassed: Bool { failure == nil && objection == nil && gaps.isEmpty }
+        package var isPassed: Bool {
+            failure == nil && objection == nil && reasonsNotJudged.isEmpty
+        }
 
         /// False if the program did not even start.
-        package var hasStarted: Bool { failure != TestRecord.neverReady }
+        package var hasStarted: Bool { failure != TestRecord.neverReadyKind }
 
         /// False if the program did not start, or if the run only exceeds limits, which do not
         /// apply to smaller runs.
-        package var canBeShrunk: Bool { hasStarted && objection?.kind != Objection.excess }
+        package var canBeShrunk: Bool {
+            hasStarted && objection?.kind != Objection.exceededLimitsKind
+        }
     }
 
     /// The state that the threads share.
@@ -134,7 +138,7 @@ package final class TestPool: Sendable {
             if plan.isLowPriority && rerun.plan.reasonForRealTime == nil {
                 return shared.withLock { $0.wasBusy = true }
             }
-            DispatchQueue(label: "run \(index) again").submit(group: work) {
+            DispatchQueue(label: "run \(index) again").asyncWithSignalStack(group: work) {
                 perform(rerun.plan, at: index)
             }
         }
@@ -144,7 +148,7 @@ package final class TestPool: Sendable {
         let processorCount = max(1, Self.processorCount - (isLowPriority ? 1 : 0))
         for worker in 0..<(isVirtualTime ? min(processorCount, plans.count) : plans.count) {
             // Each queue gets its own thread.
-            DispatchQueue(label: "run \(worker)").submit(group: work) {
+            DispatchQueue(label: "run \(worker)").asyncWithSignalStack(group: work) {
                 while shouldContinue(), self.obstacle == nil,
                     let index = indices.withLock({ $0.next() })
                 {
@@ -154,7 +158,9 @@ package final class TestPool: Sendable {
                     }
                     // A real-time run mostly sleeps. The next starts only after another
                     // virtual-time run, which limits the load.
-                    DispatchQueue(label: "run \(index) in real time").submit(group: work) {
+                    DispatchQueue(label: "run \(index) in real time").asyncWithSignalStack(
+                        group: work
+                    ) {
                         perform(plans[index], at: index)
                     }
                 }
@@ -179,9 +185,11 @@ package final class TestPool: Sendable {
     private func finishedRun(of plan: TestPlan, while shouldContinue: () -> Bool) -> TestRun? {
         do {
             let run = try TestRun(plan, storingIn: store)
-            repeat { _ = run.turn() } while shouldContinue() && run.state.isActive
-            _ = run.end()
-            if let obstacle = run.store.obstacle { shared.withLock { $0.obstacle = obstacle } }
+            repeat { _ = run.runTurn() } while shouldContinue() && run.state.isActive
+            _ = run.endAndWriteResults()
+            if let obstacle = run.store.failureMessage {
+                shared.withLock { $0.obstacle = obstacle }
+            }
             if run.record.isPartial || run.store.failure != nil { return nil }
             if run.record.virtualTimeObstacle != nil { shared.withLock { $0.needsRealTime = true } }
             // The nodes get ready untraced, so later runs skip the traced attempt.
@@ -190,7 +198,9 @@ package final class TestPool: Sendable {
             }
             return run
         } catch {
-            shared.withLock { $0.obstacle = TestRun.reason(for: error, plan, storingIn: store) }
+            shared.withLock {
+                $0.obstacle = TestRun.startFailureReason(for: error, plan, storingIn: store)
+            }
             return nil
         }
     }
@@ -212,22 +222,22 @@ extension TestPool.Outcome {
     package init(_ run: TestRun, mustPass: Bool) {
         let (record, path) = (run.record, run.store.path)
         let isUnready = record.failure != nil && record.eventCount == 0
-        let errors = (isUnready ? record.plan.names : []).lazy.compactMap {
-            NodeLogs.last(1, of: $0, in: path).first
+        let errors = (isUnready ? record.plan.nodeNames : []).lazy.compactMap {
+            NodeLogs.errorOrLastLines(1, of: $0, in: path).first
         }
         let objection = record.objection
         let judgement = record.judgement
         let rejection = mustPass && record.exitStatus == 0 ? objection?.failure : nil
         self.init(
-            seed: record.plan.scenario.seed, status: rejection == nil ? record.exitStatus : 1,
+            seed: record.plan.scenario.seed, exitStatus: rejection == nil ? record.exitStatus : 1,
             failures: rejection.map { [$0] } ?? record.failureKinds,
             path: path, skippedTime: record.skippedTime,
             virtualTimeObstacle: record.virtualTimeObstacle,
             isStressedInRealTime: record.isStressedInRealTime,
             errorLine: errors.first ?? record.failure, objection: objection,
             faultFamilies: record.plan.scenario.nemesis.families,
-            lacksPartitions: record.lacksPartitions, result: judgement.ownResult,
-            gaps: judgement.gaps,
-            isProof: record.isProof)
+            lacksPartitions: record.lacksPartitions, challengeResult: judgement.ownChallengeResult,
+            reasonsNotJudged: judgement.reasonsNotJudged,
+            hasConclusiveAnomaly: record.hasConclusiveAnomaly)
     }
 }

@@ -6,20 +6,20 @@ import Workloads
 /// The ways in which runs fail, by which they are counted and shrunk.
 extension TestRecord {
     /// The kind of failure of a program that does not even start.
-    static let neverReady = "nodes did not get ready"
+    static let neverReadyKind = "nodes did not get ready"
 
     /// The kinds of failure in a few words, the most important first; empty for a valid run. They
     /// are equal for runs that fail in the same way.
     var failureKinds: [String] {
         if exitStatus == 0 { return [] }
         // Only a storm aborts a run midway and leaves a complete log.
-        if failure != nil { return [eventCount > 0 ? "a message storm" : Self.neverReady] }
-        if !ends.isEmpty { return ["a node ended by itself"] }
+        if failure != nil { return [eventCount > 0 ? "a message storm" : Self.neverReadyKind] }
+        if !nodeExits.isEmpty { return ["a node ended by itself"] }
         let verdict = verdict
         var kinds =
-            verdict.findings.fault == nil
+            verdict.findings.failureKind == nil
             ? verdict.findings.anomalies.filter(\.isForbidden).map(\.type) : []
-        if let fault = verdict.findings.fault {
+        if let fault = verdict.findings.failureKind {
             switch likelyCause?.kind {
             case .overwriting?: kinds.append("\(fault) (a change was written over)")
             case .okAfterFailure?: kinds.append("\(fault) (ok was said after a failure)")
@@ -27,7 +27,7 @@ extension TestRecord {
             }
             kinds.append(fault)
         }
-        kinds += verdict.neverSuccessful.map { "no answer to any \($0)" }
+        kinds += verdict.typesWithoutSuccess.map { "no answer to any \($0)" }
         if !verdict.isAvailable { kinds.append("too many failed requests") }
         if verdict.validity == .invalid { return kinds }
         return kinds.isEmpty ? ["no clear verdict"] : kinds.map { "\($0), no clear verdict" }
@@ -37,18 +37,19 @@ extension TestRecord {
     var objection: TestPool.Objection? {
         if let defect {
             let kind =
-                causes.first { $0.clause == defect }?.kind.rawValue
+                mistakesToReport.first { $0.clause == defect }?.kind.rawValue
                 ?? observations.first { $0.text == defect }?.kind.rawValue
             return .init(kind: kind?.replacing("-", with: " ") ?? "proven mistake", text: defect)
         }
-        guard exitStatus == 0, !judgement.excesses.isEmpty else { return nil }
+        guard exitStatus == 0, !judgement.exceededLimits.isEmpty else { return nil }
         let names = judgement.decisiveResults.map(\.name).joined(separator: " and ")
-        return .init(kind: TestPool.Objection.excess, text: "the run exceeds limits of \(names)")
+        return .init(
+            kind: TestPool.Objection.exceededLimitsKind, text: "the run exceeds limits of \(names)")
     }
 
     /// True if the replies have an anomaly that neither a short run nor a small cluster excuses.
     /// A crash or a time-out is no proof: a node may rely on the size of its challenge's cluster.
-    var isProof: Bool {
+    var hasConclusiveAnomaly: Bool {
         let isSmooth =
             measurements.traffic.timeOutCount == 0 && mistakes.allSatisfy(\.kind.isHypothesis)
         return isJudged
@@ -58,8 +59,9 @@ extension TestRecord {
     /// True if the nodes fail by doing nothing, which a correct node may do early in a run: it may
     /// wait for an election, or for its first batch. Final reads would come late enough.
     var mayFailForLackOfTime: Bool {
-        plan.workload.kind == .register && isJudged && verdict.findings.firstAnomaly == nil
-            && (!verdict.neverSuccessful.isEmpty || causes.first?.kind == .noReplication)
+        plan.workload.kind == .register && isJudged && verdict.findings.worstForbiddenAnomaly == nil
+            && (!verdict.typesWithoutSuccess.isEmpty
+                || mistakesToReport.first?.kind == .noReplication)
     }
 
     /// True if the run was under stress in real time, although its program does not need that. It
@@ -69,5 +71,5 @@ extension TestRecord {
     }
 
     /// True if the log that was read lacks its last line.
-    package var isCutOff: Bool { lacksEnd }
+    package var isCutOff: Bool { lacksEndLine }
 }

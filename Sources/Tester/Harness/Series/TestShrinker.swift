@@ -40,7 +40,7 @@ package struct TestShrinker: Sendable {
     package var reasonForRealTime: String? { runs.reasonForRealTime }
 
     /// The reason why a search that was not stopped has found no minimal run, as a clause.
-    package var reasonForNone: String {
+    package var reasonForNoMinimalRun: String {
         obstacle
             ?? (runs.wasBusy
                 ? "the machine was too busy" : "no new run failed in the same way")
@@ -55,10 +55,10 @@ package struct TestShrinker: Sendable {
             !record.plan.command.isEmpty
         else { return nil }
         (self.plan, self.kind, keepsTimeLimit) = (record.plan, kind, record.mayFailForLackOfTime)
-        plan.hypotheses = Set(record.mistakes.map(\.kind))
+        plan.allowedHypotheses = Set(record.mistakes.map(\.kind))
         (plan.usesVirtualTime, plan.isLowPriority) = (!record.isStressedInRealTime, isLowPriority)
         // Some anomalies show only in the final reads.
-        let first = record.verdict.findings.firstAnomaly
+        let first = record.verdict.findings.worstForbiddenAnomaly
         plan.failsFast = first?.isCertain ?? true
         runs = TestPool(storingIn: store, mustPass: mustPass)
     }
@@ -114,8 +114,8 @@ package struct TestShrinker: Sendable {
         guard var run = try MinimalRun(failed, of: outcomes.count, recovery: recovery) else {
             return nil
         }
-        run.hypotheses = plan.hypotheses.map { Set($0.map(\.rawValue)) }
-        run.isShorter = run.scenario.isShorter(than: plan.scenario)
+        run.hypotheses = plan.allowedHypotheses.map { Set($0.map(\.rawValue)) }
+        run.wasShrunk = run.scenario.isShorter(than: plan.scenario)
         run.wasCutShort = wasCutShort
         return run
     }
@@ -192,7 +192,7 @@ package struct TestShrinker: Sendable {
         var rest = scenarios.map { plan.changed(to: $0) }[...]
         var outcomes: [TestPool.Outcome?] = []
         while let first = rest.first, shouldContinue(), runs.obstacle == nil {
-            let count = max(1, Self.maxPrograms / first.names.count)
+            let count = max(1, Self.maxPrograms / first.nodeNames.count)
             outcomes += runs.run(Array(rest.prefix(count)), while: shouldContinue).outcomes
             rest = rest.dropFirst(count)
         }
@@ -207,7 +207,7 @@ extension TestShrinker {
         likeRunIn path: String, storingIn store: String, isLowPriority: Bool = false,
         while shouldContinue: () -> Bool
     ) throws {
-        var lines = try LineReader(path: RunStore.log(in: path))
+        var lines = try LineReader(path: RunStore.logPath(in: path))
         guard let head = try lines.next()?.json else { throw Self.cutOffLog(in: path) }
         var reader = try TestRecord.Reader(head)
         while let line = try lines.next()?.json {

@@ -7,17 +7,17 @@ package struct Challenge: Sendable {
     package let workload: any MaelstromWorkload
     package let nodeCount: Int
     /// The time limit, in seconds.
-    var seconds: Int64 = 20
+    var timeLimitSeconds: Int64 = 20
     /// Client operations per second.
     var rate = 1_000.0
     /// The mean latency between nodes, in milliseconds.
-    var latency = 0
+    var latencyMilliseconds = 0
     /// True if the nemesis partitions the network.
     var hasPartitions = false
     /// The limits on messages and latency; nil if there are none.
     package var limits: ChallengeLimits?
     /// True if every operation must succeed.
-    package var isAvailable = false
+    package var requiresTotalAvailability = false
     /// The number of clients for each node.
     package var clientsPerNode = 1
     /// The name of the model that transactions must satisfy; nil without transactions.
@@ -27,16 +27,16 @@ package struct Challenge: Sendable {
     package static let all: [Challenge] = beforeBroadcast + broadcast + afterBroadcast
 
     private static let beforeBroadcast = [
-        Challenge(name: "1", workload: EchoWorkload(), nodeCount: 1, seconds: 10, rate: 5),
+        Challenge(name: "1", workload: EchoWorkload(), nodeCount: 1, timeLimitSeconds: 10, rate: 5),
         Challenge(
-            name: "2", workload: UniqueIDsWorkload(), nodeCount: 3, seconds: 30,
-            hasPartitions: true, isAvailable: true),
+            name: "2", workload: UniqueIDsWorkload(), nodeCount: 3, timeLimitSeconds: 30,
+            hasPartitions: true, requiresTotalAvailability: true),
     ]
 
     private static let broadcast = BroadcastChallenge.all.map {
         Challenge(
             name: $0.name, workload: BroadcastWorkload(), nodeCount: $0.nodeCount, rate: $0.rate,
-            latency: $0.latency, hasPartitions: $0.hasPartitions, limits: $0.limits)
+            latencyMilliseconds: $0.latency, hasPartitions: $0.hasPartitions, limits: $0.limits)
     }
 
     private static let afterBroadcast = [
@@ -57,7 +57,7 @@ package struct Challenge: Sendable {
     ) -> Challenge {
         Challenge(
             name: name, workload: TransactionWorkload.registers, nodeCount: nodeCount,
-            hasPartitions: hasPartitions, isAvailable: true, clientsPerNode: 2,
+            hasPartitions: hasPartitions, requiresTotalAvailability: true, clientsPerNode: 2,
             consistencyModel: model)
     }
 
@@ -77,9 +77,9 @@ package struct Challenge: Sendable {
     package var scenario: Scenario {
         var scenario = Scenario.maelstromDefault
         scenario.nodeCount = nodeCount
-        scenario.workload.timeLimit = .seconds(seconds)
+        scenario.workload.timeLimit = .seconds(timeLimitSeconds)
         scenario.workload.rate = rate
-        scenario.network.latency.meanMilliseconds = latency
+        scenario.network.latency.meanMilliseconds = latencyMilliseconds
         if hasPartitions { scenario.nemesis.families = [.partition] }
         return scenario
     }

@@ -5,8 +5,10 @@ import Maelstrom
 /// Clients add numbers to a counter, and every node must end up with the sum.
 package struct CounterWorkload: MaelstromWorkload {
     package let name: String
-    package let replies: [String: [ReplyField]] = ["read": [("value", .integer)], "add": []]
-    package let requests: [RequestKind]
+    package let replyFieldsByType: [String: [ReplyField]] = [
+        "read": [("value", .integer)], "add": [],
+    ]
+    package let requestKinds: [RequestKind]
     package let kind = WorkloadKind.counter
     package let hasDefiniteErrors = false
     package let replicationAdvice =
@@ -14,14 +16,14 @@ package struct CounterWorkload: MaelstromWorkload {
 
     /// A counter to which clients also add negative numbers.
     package static let positiveNegative = CounterWorkload(
-        name: "pn-counter", requests: [.read, .call(-5...4)])
+        name: "pn-counter", requestKinds: [.read, .call(-5...4)])
 
     /// A grow-only counter. Maelstrom filters out negative additions, so two thirds of the
     /// operations are reads.
     package static let growOnly = CounterWorkload(
-        name: "g-counter", requests: [.read, .read, .call(0...4)])
+        name: "g-counter", requestKinds: [.read, .read, .call(0...4)])
 
-    package func contains(_ operation: HistoryOperation) -> Bool {
+    package func recognizes(_ operation: HistoryOperation) -> Bool {
         // Sets have the same requests, but reads return lists.
         let isOfSet = if case .array = operation.result { true } else { false }
         let isGrowOnly = name == Self.growOnly.name
@@ -29,14 +31,14 @@ package struct CounterWorkload: MaelstromWorkload {
             && (!isGrowOnly || operation.request.integer ?? 0 >= 0)
     }
 
-    package func clients(_ setup: WorkloadSetup) -> any WorkloadClients {
+    package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
         StatelessClients { action in
-            guard case .call(let delta) = action else { return Call("read") }
-            return Call("add", [("delta", JSONValue(delta))])
+            guard case .call(let delta) = action else { return ClientRequest("read") }
+            return ClientRequest("add", [("delta", JSONValue(delta))])
         }
     }
 
-    package func checker(_ options: WorkloadOptions) -> any HistoryChecker {
+    package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker {
         CounterChecker(workload: name)
     }
 }
@@ -55,7 +57,7 @@ private struct CounterChecker: HistoryChecker {
     /// The final reads, whose values may be too large for an `Int`.
     var finalReads: [HistoryOperation] = []
 
-    mutating func add(_ operation: HistoryOperation) -> Remark? {
+    mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         let delta = operation.function == "add" ? operation.request.integer ?? 0 : 0
         switch operation.outcome {
         case .ok:
@@ -114,9 +116,10 @@ private struct CounterChecker: HistoryChecker {
             $0.evidence("read \($0.result) in its final read")
         }
         let anomaly = Anomaly(
-            workload, summary: reason, evidence: evidence.inOrder, isCertain: false)
+            workload, summary: reason, evidence: evidence.inHistoryOrder, isCertain: false)
         return Findings(
-            .invalid, reason: reason, results: results, anomalies: [anomaly], fault: "a wrong sum")
+            .invalid, reason: reason, results: results, anomalies: [anomaly],
+            failureKind: "a wrong sum")
     }
 }
 

@@ -7,21 +7,23 @@ import Text
 package struct EchoWorkload: MaelstromWorkload {
     package let name = "echo"
     package let kind = WorkloadKind.independent
-    package let replies: [String: [ReplyField]] = ["echo": [("echo", .anything)]]
-    package let requests: [RequestKind] = [.call(0...127)]
+    package let replyFieldsByType: [String: [ReplyField]] = ["echo": [("echo", .anything)]]
+    package let requestKinds: [RequestKind] = [.call(0...127)]
 
     package init() {}
 
-    package func clients(_ setup: WorkloadSetup) -> any WorkloadClients {
+    package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
         StatelessClients { action in
             let number = if case .call(let number) = action { number } else { 0 as Int32 }
-            return Call("echo", [("echo", .string("Please echo \(number)"))])
+            return ClientRequest("echo", [("echo", .string("Please echo \(number)"))])
         }
     }
 
-    package func value(of reply: JSONObject, to request: JSONObject) -> JSONValue { .object(reply) }
+    package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
+        .object(reply)
+    }
 
-    package func checker(_ options: WorkloadOptions) -> any HistoryChecker { EchoChecker() }
+    package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker { EchoChecker() }
 }
 
 /// Maelstrom's echo checker. A refused request is an error too, because it echoes nothing.
@@ -31,13 +33,13 @@ private struct EchoChecker: HistoryChecker {
     /// The wrong echoes.
     private var errors: [HistoryOperation] = []
 
-    mutating func add(_ operation: HistoryOperation) -> Remark? {
+    mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         switch operation.outcome {
         case .ok:
             let echo = operation.result.value(at: "echo") ?? .null
             if echo == operation.request { return nil }
             errors.append(operation)
-            return Remark(
+            return ReplyMistake(
                 "was sent \(operation.request) and answered \(echo.summary)", advice: Self.advice)
         case .failed: errors.append(operation)
         case .indeterminate, .open: break
@@ -53,7 +55,7 @@ private struct EchoChecker: HistoryChecker {
             return Findings(
                 .valid, reason: "every echo came back unchanged", results: ["errors": []])
         }
-        let reason = "\(errors.count.of("echo")) did not come back as sent"
+        let reason = "\(errors.count.withNoun("echo")) did not come back as sent"
         let evidence = errors.prefix(4).map { error in
             let echo = (error.result.value(at: "echo") ?? .null).summary
             let outcome = error.outcome == .failed ? "was refused" : "got \(echo)"
@@ -62,6 +64,6 @@ private struct EchoChecker: HistoryChecker {
         let anomaly = Anomaly("echo", summary: reason, evidence: evidence, advice: Self.advice)
         return Findings(
             .invalid, reason: reason, results: ["errors": .array(list)], anomalies: [anomaly],
-            fault: "a changed echo")
+            failureKind: "a changed echo")
     }
 }

@@ -43,11 +43,11 @@ struct KafkaClients: WorkloadClients {
 
     mutating func begin(_ turn: ClientTurn) -> Invocation {
         if turn.isFinal { return beginFinalPhase(turn) }
-        if turn.at >= nextCrash {
-            nextCrash = turn.at + random.span(below: maxCrashInterval)
+        if turn.startTime >= nextCrash {
+            nextCrash = turn.startTime + random.span(below: maxCrashInterval)
             return Self.crash
         }
-        let (slot, isSend) = postponed ?? (keys.slot(&random), random.coin())
+        let (slot, isSend) = postponed ?? (keys.drawSlot(&random), random.coin())
         postponed = nil
         if random.integer(below: Self.assignmentPeriod) == 0 {
             postponed = (slot, isSend)
@@ -57,19 +57,19 @@ struct KafkaClients: WorkloadClients {
     }
 
     /// A client crash: the client takes a new identity, and sends nothing.
-    private static let crash: Invocation = (["type": "crash"], .lose)
+    private static let crash: Invocation = (["type": "crash"], .endIndeterminate)
 
     private mutating func send(to slot: Int, by client: Int) -> Invocation {
         let key = String(keys[slot])
         clients[client].target = key
-        let message = JSONValue(keys.write(at: slot))
-        return Call("send", [("key", .string(key)), ("msg", message)]).invocation
+        let message = JSONValue(keys.takeNextValue(at: slot))
+        return ClientRequest("send", [("key", .string(key)), ("msg", message)]).invocation
     }
 
     private func poll(by client: Int) -> Invocation {
-        let call = Call("poll", [("offsets", Self.offsets(clients[client].positions))])
+        let call = ClientRequest("poll", [("offsets", Self.offsets(clients[client].positions))])
         // The positions follow from earlier replies, and would make the log several times as long.
-        return (["type": "poll"], .ask(call))
+        return (["type": "poll"], .send(call))
     }
 
     /// Assigns `key` and, one time in three, also the keys that have unpolled messages.
@@ -81,8 +81,8 @@ struct KafkaClients: WorkloadClients {
             uniqueKeysWithValues: keys.map { ($0, previous[$0] ?? 0) })
         let names = Self.names(keys)
         // As in Maelstrom, the offsets in the reply are ignored.
-        let call = Call("list_committed_offsets", [("keys", names)])
-        return (["type": "assign", "keys": names], .ask(call))
+        let call = ClientRequest("list_committed_offsets", [("keys", names)])
+        return (["type": "assign", "keys": names], .send(call))
     }
 
     private static func names(_ keys: Set<String>) -> JSONValue {
@@ -95,7 +95,8 @@ struct KafkaClients: WorkloadClients {
 
     // MARK: Replies
 
-    mutating func receive(_ reply: JSONObject, to call: Call, by client: Int) -> ClientStep {
+    mutating func receive(_ reply: JSONObject, to call: ClientRequest, by client: Int) -> ClientStep
+    {
         switch call.type {
         case "send":
             progress.note(clients[client].target, sent: reply["offset"]?.integer ?? -1)
@@ -108,7 +109,7 @@ struct KafkaClients: WorkloadClients {
             }
             if highest.isEmpty { break }
             clients[client].polled = (reply, highest)
-            return .ask(Call("commit_offsets", [("offsets", Self.offsets(highest))]))
+            return .send(ClientRequest("commit_offsets", [("offsets", Self.offsets(highest))]))
         case "commit_offsets":
             let (polled, offsets) = clients[client].polled
             clients[client].polled = ([:], [:])
@@ -120,7 +121,7 @@ struct KafkaClients: WorkloadClients {
         return .succeed(reply)
     }
 
-    mutating func replace(_ client: Int) { clients[client] = Client() }
+    mutating func replaceProcess(_ client: Int) { clients[client] = Client() }
 
     // MARK: The final phase
 
@@ -138,7 +139,7 @@ struct KafkaClients: WorkloadClients {
     private static let maxPollInterval = TimeSpan.milliseconds(400)
 
     private mutating func beginFinalPhase(_ turn: ClientTurn) -> Invocation {
-        end = end ?? turn.at + Self.finalPhaseTimeout
+        end = end ?? turn.startTime + Self.finalPhaseTimeout
         switch finalSteps[turn.client] {
         case nil:
             finalSteps[turn.client] = .crash
@@ -154,7 +155,7 @@ struct KafkaClients: WorkloadClients {
         }
     }
 
-    mutating func pause(afterFinalOperationOf client: Int, at now: Instant) -> TimeSpan? {
+    mutating func delay(afterFinalOperationOf client: Int, at now: Instant) -> TimeSpan? {
         guard finalSteps[client] == .poll else { return .zero }
         let gap = random.span(below: Self.maxPollInterval)
         let isDone = progress.isRead(by: clients[client].positions)

@@ -5,18 +5,18 @@ package import Maelstrom
 /// Clients read, write and compare-and-set registers, each of which must be linearizable.
 package struct LinKVWorkload: MaelstromWorkload {
     package let name = "lin-kv"
-    package let replies: [String: [ReplyField]] = [
+    package let replyFieldsByType: [String: [ReplyField]] = [
         "read": [("value", .anything)], "write": [], "cas": [],
     ]
     package let readOnlyTypes: Set = ["read"]
     package let kind = WorkloadKind.register
     /// The key is missing, or its value is not what a `cas` expects.
-    package let expectedErrors: Set = [20, 22]
-    package let options: Set<WorkloadOption> = [.initialValue, .anyInitialValue]
+    package let expectedErrorCodes: Set = [20, 22]
+    package let supportedOptions: Set<WorkloadOption> = [.initialValue, .anyInitialValue]
 
     package init() {}
 
-    package func obstacle(to setup: WorkloadSetup) -> String? {
+    package func setupProblem(in setup: WorkloadSetup) -> String? {
         if setup.nodeCount > LinKVClients.maxProcesses / 2 {
             return "lin-kv needs 10 nodes or fewer: with more, Maelstrom never starts"
         }
@@ -26,31 +26,31 @@ package struct LinKVWorkload: MaelstromWorkload {
             + "'--concurrency 2n'"
     }
 
-    package func clients(_ setup: WorkloadSetup) -> any WorkloadClients { LinKVClients(setup) }
+    package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients { LinKVClients(setup) }
 
-    package func value(of request: JSONObject) -> JSONValue {
+    package func historyValue(of request: JSONObject) -> JSONValue {
         let argument: JSONValue =
             request["type"] == "cas"
             ? [request["from"] ?? .null, request["to"] ?? .null] : request["value"] ?? .null
         return [request["key"] ?? .null, argument]
     }
 
-    package func value(of reply: JSONObject, to request: JSONObject) -> JSONValue {
+    package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         request["type"] == "read"
-            ? [request["key"] ?? .null, reply["value"] ?? .null] : value(of: request)
+            ? [request["key"] ?? .null, reply["value"] ?? .null] : historyValue(of: request)
     }
 
-    package func checker(_ options: WorkloadOptions) -> any HistoryChecker {
+    package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker {
         RegisterChecker(initialValue: options.initialValue)
     }
 
-    package func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
-        let pair = value.list
+    package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
+        let pair = value.arrayOrEmpty
         guard pair.count == 2, let key = pair[0].integer else { return nil }
         let change =
             function == "cas"
-            ? pair[1].list.map(\.brief).joined(separator: "→")
-            : String(function.prefix(1)) + pair[1].brief
+            ? pair[1].arrayOrEmpty.map(\.briefText).joined(separator: "→")
+            : String(function.prefix(1)) + pair[1].briefText
         return .steps([KeyStep(key: key, text: change, isWrite: function != "read")])
     }
 }
@@ -72,8 +72,8 @@ private struct LinKVClients: WorkloadClients {
     }
 
     let timeout: TimeSpan
-    let takeRandomTurns = true
-    let keepNames = true
+    let picksClientsAtRandom = true
+    let keepsClientNames = true
     private let nodeCount: Int
     private var groups: [Group]
     private var random: RandomStream
@@ -103,14 +103,14 @@ private struct LinKVClients: WorkloadClients {
         return groups[index].key
     }
 
-    private mutating func call(_ client: Int, key: JSONValue) -> Call {
-        if client < nodeCount { return Call("read", [("key", key)]) }
+    private mutating func call(_ client: Int, key: JSONValue) -> ClientRequest {
+        if client < nodeCount { return ClientRequest("read", [("key", key)]) }
         let isWrite = random.integer(below: 3) == 0
         let value = JSONValue(random.integer(below: 5))
-        if isWrite { return Call("write", [("key", key), ("value", value)]) }
-        return Call(
+        if isWrite { return ClientRequest("write", [("key", key), ("value", value)]) }
+        return ClientRequest(
             "cas", [("key", key), ("from", value), ("to", JSONValue(random.integer(below: 5)))])
     }
 
-    mutating func replace(_ client: Int) { groups[group(of: client)].clients.remove(client) }
+    mutating func replaceProcess(_ client: Int) { groups[group(of: client)].clients.remove(client) }
 }

@@ -4,7 +4,7 @@ import Maelstrom
 
 /// `lin-kv`: a linearizable key-value store.
 struct KeyValueStore: Service {
-    static let requests = ["read", "write", "cas"]
+    static let supportedRequestTypes = ["read", "write", "cas"]
     var values: [JSONValue: JSONValue] = [:]
 
     mutating func reply(to request: JSONObject, from client: String) -> JSONObject {
@@ -37,7 +37,7 @@ struct KeyValueStore: Service {
 /// older than the client's last. A request that changes something is applied to the newest state,
 /// and brings the client up to date.
 struct SequentialStore: Service {
-    static let requests = KeyValueStore.requests
+    static let supportedRequestTypes = KeyValueStore.supportedRequestTypes
     private static let stateLimit = 32
 
     private var random: RandomStream
@@ -91,7 +91,7 @@ struct SequentialStore: Service {
 /// `lww-kv`: a last-write-wins store with two replicas that merge at random times. If both were
 /// written, the value with the later clock wins, so acknowledged writes may be lost.
 struct LastWriteWinsStore: Service {
-    static let requests = KeyValueStore.requests
+    static let supportedRequestTypes = KeyValueStore.supportedRequestTypes
 
     private struct Replica: Sendable {
         var clock = 0

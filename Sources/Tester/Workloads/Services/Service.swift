@@ -6,7 +6,7 @@ package import Maelstrom
 /// network like a node, but partitions never affect it.
 protocol Service: Sendable {
     /// The supported request types.
-    static var requests: [String] { get }
+    static var supportedRequestTypes: [String] { get }
 
     /// Executes a request of `client`, and returns the fields of the reply.
     mutating func reply(to request: JSONObject, from client: String) -> JSONObject
@@ -15,7 +15,7 @@ protocol Service: Sendable {
 /// The services of a cluster, with their random streams.
 package struct Services: Sendable {
     /// The addresses of all services, in a fixed order.
-    package static let names = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"]
+    package static let addresses = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"]
 
     private var services: [any Service]
 
@@ -38,10 +38,10 @@ package struct Services: Sendable {
     /// Returns the body of the reply. An unsupported request gets a remark and no reply.
     package mutating func reply(
         to request: JSONObject, at index: Int, from client: String
-    ) -> (body: JSONObject?, remark: Remark?) {
-        let (known, name) = (type(of: services[index]).requests, Self.names[index])
+    ) -> (body: JSONObject?, remark: ReplyMistake?) {
+        let (known, name) = (type(of: services[index]).supportedRequestTypes, Self.addresses[index])
         guard known.contains(request.type) else {
-            let remark = Remark(
+            let remark = ReplyMistake(
                 "asked \(name) for \((request["type"] ?? .null).summary), which is unsupported",
                 advice: "It supports \(known.joined(separator: ", ")). There is no reply.")
             return (nil, remark)
@@ -54,7 +54,7 @@ package struct Services: Sendable {
 
 /// `lin-tso`: a timestamp oracle, which issues increasing integers.
 private struct TimestampOracle: Service {
-    static let requests = ["ts"]
+    static let supportedRequestTypes = ["ts"]
     private var next = 0
 
     mutating func reply(to request: JSONObject, from client: String) -> JSONObject {

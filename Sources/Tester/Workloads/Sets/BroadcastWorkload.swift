@@ -5,8 +5,10 @@ import Maelstrom
 /// Clients broadcast values 0, 1, 2 …, and every node must end up with all of them.
 package struct BroadcastWorkload: MaelstromWorkload {
     package let name = "broadcast"
-    package let replies: [String: [ReplyField]] = ["read": [("messages", .list)], "broadcast": []]
-    package let requests: [RequestKind] = [.read, .broadcast]
+    package let replyFieldsByType: [String: [ReplyField]] = [
+        "read": [("messages", .list)], "broadcast": [],
+    ]
+    package let requestKinds: [RequestKind] = [.read, .broadcast]
     package let kind = WorkloadKind.set
     package let readOnlyTypes: Set = ["read"]
     package let valueKeys: Set = ["message", "messages", "value", "values"]
@@ -14,19 +16,19 @@ package struct BroadcastWorkload: MaelstromWorkload {
 
     package init() {}
 
-    package func preparation(neighbors: [(node: String, neighbors: [String])]) -> Call? {
+    package func setupRequest(neighbors: [(node: String, neighbors: [String])]) -> ClientRequest? {
         let lists = neighbors.map { list in
             (list.node, JSONValue.array(list.neighbors.map { .string($0) }))
         }
-        return Call("topology", [("topology", .object(JSONObject(lists)))])
+        return ClientRequest("topology", [("topology", .object(JSONObject(lists)))])
     }
 
-    package func clients(_ setup: WorkloadSetup) -> any WorkloadClients {
+    package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
         StatelessClients { action in
-            guard case .broadcast(let value) = action else { return Call("read") }
-            return Call("broadcast", [("message", JSONValue(value.index))])
+            guard case .broadcast(let value) = action else { return ClientRequest("read") }
+            return ClientRequest("broadcast", [("message", JSONValue(value.index))])
         }
     }
 
-    package func checker(_ options: WorkloadOptions) -> any HistoryChecker { SetChecker() }
+    package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker { SetChecker() }
 }

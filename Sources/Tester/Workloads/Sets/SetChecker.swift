@@ -49,7 +49,7 @@ struct SetChecker: HistoryChecker {
         if let number = value.integer, (0..<directIDLimit).contains(number) {
             return ValueID(number)
         }
-        return ValueID(directIDLimit + Int(others.number(of: value)))
+        return ValueID(directIDLimit + Int(others.intern(of: value)))
     }
 
     private func value(_ number: ValueID) -> JSONValue {
@@ -59,7 +59,7 @@ struct SetChecker: HistoryChecker {
 
     // MARK: Operations
 
-    mutating func add(_ operation: HistoryOperation) -> Remark? {
+    mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         let step = Step(
             process: operation.process, begin: operation.begin,
             end: operation.end ?? operation.begin, outcome: operation.outcome)
@@ -78,10 +78,10 @@ struct SetChecker: HistoryChecker {
     }
 
     /// Adds a read. Returns a remark if it lists a value twice, or a value that was never added.
-    private mutating func read(_ operation: HistoryOperation, _ step: Step) -> Remark? {
+    private mutating func read(_ operation: HistoryOperation, _ step: Step) -> ReplyMistake? {
         // Live values are consecutive, so they are smaller than the number of entries.
         let limit = step.end.index
-        let listed = operation.listed as? ValueSet
+        let listed = operation.compactReadValues as? ValueSet
         if let listed, listed.count(below: min(limit, directIDLimit)) == listed.count {
             note(listed, step)
             return nil
@@ -89,7 +89,7 @@ struct SetChecker: HistoryChecker {
         var found = ValueSet()
         var repeated: JSONValue?
         var unexpected: JSONValue?
-        for element in listed?.map({ JSONValue($0.index) }) ?? operation.result.list {
+        for element in listed?.map({ JSONValue($0.index) }) ?? operation.result.arrayOrEmpty {
             let value = number(of: element)
             let isPossible =
                 value.index < min(limit, directIDLimit) || added.contains(value)
@@ -100,12 +100,12 @@ struct SetChecker: HistoryChecker {
         note(found, step)
         if repeated != nil { duplicateReadCount += 1 }
         if let unexpected {
-            return Remark(
+            return ReplyMistake(
                 "answered a read with \(unexpected.summary), which nobody added",
                 advice: "Return each value unchanged: a number must stay a number.")
         }
         return repeated.map {
-            Remark(
+            ReplyMistake(
                 "answered a read with \($0.summary) more than once",
                 advice: "Keep values in a set, so that each appears once. Maelstrom lets it pass.",
                 isHarmful: false)
@@ -190,21 +190,21 @@ struct SetChecker: HistoryChecker {
         var findings = Findings(.valid, reason: "no acknowledged value was lost", results: results)
         let unreadCount = neverRead.count { values[$0]?.known != nil }
         if let first = lost.first {
-            (findings.validity, findings.fault) = (.invalid, "lost values")
+            (findings.validity, findings.failureKind) = (.invalid, "lost values")
             findings.reason = reason(lost: lost, of: numbers.count)
             findings.anomalies = [anomaly(first, count: lost.count, summary: findings.reason)]
             findings.firstLost = value(first).integer
         } else if stable.isEmpty {
-            (findings.validity, findings.fault) = (.unknown, "no value in any read")
+            (findings.validity, findings.failureKind) = (.unknown, "no value in any read")
             findings.reason = "no read showed a value, so there is nothing to judge"
         } else if unreadCount > 0 {
             findings.reason =
                 "no value was lost, as far as reads succeeded; "
-                + "\(unreadCount.of("value")) were never read"
+                + "\(unreadCount.withNoun("value")) were never read"
         }
         findings.stableLatencies = stable
         if duplicateReadCount > 0 {
-            let count = duplicateReadCount.of("read")
+            let count = duplicateReadCount.withNoun("read")
             findings.notes.append(
                 "\(count) listed a value more than once, which Maelstrom does not notice.")
         }
@@ -221,7 +221,8 @@ struct SetChecker: HistoryChecker {
     /// `2 of 40 values were lost: 3 7`.
     private func reason(lost: [ValueID], of count: Int) -> String {
         let names = lost.prefix(8).map { "\(value($0))" }.joined(separator: " ")
-        return "\(lost.count) of \(count.of("value")) \(lost.count == 1 ? "was" : "were") lost: "
+        return
+            "\(lost.count) of \(count.withNoun("value")) \(lost.count == 1 ? "was" : "were") lost: "
             + names + (lost.count > 8 ? " …" : "")
     }
 
@@ -262,6 +263,7 @@ extension JSONObject {
     fileprivate mutating func append(_ latencies: [Int], as name: String) {
         let entries = Quantiles(sorted: latencies).entries
         if entries.isEmpty { return }
-        append(name, JSONValue(members: entries.map { ($0.share.plain, JSONValue($0.value)) }))
+        append(
+            name, JSONValue(members: entries.map { ($0.share.compactText, JSONValue($0.value)) }))
     }
 }

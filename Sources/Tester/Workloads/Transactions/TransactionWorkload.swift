@@ -5,30 +5,31 @@ package import Maelstrom
 /// Clients read and write registers or lists in transactions.
 package struct TransactionWorkload: MaelstromWorkload {
     package let name: String
-    package let replies: [String: [ReplyField]] = ["txn": [("txn", .steps)]]
-    package let steps: Set<String>
+    package let replyFieldsByType: [String: [ReplyField]] = ["txn": [("txn", .steps)]]
+    package let transactionStepNames: Set<String>
     package let kind = WorkloadKind.register
     /// The transaction was aborted, with or without a conflict.
-    package let expectedErrors: Set = [14, 30]
+    package let expectedErrorCodes: Set = [14, 30]
     private let values: TransactionChecker.Values
 
-    package var options: Set<WorkloadOption> {
+    package var supportedOptions: Set<WorkloadOption> {
         Set(WorkloadOption.testOptions + (values == .registers ? [.keyOrder, .initialValue] : []))
     }
 
     /// Each key has a register.
     package static let registers = TransactionWorkload(
-        name: "txn-rw-register", steps: ["r", "w", "read", "write"], values: .registers)
+        name: "txn-rw-register", transactionStepNames: ["r", "w", "read", "write"],
+        values: .registers)
 
     /// Each key has a list, to which clients append.
     package static let lists = TransactionWorkload(
-        name: "txn-list-append", steps: ["r", "append"], values: .lists)
+        name: "txn-list-append", transactionStepNames: ["r", "append"], values: .lists)
 
-    package func clients(_ setup: WorkloadSetup) -> any WorkloadClients {
+    package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
         TransactionClients(setup, values)
     }
 
-    package func checker(_ options: WorkloadOptions) -> any HistoryChecker {
+    package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker {
         let initialValue: JSONValue =
             if case .known(let value) = options.initialValue { value } else { .null }
         return TransactionChecker(
@@ -36,10 +37,11 @@ package struct TransactionWorkload: MaelstromWorkload {
             order: options.keyOrder)
     }
 
-    package func flaw(of reply: JSONObject, to request: JSONObject) -> Remark? {
-        guard let wanted = request["txn"]?.list, let found = reply["txn"]?.list else { return nil }
+    package func mismatch(between reply: JSONObject, and request: JSONObject) -> ReplyMistake? {
+        guard let wanted = request["txn"]?.arrayOrEmpty, let found = reply["txn"]?.arrayOrEmpty
+        else { return nil }
         if wanted.count != found.count {
-            return Remark(
+            return ReplyMistake(
                 "answered a transaction with \(found.count) of its \(wanted.count) operations: "
                     + "\(JSONValue.array(found)) for \(JSONValue.array(wanted))",
                 advice:
@@ -48,23 +50,23 @@ package struct TransactionWorkload: MaelstromWorkload {
         }
         // The steps without the values of reads.
         let steps = { (list: [JSONValue]) in
-            list.map { $0.list.first == "r" ? "\($0.list.prefix(2))" : "\($0)" }
+            list.map { $0.arrayOrEmpty.first == "r" ? "\($0.arrayOrEmpty.prefix(2))" : "\($0)" }
         }
         if steps(wanted) != steps(found), steps(wanted).sorted() == steps(found).sorted() {
-            return Remark(
+            return ReplyMistake(
                 "answered a transaction in the wrong order: \(JSONValue.array(found)) for "
                     + "\(JSONValue.array(wanted))",
                 advice: "Execute the operations in order, and return them in that order.")
         }
         for (wanted, found) in zip(wanted, found) {
-            let (wanted, found) = (wanted.list, found.list)
+            let (wanted, found) = (wanted.arrayOrEmpty, found.arrayOrEmpty)
             guard wanted.count == 3, found.count == 3 else { continue }
             let isRead = wanted[0] == "r"
             if wanted[0] == found[0], wanted[1] == found[1], isRead || wanted[2] == found[2] {
                 continue
             }
             let isText = wanted[0] == found[0] && wanted[1].plainText == found[1].plainText
-            return Remark(
+            return ReplyMistake(
                 "answered a transaction with \(JSONValue.array(found)) for "
                     + "\(JSONValue.array(wanted))"
                     + (isText && wanted[1] != found[1] ? ": the key became a string" : ""),
@@ -73,12 +75,12 @@ package struct TransactionWorkload: MaelstromWorkload {
         return nil
     }
 
-    package func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
-        let steps = value.list.map(\.list).compactMap { parts -> KeyStep? in
+    package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
+        let steps = value.arrayOrEmpty.map(\.arrayOrEmpty).compactMap { parts -> KeyStep? in
             guard parts.count == 3, let name = parts[0].string, let key = parts[1].integer else {
                 return nil
             }
-            let text = (name == "append" ? "+" : name) + parts[2].brief
+            let text = (name == "append" ? "+" : name) + parts[2].briefText
             return KeyStep(key: key, text: text, isWrite: name != "r")
         }
         return .steps(steps)
@@ -87,7 +89,7 @@ package struct TransactionWorkload: MaelstromWorkload {
 
 /// Clients that send transactions of random reads and writes.
 private struct TransactionClients: WorkloadClients {
-    let keepNames = true
+    let keepsClientNames = true
     /// The name of a write.
     private let write: JSONValue
     private let longest: Int
@@ -103,11 +105,11 @@ private struct TransactionClients: WorkloadClients {
 
     mutating func begin(_ turn: ClientTurn) -> Invocation {
         let steps = (0...random.integer(below: longest)).map { _ -> JSONValue in
-            let slot = keys.slot(&random)
+            let slot = keys.drawSlot(&random)
             let key = JSONValue(keys[slot])
             return random.coin()
-                ? ["r", key, nil] : [write, key, JSONValue(keys.write(at: slot))]
+                ? ["r", key, nil] : [write, key, JSONValue(keys.takeNextValue(at: slot))]
         }
-        return Call("txn", [("txn", .array(steps))]).invocation
+        return ClientRequest("txn", [("txn", .array(steps))]).invocation
     }
 }

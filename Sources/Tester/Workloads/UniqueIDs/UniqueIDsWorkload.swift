@@ -7,16 +7,18 @@ import Text
 package struct UniqueIDsWorkload: MaelstromWorkload {
     package let name = "unique-ids"
     package let kind = WorkloadKind.independent
-    package let replies: [String: [ReplyField]] = ["generate": [("id", .anything)]]
-    package let requests: [RequestKind] = [.call(0...0)]
+    package let replyFieldsByType: [String: [ReplyField]] = ["generate": [("id", .anything)]]
+    package let requestKinds: [RequestKind] = [.call(0...0)]
 
     package init() {}
 
-    package func clients(_ setup: WorkloadSetup) -> any WorkloadClients {
-        StatelessClients(keepNames: true) { _ in Call("generate") }
+    package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
+        StatelessClients(keepsClientNames: true) { _ in ClientRequest("generate") }
     }
 
-    package func checker(_ options: WorkloadOptions) -> any HistoryChecker { IdentifierChecker() }
+    package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker {
+        IdentifierChecker()
+    }
 }
 
 /// Maelstrom's checker of identifiers.
@@ -35,7 +37,7 @@ private struct IdentifierChecker: HistoryChecker {
     /// Two identifiers that cannot be ordered; nil if there are none.
     private var incomparable: (JSONValue, JSONValue)?
 
-    mutating func add(_ operation: HistoryOperation) -> Remark? {
+    mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         attemptedCount += 1
         guard operation.outcome == .ok else { return nil }
         let id = operation.result
@@ -68,7 +70,7 @@ private struct IdentifierChecker: HistoryChecker {
                     "identifiers such as \(one.summary) and \(other.summary) cannot be ordered, "
                     + "and Maelstrom's checker gives up: use one type for all",
                 results: ["error": .string("\(one) and \(other) cannot be ordered")],
-                fault: "identifiers of two types")
+                failureKind: "identifiers of two types")
         }
         let duplicates = issues.filter { $0.value.count > 1 }
             .sorted { ($1.value.count, "\($0.key)") < ($0.value.count, "\($1.key)") }
@@ -82,17 +84,17 @@ private struct IdentifierChecker: HistoryChecker {
         ]
         guard let (id, issue) = duplicates.first else {
             return Findings(
-                .valid, reason: "all \(acknowledgedCount.of("identifier")) differ",
+                .valid, reason: "all \(acknowledgedCount.withNoun("identifier")) differ",
                 results: results)
         }
         let reason =
-            "\(duplicates.count.of("identifier")) occurred more than once, such as \(id.summary)"
+            "\(duplicates.count.withNoun("identifier")) occurred more than once, such as \(id.summary)"
         let anomaly = Anomaly(
             "unique-ids", summary: reason,
             evidence: issue.operations.map { $0.evidence("got the identifier \($0.result)") })
         return Findings(
             .invalid, reason: reason, results: results, anomalies: [anomaly],
-            fault: "repeated identifiers")
+            failureKind: "repeated identifiers")
     }
 }
 

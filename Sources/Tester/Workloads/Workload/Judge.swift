@@ -27,7 +27,7 @@ package struct Judge: Sendable {
         clientCount: Int = 1
     ) {
         self.workload = workload
-        checker = workload.checker(options)
+        checker = workload.makeChecker(options)
         recorder = HistoryRecorder(workload, clientCount: clientCount)
     }
 
@@ -35,9 +35,9 @@ package struct Judge: Sendable {
     /// ends, and a remark if the reply shows a mistake.
     package mutating func record(
         _ event: RunEvent, at instant: Instant, _ message: ClientMessage?
-    ) -> (operations: [HistoryOperation], remark: Remark?) {
+    ) -> (operations: [HistoryOperation], remark: ReplyMistake?) {
         let operations = recorder.record(event, at: instant, message)
-        var remark: Remark?
+        var remark: ReplyMistake?
         for operation in operations where operation.outcome != .open {
             // A counter counts only each client's latest final read; sets count all reads.
             if operation.isFinal && workload.kind == .counter {
@@ -63,7 +63,7 @@ package struct Judge: Sendable {
     /// Adds an operation that has ended, or one that is still open at the end of its history.
     /// Returns a remark if the reply shows a mistake of a live node.
     @discardableResult
-    package mutating func add(_ operation: HistoryOperation) -> Remark? {
+    package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         count(operation)
         return checker.add(operation)
     }
@@ -87,7 +87,7 @@ package struct Judge: Sendable {
         var findings = obstacle.map { Findings.unknown(because: $0) } ?? checker.findings()
         if recorder.lacksFinalReads && obstacle == nil {
             findings.anomalies.removeAll { !$0.isCertain }
-            findings.reason = findings.firstAnomaly?.summary ?? findings.reason
+            findings.reason = findings.worstForbiddenAnomaly?.summary ?? findings.reason
         }
         if isPartial && workload.hasFinalReads && obstacle == nil {
             findings.validity = .unknown
@@ -95,7 +95,9 @@ package struct Judge: Sendable {
             findings.firstLost = nil
             findings.anomalies.removeAll { !$0.isCertain }
         }
-        return Verdict(findings: findings, counts: counts, total: total, availability: availability)
+        return Verdict(
+            findings: findings, countsByType: counts, total: total,
+            requiredAvailability: availability)
     }
 }
 
@@ -133,44 +135,46 @@ package struct Verdict: Sendable {
     /// The findings of the workload's checker.
     package var findings: Findings
     /// The counts for each type of request.
-    package let counts: [(type: String, counts: OperationCounts)]
+    package let countsByType: [(type: String, counts: OperationCounts)]
     /// The counts of all types together.
     package let total: OperationCounts
     /// The share of operations that must succeed; nil if there is no requirement.
-    package let availability: Double?
+    package let requiredAvailability: Double?
 
     /// The share of operations that succeeded.
     package var okShare: Double { total.all == 0 ? 1 : Double(total.ok) / Double(total.all) }
 
     /// The types of requests that never succeeded. Any such type makes a run invalid.
-    package var neverSuccessful: [String] {
-        counts.filter { !$0.counts.hasSuccess(for: $0.type) }.map(\.type)
+    package var typesWithoutSuccess: [String] {
+        countsByType.filter { !$0.counts.hasSuccess(for: $0.type) }.map(\.type)
     }
 
     /// True if enough operations succeeded.
-    package var isAvailable: Bool { availability.map { okShare >= $0 } ?? true }
+    package var isAvailable: Bool { requiredAvailability.map { okShare >= $0 } ?? true }
 
     /// The verdict on the whole run.
     package var validity: Validity {
-        neverSuccessful.isEmpty && isAvailable ? findings.validity : .invalid
+        typesWithoutSuccess.isEmpty && isAvailable ? findings.validity : .invalid
     }
 
     /// The reason for the verdict, in a sentence without its full stop.
     package var reason: String {
         if findings.validity == .invalid { return findings.reason }
-        if let type = neverSuccessful.first { return "no \(type) ever succeeded" }
+        if let type = typesWithoutSuccess.first { return "no \(type) ever succeeded" }
         if !isAvailable {
             let failedCount = total.all - total.ok
-            let share = availability == 1 ? "all" : "more"
-            return "\(failedCount.of("operation")) failed, and \(share) must succeed"
+            let share = requiredAvailability == 1 ? "all" : "more"
+            return "\(failedCount.withNoun("operation")) failed, and \(share) must succeed"
         }
         return findings.reason
     }
 
     /// The verdict's sections of the results, with Maelstrom's names.
-    package var json: [(String, JSONValue)] {
-        var stats = total.json(isValid: neverSuccessful.isEmpty)
-        let kinds = counts.map { ($0, JSONValue.object($1.json(isValid: $1.hasSuccess(for: $0)))) }
+    package var jsonMembers: [(String, JSONValue)] {
+        var stats = total.json(isValid: typesWithoutSuccess.isEmpty)
+        let kinds = countsByType.map {
+            ($0, JSONValue.object($1.json(isValid: $1.hasSuccess(for: $0))))
+        }
         stats["by-f"] = JSONValue(members: kinds)
         return [
             ("stats", .object(stats)),
@@ -243,14 +247,14 @@ private struct HistoryRecorder: Sendable {
             (body, client) = (request, number ?? client)
         } else {
             // Logs of version 0.4.0 have no requests, and only stateless clients.
-            var clients = workload.clients(WorkloadSetup(Scenario()))
+            var clients = workload.makeClients(WorkloadSetup(Scenario()))
             let turn = ClientTurn(client: 0, action: operation.action, at: instant)
             body = clients.begin(turn).request
         }
         var begun = HistoryOperation(
             process: client + replacementCounts[client, default: 0] * clientCount,
             function: body.type,
-            request: workload.value(of: body), begin: nextMoment(at: instant),
+            request: workload.historyValue(of: body), begin: nextMoment(at: instant),
             isFinal: isRecovering)
         begun.node = operation.node.index
         open[operation.number] = OpenOperation(operation: begun, request: body, client: client)
@@ -265,9 +269,9 @@ private struct HistoryRecorder: Sendable {
         if outcome == .indeterminate { replacementCounts[open.client, default: 0] += 1 }
         var (operation, result) = (open.operation, open.operation.request)
         if case .values(let values, _, _)? = message, !workload.valueKeys.isEmpty {
-            operation.listed = values
+            operation.compactReadValues = values
         } else if outcome == .ok {
-            result = workload.value(of: message?.reply ?? JSONObject(), to: open.request)
+            result = workload.historyValue(of: message?.reply ?? JSONObject(), to: open.request)
         }
         operation.finish(at: nextMoment(at: instant), outcome, result)
         operation.error = error
@@ -283,7 +287,7 @@ private struct HistoryRecorder: Sendable {
     private static func error(_ message: ClientMessage?) -> JSONValue {
         guard let reply = message?.reply else { return .null }
         guard reply["type"] == "error" else { return "malformed-rpc-response" }
-        let name = reply["code"]?.integer.flatMap { RecordedError.names[$0] } ?? "unknown"
+        let name = reply["code"]?.integer.flatMap { RecordedError.namesByCode[$0] } ?? "unknown"
         return [.string(name), reply["text"] ?? .null]
     }
 }

@@ -20,7 +20,7 @@ struct KeyPool: Sendable {
     }
 
     /// Returns the slot of a random key.
-    func slot(_ random: inout RandomStream) -> Int {
+    func drawSlot(_ random: inout RandomStream) -> Int {
         while true {
             for slot in keys.indices.reversed() where random.coin() { return slot }
         }
@@ -30,7 +30,7 @@ struct KeyPool: Sendable {
     subscript(slot: Int) -> Int { keys[slot].number }
 
     /// Returns the next value for the key at `slot`: 1, 2, 3 ….
-    mutating func write(at slot: Int) -> Int {
+    mutating func takeNextValue(at slot: Int) -> Int {
         keys[slot].writeCount += 1
         let value = keys[slot].writeCount
         if value == writeLimit {

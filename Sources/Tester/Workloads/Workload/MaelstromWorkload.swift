@@ -14,101 +14,107 @@ package protocol MaelstromWorkload: Sendable {
     /// The data type that the nodes implement.
     var kind: WorkloadKind { get }
     /// The fields of the reply to each type of client request.
-    var replies: [String: [ReplyField]] { get }
+    var replyFieldsByType: [String: [ReplyField]] { get }
     /// The names of operations in Jepsen's histories.
-    var functions: Set<String> { get }
+    var operationNames: Set<String> { get }
     /// The names of the steps of transactions in such histories.
-    var steps: Set<String> { get }
+    var transactionStepNames: Set<String> { get }
     /// The kinds of requests from which the simulation draws uniformly. If the clients choose their
     /// own requests, one kind is enough.
-    var requests: [RequestKind] { get }
+    var requestKinds: [RequestKind] { get }
     /// The types of operations that change nothing, for which a time-out counts as a failure.
     var readOnlyTypes: Set<String> { get }
     /// True if a node's error can mean that an operation did not take effect.
     var hasDefiniteErrors: Bool { get }
     /// The error codes that correct nodes also return.
-    var expectedErrors: Set<Int> { get }
+    var expectedErrorCodes: Set<Int> { get }
     /// The options that apply to this workload.
-    var options: Set<WorkloadOption> { get }
+    var supportedOptions: Set<WorkloadOption> { get }
     /// The keys under which messages between nodes carry values.
     var valueKeys: Set<String> { get }
     /// The advice for nodes that need each other's data but exchange no messages.
     var replicationAdvice: String { get }
 
     /// Returns true if the workload has such operations.
-    func contains(_ operation: HistoryOperation) -> Bool
+    func recognizes(_ operation: HistoryOperation) -> Bool
 
     /// Returns why the clients cannot start and how to fix that, without a full stop; nil if they
     /// can.
-    func obstacle(to setup: WorkloadSetup) -> String?
+    func setupProblem(in setup: WorkloadSetup) -> String?
 
     /// Returns the request that every node gets before the first operation; nil for none.
     ///
     /// `neighbors` has the names of each node's neighbours.
-    func preparation(neighbors: [(node: String, neighbors: [String])]) -> Call?
+    func setupRequest(neighbors: [(node: String, neighbors: [String])]) -> ClientRequest?
 
     /// Creates the clients of a run.
-    func clients(_ setup: WorkloadSetup) -> any WorkloadClients
+    func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients
 
     /// Returns the value of a request in the form of Jepsen's histories.
-    func value(of request: JSONObject) -> JSONValue
+    func historyValue(of request: JSONObject) -> JSONValue
 
     /// Returns the value of a successful outcome in the form of Jepsen's histories.
-    func value(of reply: JSONObject, to request: JSONObject) -> JSONValue
+    func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue
 
     /// Returns a remark if a well-formed reply does not match its request.
-    func flaw(of reply: JSONObject, to request: JSONObject) -> Remark?
+    func mismatch(between reply: JSONObject, and request: JSONObject) -> ReplyMistake?
 
     /// Creates the checker of a run.
-    func checker(_ options: WorkloadOptions) -> any HistoryChecker
+    func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker
 
     /// Returns the dashboard's view of a successful operation with this value; nil to show nothing.
-    func answer(_ value: JSONValue, to function: String) -> KeyedAnswer?
+    func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer?
 }
 
 extension MaelstromWorkload {
-    package var functions: Set<String> { Set(replies.keys) }
-    package var steps: Set<String> { [] }
-    package var requests: [RequestKind] { [.call(0...0)] }
+    package var operationNames: Set<String> { Set(replyFieldsByType.keys) }
+    package var transactionStepNames: Set<String> { [] }
+    package var requestKinds: [RequestKind] { [.call(0...0)] }
     package var readOnlyTypes: Set<String> { [] }
     package var hasDefiniteErrors: Bool { true }
-    package var expectedErrors: Set<Int> { [] }
-    package var options: Set<WorkloadOption> { [] }
+    package var expectedErrorCodes: Set<Int> { [] }
+    package var supportedOptions: Set<WorkloadOption> { [] }
     package var valueKeys: Set<String> { [] }
     package var replicationAdvice: String {
         "Let one node own each key and ask it, or keep the data in lin-kv."
     }
 
     /// True if nodes are told their neighbours.
-    package var hasTopology: Bool { preparation(neighbors: []) != nil }
+    package var hasTopology: Bool { setupRequest(neighbors: []) != nil }
 
-    package func contains(_ operation: HistoryOperation) -> Bool { hasRequest(of: operation) }
+    package func recognizes(_ operation: HistoryOperation) -> Bool { hasRequest(of: operation) }
 
     /// Returns true if the workload has such a request, whatever its outcome.
     func hasRequest(of operation: HistoryOperation) -> Bool {
-        guard functions.contains(operation.function) else { return false }
+        guard operationNames.contains(operation.function) else { return false }
         return operation.function != "txn"
-            || operation.request.list.allSatisfy {
-                $0.list.first?.string.map(steps.contains) ?? true
+            || operation.request.arrayOrEmpty.allSatisfy {
+                $0.arrayOrEmpty.first?.string.map(transactionStepNames.contains) ?? true
             }
     }
 
-    package func obstacle(to setup: WorkloadSetup) -> String? { nil }
+    package func setupProblem(in setup: WorkloadSetup) -> String? { nil }
 
-    package func preparation(neighbors: [(node: String, neighbors: [String])]) -> Call? { nil }
+    package func setupRequest(neighbors: [(node: String, neighbors: [String])]) -> ClientRequest? {
+        nil
+    }
 
-    package func value(of request: JSONObject) -> JSONValue {
+    package func historyValue(of request: JSONObject) -> JSONValue {
         request.members.first { $0.key != "type" }?.value ?? .null
     }
 
-    package func value(of reply: JSONObject, to request: JSONObject) -> JSONValue {
-        guard let field = replies[request.type]?.first else { return value(of: request) }
+    package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
+        guard let field = replyFieldsByType[request.type]?.first else {
+            return historyValue(of: request)
+        }
         return reply[field.name] ?? .null
     }
 
-    package func flaw(of reply: JSONObject, to request: JSONObject) -> Remark? { nil }
+    package func mismatch(between reply: JSONObject, and request: JSONObject) -> ReplyMistake? {
+        nil
+    }
 
-    package func answer(_ value: JSONValue, to function: String) -> KeyedAnswer? { nil }
+    package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? { nil }
 
     /// Returns the values that a reply shows, or that it acknowledges; empty if clients add none.
     package func values(
@@ -116,17 +122,17 @@ extension MaelstromWorkload {
     ) -> [JSONValue] {
         if valueKeys.isEmpty { return [] }
         if case .broadcast(let value) = action { return [JSONValue(value.index)] }
-        return value(of: reply, to: ["type": "read"]).list
+        return historyValue(of: reply, to: ["type": "read"]).arrayOrEmpty
     }
 }
 
 extension JSONValue {
     /// The value in a few characters for the screen: a number, the last element of a list, or a
     /// dash.
-    var brief: String {
+    var briefText: String {
         switch self {
         case .null: "–"
-        case .array(let elements): elements.last.map { "…\($0.brief)" } ?? "–"
+        case .array(let elements): elements.last.map { "…\($0.briefText)" } ?? "–"
         default: plainText
         }
     }
@@ -139,7 +145,7 @@ package enum ReplyCheck: Sendable {
     /// The node replied with an error. `isDefinite` is true if the operation did not take effect.
     case error(isDefinite: Bool)
     /// The reply has the wrong type or the wrong fields, so the client cannot use it.
-    case malformed(Remark)
+    case malformed(ReplyMistake)
 }
 
 /// Maelstrom's definite error codes, which mean that the operation did not take effect.
@@ -157,16 +163,16 @@ extension MaelstromWorkload {
         guard reply["type"] == .string(replyType) else {
             let found = (reply["type"] ?? .null).summary
             return .malformed(
-                Remark(
+                ReplyMistake(
                     "answered \(type) with the type \(found)",
                     advice: "The type of the reply must be \"\(replyType)\"."))
         }
         let common = ["type", "in_reply_to", "msg_id"]
-        let replyFields = replies[type] ?? []
+        let replyFields = replyFieldsByType[type] ?? []
         let names = replyFields.map(\.name)
         let wrong = { (name: String, expected: String, value: JSONValue?) in
             let mistake = value.map { "in which '\(name)' is \($0.summary)" } ?? "without '\(name)'"
-            return Remark(
+            return ReplyMistake(
                 "answered \(type) with a reply \(mistake)",
                 advice: "In \(replyType), '\(name)' must be \(expected).")
         }
@@ -182,7 +188,7 @@ extension MaelstromWorkload {
             }
             if let (part, advice) = kind.wrongPart(of: value) {
                 return .malformed(
-                    Remark(
+                    ReplyMistake(
                         "answered \(type) with a reply in which '\(name)' has \(part)",
                         advice: advice))
             }
@@ -192,7 +198,7 @@ extension MaelstromWorkload {
             let fields = (["type", "in_reply_to"] + names).joined(separator: ", ")
             let key = JSONValue.string(extra.key).summary
             return .malformed(
-                Remark(
+                ReplyMistake(
                     "answered \(type) with an unexpected field: \(key)",
                     advice: "\(replyType) has only \(fields). Make a new body for the reply, and "
                         + "do not send the request's fields back."))
@@ -201,20 +207,22 @@ extension MaelstromWorkload {
     }
 
     /// Returns a remark if polled messages lack integer offsets; otherwise nil.
-    private static func missingOffsets(in value: JSONValue) -> Remark? {
+    private static func missingOffsets(in value: JSONValue) -> ReplyMistake? {
         for list in value.object?.members ?? [] {
             let key = JSONValue.string(list.key)
-            if let offset = list.value.list.lazy.compactMap(\.list.first).first,
+            if let offset = list.value.arrayOrEmpty.lazy.compactMap(\.arrayOrEmpty.first).first,
                 !offset.isWholeNumber
             {
-                return Remark(
+                return ReplyMistake(
                     "answered poll with the offset \(offset.summary)",
                     advice: "Offsets must be whole numbers: {\(key): [[0, message], …]}.")
             }
-            guard let first = list.value.list.first, first.list.isEmpty else { continue }
-            return Remark(
+            guard let first = list.value.arrayOrEmpty.first, first.arrayOrEmpty.isEmpty else {
+                continue
+            }
+            return ReplyMistake(
                 "answered poll with messages without their offsets: "
-                    + "{\(key): [\(first)\(list.value.list.count > 1 ? ", …" : "")]}",
+                    + "{\(key): [\(first)\(list.value.arrayOrEmpty.count > 1 ? ", …" : "")]}",
                 advice:
                     "Each message must be a pair [offset, message]: {\(key): [[0, \(first)], …]}.")
         }
@@ -260,7 +268,7 @@ package enum FieldKind: Sendable {
     fileprivate func wrongPart(of value: JSONValue) -> (part: String, advice: String)? {
         switch (self, value) {
         case (.steps, .array(let steps)):
-            return steps.first { !$0.isStep }.map {
+            return steps.first { !$0.isTransactionStep }.map {
                 (
                     "the step \($0.excerpt)",
                     "Each step is a list of its name, its key and its value: [\"r\", 7, null]."
@@ -276,7 +284,7 @@ package enum FieldKind: Sendable {
         case (.messages, .object(let lists)) where PolledMessages(value) == nil:
             let isWrong = { (list: JSONValue) in PolledMessages(["": list]) == nil }
             return lists.members.first { isWrong($0.value) }.map { list in
-                let part = list.value.list.first { isWrong([$0]) } ?? list.value
+                let part = list.value.arrayOrEmpty.first { isWrong([$0]) } ?? list.value
                 return (
                     "\(part.excerpt) for the key \(JSONValue.string(list.key).summary)",
                     "Each key has a list of pairs [offset, message], whose offsets are whole numbers."
@@ -297,7 +305,7 @@ extension JSONValue {
 
 extension [JSONValue] {
     /// Returns the IDs of the elements that are among the `count` values that clients have added.
-    package func ids(below count: Int) -> [ValueID] {
+    package func valueIDs(below count: Int) -> [ValueID] {
         compactMap { $0.integer.flatMap { (0..<count).contains($0) ? ValueID($0) : nil } }
     }
 }

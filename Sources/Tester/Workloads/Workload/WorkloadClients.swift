@@ -12,43 +12,43 @@ package protocol WorkloadClients: Sendable {
     /// The time that a client waits for each reply.
     var timeout: TimeSpan { get }
     /// True if a random idle client runs the next operation; false for round robin.
-    var takeRandomTurns: Bool { get }
+    var picksClientsAtRandom: Bool { get }
     /// True if a client keeps its name after it got no usable reply.
-    var keepNames: Bool { get }
+    var keepsClientNames: Bool { get }
 
     /// Begins an operation.
     mutating func begin(_ turn: ClientTurn) -> Invocation
 
     /// Returns the next step of an operation after a well-formed reply to `call`.
-    mutating func receive(_ reply: JSONObject, to call: Call, by client: Int) -> ClientStep
+    mutating func receive(_ reply: JSONObject, to call: ClientRequest, by client: Int) -> ClientStep
 
     /// Ends an indeterminate operation. As in Jepsen, a new process replaces the client.
-    mutating func replace(_ client: Int)
+    mutating func replaceProcess(_ client: Int)
 
     /// Returns the delay before the client's next operation of the final phase; nil if it is done.
-    mutating func pause(afterFinalOperationOf client: Int, at now: Instant) -> TimeSpan?
+    mutating func delay(afterFinalOperationOf client: Int, at now: Instant) -> TimeSpan?
 }
 
 extension WorkloadClients {
     package var timeout: TimeSpan { .seconds(5) }
-    package var takeRandomTurns: Bool { false }
-    package var keepNames: Bool { false }
+    package var picksClientsAtRandom: Bool { false }
+    package var keepsClientNames: Bool { false }
 
     package mutating func receive(
-        _ reply: JSONObject, to call: Call, by client: Int
+        _ reply: JSONObject, to call: ClientRequest, by client: Int
     ) -> ClientStep { .succeed(reply) }
 
-    package mutating func replace(_ client: Int) {}
+    package mutating func replaceProcess(_ client: Int) {}
 
-    package mutating func pause(
+    package mutating func delay(
         afterFinalOperationOf client: Int, at now: Instant
     ) -> TimeSpan? { nil }
 }
 
 /// Clients without state: each request depends only on its kind.
 struct StatelessClients: WorkloadClients {
-    var keepNames = false
-    let call: @Sendable (ClientOperation.Action) -> Call
+    var keepsClientNames = false
+    let call: @Sendable (ClientOperation.Action) -> ClientRequest
 
     mutating func begin(_ turn: ClientTurn) -> Invocation {
         call(turn.action).invocation
@@ -63,7 +63,7 @@ package struct ClientTurn: Sendable {
     package let action: ClientOperation.Action
     /// True in the final phase, after the recovery period.
     package let isFinal: Bool
-    package let at: Instant
+    package let startTime: Instant
 
     /// Creates the turn of a client.
     package init(
@@ -72,18 +72,18 @@ package struct ClientTurn: Sendable {
         self.client = client
         self.action = action
         self.isFinal = isFinal
-        at = instant
+        startTime = instant
     }
 }
 
 /// A step of an operation.
 package enum ClientStep: Sendable {
     /// The client sends a request.
-    case ask(Call)
+    case send(ClientRequest)
     /// The operation succeeds with this result, which is usually the reply.
     case succeed(JSONObject)
     /// The operation ends as indeterminate.
-    case lose
+    case endIndeterminate
 }
 
 /// The inputs of a run's clients and its judge.
@@ -133,7 +133,7 @@ package enum ClientMessage: Sendable {
 }
 
 /// A request.
-package struct Call: Sendable {
+package struct ClientRequest: Sendable {
     /// The type of the request. The reply's type appends `_ok`.
     package let type: String
     /// The fields of the request besides `type` and `msg_id`.
@@ -151,5 +151,5 @@ package struct Call: Sendable {
     package var body: JSONObject { JSONObject([("type", .string(type))] + fields) }
 
     /// The invocation of an operation that consists of this request alone.
-    var invocation: Invocation { (body, .ask(self)) }
+    var invocation: Invocation { (body, .send(self)) }
 }

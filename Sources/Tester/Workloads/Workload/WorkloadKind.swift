@@ -17,7 +17,7 @@ extension MaelstromWorkload {
     package var hasFinalReads: Bool { kind == .set || kind == .counter || kind == .log }
     /// True if the final reads may be repeated: each returns its node's whole state, and a client's
     /// latest read counts.
-    package var hasRepeatableReads: Bool { kind == .set || kind == .counter }
+    package var canRepeatFinalReads: Bool { kind == .set || kind == .counter }
     /// True if operations have keys.
     package var hasKeys: Bool { kind == .log || kind == .register }
     /// True if nodes need each other's data to reply correctly.

@@ -36,7 +36,9 @@ package struct WorkloadOptions: Sendable {
     package init() {}
 
     /// The numeric options, with their key paths.
-    package static var numbers: [(option: WorkloadOption, keyPath: WritableKeyPath<Self, Int>)] {
+    package static var numericOptions:
+        [(option: WorkloadOption, keyPath: WritableKeyPath<Self, Int>)]
+    {
         [
             (.keyCount, \.keyCount), (.maxTransactionLength, \.maxTransactionLength),
             (.maxWritesPerKey, \.maxWritesPerKey),
@@ -44,8 +46,8 @@ package struct WorkloadOptions: Sendable {
     }
 
     /// The names and values of the numbers that differ from their defaults.
-    package var nonDefaultNumbers: [(name: String, value: Int)] {
-        Self.numbers.filter { self[keyPath: $0.keyPath] != Self()[keyPath: $0.keyPath] }
+    package var nonDefaultNumericOptions: [(name: String, value: Int)] {
+        Self.numericOptions.filter { self[keyPath: $0.keyPath] != Self()[keyPath: $0.keyPath] }
             .map { ($0.option.rawValue, self[keyPath: $0.keyPath]) }
     }
 }

@@ -6,7 +6,7 @@ import Maelstrom
 import Text
 
 /// The report on many runs of one test: how often it fails, and in which ways.
-struct TestSeriesText {
+struct TestSeriesReport {
     let outcomes: [TestPool.Outcome]
     let requestedCount: Int
     let load: TestSeries.MachineLoad
@@ -30,7 +30,7 @@ struct TestSeriesText {
 
     /// The result of all runs in the challenge that was named; nil for none.
     private var result: ChallengeResult? {
-        let results = outcomes.compactMap(\.result)
+        let results = outcomes.compactMap(\.challengeResult)
         return results.first.map {
             ChallengeResult(name: $0.name, limits: $0.limits, verdicts: results.flatMap(\.verdicts))
         }
@@ -92,9 +92,10 @@ struct TestSeriesText {
         }
         // An intermittent failure is repeated until it occurs.
         let count = kind.runs.count < outcomes.count ? 20 : 1
-        details.append("repeat   \(Self.command(arguments, seed: first.seed, count: count))")
+        details.append(
+            "repeat   \(Self.repeatCommand(arguments, seed: first.seed, runCount: count))")
         if first.canBeShrunk {
-            details.append("shrink   gossip-lab shrink \(first.path.shellWord)")
+            details.append("shrink   gossip-lab shrink \(first.path.shellQuoted)")
         }
         return [Fact(kind.runs.count.times, kind.name).line] + details.map { Fact("", $0).line }
     }
@@ -102,12 +103,13 @@ struct TestSeriesText {
     private var stress: Fact {
         let count = outcomes.count(where: \.isStressedInRealTime)
         guard count > 0 else { return .stress }
-        return Fact(Fact.stress.name, "\(Fact.stress.text); \(count.of("run")) took real time")
+        return Fact(
+            Fact.stress.name, "\(Fact.stress.text); \(count.withNoun("run")) took real time")
     }
 
     private var machine: Fact {
-        let count = "up to \(load.concurrency.of("run")) at a time"
-        guard load.lateness > TestSeries.tolerance else {
+        let count = "up to \(load.concurrency.withNoun("run")) at a time"
+        guard load.lateness > TestSeries.maxTimerLateness else {
             return Fact("machine", "\(count), and their timers were on time")
         }
         let milliseconds = (load.lateness / .milliseconds(1)).fixed(0)
@@ -126,14 +128,14 @@ struct TestSeriesText {
         }
         if failures.isEmpty && !unpassed.isEmpty {
             return "valid as in Maelstrom, but not passed in \(unpassed.count) of "
-                + "\(count.of("run")): \(list(unpassedKinds))\(partial)"
+                + "\(count.withNoun("run")): \(list(unpassedKinds))\(partial)"
         }
         if count == 1 && failures.isEmpty {
             return "1 run, valid\(partial). That proves little: try --runs 20"
         }
         guard !failures.isEmpty else {
             let highest = MeanEstimate(successCount: 0, of: count).interval?.upperBound ?? 1
-            return "all \(count.of("run")) valid\(partial): it fails in less than "
+            return "all \(count.withNoun("run")) valid\(partial): it fails in less than "
                 + "\((highest * 100).fixed(0)) % of all runs"
         }
         let share = MeanEstimate(successCount: failures.count, of: count).interval ?? 0...1
@@ -141,12 +143,12 @@ struct TestSeriesText {
         let others =
             unpassed.isEmpty
             ? "" : "; \(unpassed.count) more valid, but not passed: \(list(unpassedKinds))"
-        return "fails in \(failures.count) of \(count.of("run")) (\(range)): \(list(kinds))"
+        return "fails in \(failures.count) of \(count.withNoun("run")) (\(range)): \(list(kinds))"
             + others + partial
     }
 
     /// Returns the command for up to `count` runs with `seed`.
-    static func command(_ arguments: [String], seed: UInt64, count: Int) -> String {
+    static func repeatCommand(_ arguments: [String], seed: UInt64, runCount count: Int) -> String {
         var words: [String] = []
         var rest = arguments[...]
         while let word = rest.popFirst() {
@@ -172,7 +174,7 @@ struct TestSeriesText {
         let runs = outcomes.map { outcome -> JSONValue in
             [
                 "seed": JSONValue(outcome.seed),
-                "exit-status": JSONValue(Int(outcome.status)),
+                "exit-status": JSONValue(Int(outcome.exitStatus)),
                 "failure": outcome.failure.map { .string($0) } ?? .null,
                 "failures": .array(outcome.failures.map { .string($0) }),
                 "passed": .bool(
@@ -188,7 +190,7 @@ struct TestSeriesText {
             "valid-but-not-passed-count": JSONValue(unpassed.count),
             "runs": .array(runs),
         ]
-        return report.with(ChallengeResult.key, result?.json)
+        return report.appendingMember(ChallengeResult.jsonKey, result?.json)
     }
 
     private static func json(of objection: TestPool.Objection?) -> JSONValue {

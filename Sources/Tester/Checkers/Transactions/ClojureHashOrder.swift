@@ -2,7 +2,7 @@
 ///
 /// If several lists are the longest, Maelstrom's checker takes the last list of such a set as the
 /// key's version order. We must make the same choice to always reach the same verdict.
-struct ListOrder: Comparable {
+struct ClojureHashOrder: Comparable {
     /// The hash in groups of five bits, lowest first, as the set's trie branches on them.
     private let branches: [UInt32]
 
@@ -14,7 +14,7 @@ struct ListOrder: Comparable {
         branches = stride(from: 0, to: 32, by: 5).map { hash >> UInt32($0) & 31 }
     }
 
-    static func < (left: ListOrder, right: ListOrder) -> Bool {
+    static func < (left: ClojureHashOrder, right: ClojureHashOrder) -> Bool {
         left.branches.lexicographicallyPrecedes(right.branches)
     }
 

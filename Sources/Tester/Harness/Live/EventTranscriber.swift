@@ -4,7 +4,7 @@ import Maelstrom
 import Workloads
 
 /// Converts the notifications from a run of real nodes into the events of a recording.
-package struct Transcript: Sendable {
+package struct EventTranscriber: Sendable {
     private let workload: any MaelstromWorkload
     private let names: [String]
     /// The number of values that clients have broadcast.
@@ -22,14 +22,14 @@ package struct Transcript: Sendable {
     /// Creates the transcript of a new run, or of the finished run in the log at `path`.
     package init(_ plan: TestPlan, loggedAt path: String? = nil) {
         workload = plan.workload
-        names = plan.names
+        names = plan.nodeNames
         reader = path.map { MessageReader(plan, loggedAt: $0) } ?? MessageReader(plan)
-        shownValues = Array(repeating: ValueSet(), count: plan.names.count)
-        polledEnds = Array(repeating: [:], count: plan.names.count)
+        shownValues = Array(repeating: ValueSet(), count: plan.nodeNames.count)
+        polledEnds = Array(repeating: [:], count: plan.nodeNames.count)
     }
 
     /// Returns the events to record; none if the notification does not affect the recording.
-    package mutating func events(_ news: ProcessRun.Notification) -> [RecordedEvent] {
+    package mutating func transcribe(_ news: ProcessRun.Notification) -> [RecordedEvent] {
         reader.read(news).compactMap { event($0.news, outcome: $0.outcome) }
     }
 
@@ -43,7 +43,7 @@ package struct Transcript: Sendable {
             event?.body = MessageBody(entry.event, text: text, message)
             event?.outcome = outcome
             event?.hasHiddenValues = !reader.hiddenValues.isEmpty
-            event?.areOutcomesKnown = !reader.isOpaque
+            event?.areOutcomesKnown = !reader.areValuesOpaque
             return event
         case .mistake(let mistake): return ending(mistake)
         case .counterexample, .withdrawn, .forwarded, .clientMessage: return nil
@@ -57,14 +57,14 @@ package struct Transcript: Sendable {
     ) -> String? {
         guard workload.valueKeys.isEmpty else { return nil }
         switch (event, message) {
-        case (.invoked, .request(let body, _)?): return body.words
+        case (.invoked, .request(let body, _)?): return body.bodySummary
         case (.completed, .reply(let body, _)?) where !workload.hasKeys:
             return body.replySummary
         case (.sent, _):
             guard let text, let body = (try? JSONValue(parsing: text[...]))?.object else {
                 return nil
             }
-            return body["in_reply_to"] == nil ? body.words : body.replySummary
+            return body["in_reply_to"] == nil ? body.bodySummary : body.replySummary
         default: return nil
         }
     }
@@ -130,7 +130,8 @@ package struct Transcript: Sendable {
             return reply["value"]?.integer.map { .number($0) }
         }
         let node = operation.node.index
-        let values = workload.values(shownBy: reply, to: operation.action).ids(below: valueCount)
+        let values = workload.values(shownBy: reply, to: operation.action).valueIDs(
+            below: valueCount)
         return .values(values.filter { shownValues[node].insert($0) })
     }
 
@@ -146,7 +147,8 @@ package struct Transcript: Sendable {
     private mutating func news(
         in reply: JSONObject, to request: JSONObject, of node: NodeID
     ) -> KeyedAnswer? {
-        let answer = workload.answer(workload.value(of: reply, to: request), to: request.type)
+        let answer = workload.keyedAnswer(
+            workload.historyValue(of: reply, to: request), to: request.type)
         guard case .messages(let sightings)? = answer else { return answer }
         let news = sightings.filter { sighting in
             if sighting.isNew { return true }
@@ -160,9 +162,9 @@ package struct Transcript: Sendable {
 
 extension TestPlan {
     /// The recording of the run at its start.
-    package var recording: Recording {
+    package var initialRecording: Recording {
         Recording(
-            scenario: scenario, names: NodeNames(names, services: Services.names),
+            scenario: scenario, names: NodeNames(nodeNames, services: Services.addresses),
             hasTopology: workload.hasTopology, hasValues: !workload.valueKeys.isEmpty,
             hasKeys: workload.hasKeys)
     }

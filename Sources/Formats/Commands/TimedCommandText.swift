@@ -4,7 +4,7 @@ package import Engine
 /// The text of a command, and the time that follows it:
 ///
 ///     COMMAND@TIME | COMMAND at TIME    [for DURATION | until TIME]
-package struct TimedText: Hashable, Sendable {
+package struct TimedCommandText: Hashable, Sendable {
     /// The times of a command, since the start of the run.
     package struct Time: Hashable, Sendable {
         package let start: TimeSpan
@@ -26,12 +26,12 @@ package struct TimedText: Hashable, Sendable {
     ///
     /// Throws a `ValidationError` if the time is malformed.
     package init(_ text: String) throws {
-        let words = CommandWord.split(text, signs: Self.signs)[...]
+        let words = CommandWord.split(text, punctuation: Self.signs)[...]
         let mark = words.indices.last(where: words.hasAt) ?? words.lastIndex { $0.text == "@" }
         var reader = CommandReader(words[(mark ?? words.endIndex)...])
         command = words[..<(mark ?? words.endIndex)].text
         time = mark == nil ? nil : try Time(reading: &reader)
-        try reader.finish()
+        try reader.expectEnd()
     }
 
     private init(command: String, time: Time?) { (self.command, self.time) = (command, time) }
@@ -40,31 +40,31 @@ package struct TimedText: Hashable, Sendable {
     /// which a comma may follow; only the last can lack a time.
     ///
     /// Throws a `ValidationError` if a time is malformed.
-    package static func series(_ text: String) throws -> [TimedText] {
-        var words = CommandWord.split(text, signs: signs)[...]
-        var series: [TimedText] = []
+    package static func parseSeries(_ text: String) throws -> [TimedCommandText] {
+        var words = CommandWord.split(text, punctuation: signs)[...]
+        var series: [TimedCommandText] = []
         while let mark = words.indices.first(where: { words[$0].text == "@" || words.hasAt($0) }) {
             let command = words[..<mark].text
             var reader = CommandReader(words[mark...])
             do {
-                series.append(TimedText(command: command, time: try Time(reading: &reader)))
+                series.append(TimedCommandText(command: command, time: try Time(reading: &reader)))
             } catch {
                 throw ValidationError("after '\(command)', \(error)")
             }
             _ = reader.skip(",")
-            words = reader.words
+            words = reader.remainingWords
         }
-        return series + (words.isEmpty ? [] : [TimedText(command: words.text, time: nil)])
+        return series + (words.isEmpty ? [] : [TimedCommandText(command: words.text, time: nil)])
     }
 }
 
-extension TimedText.Time {
+extension TimedCommandText.Time {
     /// Reads a time, from its `@` or `at` on.
     fileprivate init(reading reader: inout CommandReader) throws {
-        let words = reader.words
-        _ = reader.word()
+        let words = reader.remainingWords
+        _ = reader.readWord()
         start = try reader.read(beforeCommand: .time)
-        if reader.words.first?.text == "to" {
+        if reader.remainingWords.first?.text == "to" {
             throw ValidationError("write 'until' in place of 'to'")
         }
         if reader.skip("for") {
@@ -72,7 +72,7 @@ extension TimedText.Time {
         } else {
             end = reader.skip("until") ? try reader.read(.time) : nil
         }
-        text = words.dropLast(reader.words.count).text
+        text = words.dropLast(reader.remainingWords.count).text
         if let end, end <= start {
             throw ValidationError("it begins at \(start) and must end later, not at \(end)")
         }

@@ -4,12 +4,12 @@ import ProtocolFiles
 import Text
 
 /// The names of a sweep's combinations, made of the options in which they differ.
-struct SweepNames {
+struct CombinationNames {
     /// The options in which combinations differ, in the order of `Scenario.options`, without `--`.
-    let varied: [String]
+    let variedOptions: [String]
     /// The options that name a combination: those in `varied`, but with `preset` or `protocol` in
     /// place of the options that follow from it.
-    let shown: [String]
+    let shownOptions: [String]
     /// The varied option along which a chart draws lines: the numeric or duration option with the
     /// most values among the `lineCandidates`. Nil if there is none.
     let lineOption: String?
@@ -19,7 +19,7 @@ struct SweepNames {
     /// The names of the presets by the combinations with seed 0; empty unless they differ.
     private let presets: [Scenario: String]
     /// True if the sweep shows how a cluster behaves as it grows.
-    let showsGrowth: Bool
+    let isNodeCountSweep: Bool
     private let isPartial: Bool
 
     /// The name under which a script counts as an option.
@@ -27,34 +27,34 @@ struct SweepNames {
 
     init(_ report: SweepReport) {
         let options = report.combinations.lazy.map(\.scenario).optionColumns
-        let names = options.names
+        let names = options.optionNames
         let values = options.columns.map(Set.init)
-        let differing = options.differing
+        let differing = options.differingIndices
         // An option does not count as varied just because it is inactive in some combinations.
         let essential = differing.filter { values[$0].subtracting([.absent]).count > 1 }
         let areEnough = options.distinctCount(of: essential) == report.combinations.count
         let indices = (areEnough ? essential : differing).filter { index in
             // Nor does an option that only follows its leader.
-            guard let name = Setting.named(names[index])?.leader,
+            guard let name = Setting.named(names[index])?.leadingSettingName,
                 let leader = names.firstIndex(of: name)
             else { return true }
             return options.distinctCount(of: [leader, index]) > options.distinctCount(of: [leader])
         }
-        varied = indices.map { names[$0] }
+        variedOptions = indices.map { names[$0] }
         presets = Self.presets(in: report, variedCount: indices.count)
-        let shown = Self.shown(of: varied, in: report, presets: presets)
-        self.shown = shown
+        let shown = Self.shown(of: variedOptions, in: report, presets: presets)
+        self.shownOptions = shown
 
         let numeric = indices.filter { index in
             shown.contains(names[index])
-                && values[index].allSatisfy { $0.quantity != nil || $0 == .absent }
+                && values[index].allSatisfy { $0.numericValue != nil || $0 == .absent }
         }
         let candidates = Self.lineCandidates(
             among: numeric.map { names[$0] }, on: report.chosenAxes)
         lineOption =
             numeric.filter { candidates.contains(names[$0]) }
             .max { values[$0].count < values[$1].count }.map { names[$0] }
-        showsGrowth = lineOption == "node-count" && report.chosenAxes == nil
+        isNodeCountSweep = lineOption == "node-count" && report.chosenAxes == nil
         isPartial = report.isPartial
         common = Self.common(of: report, without: Set(differing.map { names[$0] }))
     }
@@ -87,7 +87,7 @@ struct SweepNames {
         let subgroups = groups.flatMap { $0.grouped(by: \.protocolName).map(\.elements) }
         if gossip != nil || mixesFiles || !presets.isEmpty, subgroups.count > groups.count {
             names.append("protocol")
-            implied += ["dissemination", "protocol"] + (gossip?.textbookGossipSettings ?? [])
+            implied += ["dissemination", "protocol"] + (gossip?.textbookGossipSettingNames ?? [])
             groups = subgroups
         }
 
@@ -107,11 +107,13 @@ struct SweepNames {
     }
 
     /// Begins each line that a protocol file prints with the options and the seed of its run.
-    static func namePrintedLines(of scenarios: [Scenario]) {
+    static func labelProtocolOutput(of scenarios: [Scenario]) {
         guard scenarios.contains(where: { $0.protocolFile != nil }) else { return }
-        let names = SweepNames(SweepReport(scenarios.map { .init(scenario: $0, outcomes: []) }))
+        let names = CombinationNames(
+            SweepReport(scenarios.map { .init(scenario: $0, outcomes: []) }))
         ProtocolConsole.nameRuns { scenario in
-            let options = names.text(of: .init(scenario: scenario, outcomes: []), for: names.shown)
+            let options = names.text(
+                of: .init(scenario: scenario, outcomes: []), for: names.shownOptions)
             return (options.isEmpty ? "" : options + ", ") + "seed \(scenario.seed)"
         }
     }
@@ -154,7 +156,7 @@ struct SweepNames {
     }
 
     /// The varied options that make the task of a protocol harder or easier.
-    var conditions: [String] { varied.filter(Self.isCondition) }
+    var conditionOptions: [String] { variedOptions.filter(Self.isCondition) }
 
     private static func isCondition(_ name: String) -> Bool {
         guard let group = Setting.named(name)?.group else { return false }
@@ -181,7 +183,7 @@ struct SweepNames {
     /// all lines.
     func panelOptions(of report: SweepReport) -> [String] {
         guard report.chosenAxes != nil, lineOption != nil else { return [] }
-        let options = conditions.filter { $0 != lineOption }
+        let options = conditionOptions.filter { $0 != lineOption }
         return Set(report.combinations.map { text(of: $0, for: options) }).count <= 4 ? options : []
     }
 
@@ -189,7 +191,7 @@ struct SweepNames {
     /// are the combinations under the same `conditions`, and otherwise all. With a single Pareto
     /// front, the easiest condition, such as the smallest value size, would always win.
     func tasks(of report: SweepReport) -> [[Int]] {
-        let conditions = report.chosenAxes == nil ? [] : conditions
+        let conditions = report.chosenAxes == nil ? [] : conditionOptions
         return Array(report.combinations.indices)
             .grouped { text(of: report.combinations[$0], for: conditions) }.map(\.elements)
     }
@@ -206,15 +208,15 @@ struct SweepNames {
         let words = common.map { name, value in units[name].map { value + $0 } ?? "\(name) \(value)"
         }
         let text = (isPartial ? "PARTIAL: " : "") + words.joined(separator: ", ")
-        let lines = text.wrapped(to: 110, apart: ", ")
+        let lines = text.wrapped(to: 110, separator: ", ")
         return (lines.first ?? "") + (lines.count > 1 ? ", …" : "")
     }
 
     /// Returns the varied options of `combination`, such as `tree4, 50ms`; a summary of its
     /// scenario if there is no other combination.
     func name(of combination: SweepReport.Combination) -> String {
-        shown.isEmpty
-            ? combination.scenario.summaryWithoutSeed : text(of: combination, for: shown)
+        shownOptions.isEmpty
+            ? combination.scenario.summaryWithoutSeed : text(of: combination, for: shownOptions)
     }
 
     /// Returns the name of the chart line through `combination`: its varied options without
@@ -222,12 +224,13 @@ struct SweepNames {
     func seriesName(of combination: SweepReport.Combination, without others: [String] = [])
         -> String
     {
-        text(of: combination, for: shown.filter { $0 != lineOption && !others.contains($0) })
+        text(of: combination, for: shownOptions.filter { $0 != lineOption && !others.contains($0) })
     }
 
     /// Returns the clusters of each series by ascending size, the series in the order of `report`.
-    func clusters(of report: SweepReport) -> [(series: String, clusters: [SweepReport.Combination])]
-    {
+    func combinationsBySeries(of report: SweepReport) -> [(
+        series: String, clusters: [SweepReport.Combination]
+    )] {
         report.combinations.grouped { seriesName(of: $0) }.map { name, clusters in
             (name, clusters.sorted { $0.scenario.nodeCount < $1.scenario.nodeCount })
         }
@@ -242,12 +245,12 @@ struct SweepNames {
     /// Returns the value of `option` for `combination`, `-` if it is inactive there.
     func value(of option: String, in combination: SweepReport.Combination) -> String {
         guard let value = value(of: option, in: combination.scenario) else { return "-" }
-        return value.quantity == nil ? value.words.onOneLine : value.text(of: option)
+        return value.numericValue == nil ? value.tableText.onOneLine : value.text(of: option)
     }
 
     /// Returns the values of some options for `combination`, such as `tree4, 50ms`.
     func text(of combination: SweepReport.Combination, for names: [String]) -> String {
-        let numericCount = names.count { combination.scenario.value(of: $0)?.quantity != nil }
+        let numericCount = names.count { combination.scenario.value(of: $0)?.numericValue != nil }
         return names.compactMap { name in
             switch value(of: name, in: combination.scenario) {
             case nil, .absent?: return nil
@@ -258,7 +261,8 @@ struct SweepNames {
                 let text = value.text(of: name)
                 let hasOwnUnit = name == "bandwidth" || name == "value-size" && text.hasSuffix("B")
                 let needsName =
-                    value.quantity != nil && (numericCount > 1 || !value.isDuration) && !hasOwnUnit
+                    value.numericValue != nil && (numericCount > 1 || !value.isDuration)
+                    && !hasOwnUnit
                 return needsName ? "\(Setting.usualName(of: name)) \(text)" : text
             }
         }
@@ -295,7 +299,7 @@ extension SweepReport {
     }
 
     /// Each of the `challenges` and, if there are two, both together.
-    var questions: [(name: String, challenges: [BroadcastChallenge])] {
+    var challengeSets: [(name: String, challenges: [BroadcastChallenge])] {
         let single = challenges.map { ("challenge \($0.name)", [$0]) }
         return challenges == BroadcastChallenge.withLimits
             ? single + [("both", challenges)] : single
@@ -308,7 +312,7 @@ extension Scenario {
     fileprivate func optionsWithoutSeed(
         and fileSettings: [String]
     ) -> [(name: String, value: SettingValue)] {
-        options.filter { $0.name != "seed" && $0.name != Setting.assignments.name }
+        settingValues.filter { $0.name != "seed" && $0.name != Setting.assignments.name }
             .map { name, value in
                 name == "recovery" && recovery == recoveryForExchanges
                     ? (name, .absent) : (name, value)
@@ -317,10 +321,10 @@ extension Scenario {
 
     fileprivate func value(of name: String) -> SettingValue? {
         if let setting = Setting.named(name) { return setting.value(self) }
-        if let file = inputFiles.first(where: { $0.column == name }) {
+        if let file = inputFiles.first(where: { $0.hashColumnName == name }) {
             return .text(String(file.hash().prefix(8)))
         }
-        if name == SweepNames.commands {
+        if name == CombinationNames.commands {
             return script.map { .text($0.lines.joined(separator: " ")) }
         }
         return protocolFile?.settings.first { $0.optionName == name }
@@ -344,8 +348,8 @@ extension Sequence<Scenario> {
     /// runs apart.
     fileprivate var fileSettingNames: [String] {
         let settings = Set(flatMap { $0.protocolFile?.settings.map(\.optionName) ?? [] })
-        let versions = Set(changedFiles.map(\.file.column))
-        let commands: [String] = contains { $0.script != nil } ? [SweepNames.commands] : []
+        let versions = Set(filesWithSeveralVersions.map(\.file.hashColumnName))
+        let commands: [String] = contains { $0.script != nil } ? [CombinationNames.commands] : []
         return settings.sorted() + versions.sorted() + commands
     }
 }

@@ -6,7 +6,7 @@ import Text
 /// between the nodes `EdgeView([(0` and `1)`. These checks refuse the traces of such a split. Text
 /// that could also be a valid graph only gets a warning. They do not apply if the user names the
 /// format.
-struct PastedText {
+struct StrayTextDetector {
     private static let openingBrackets = Array("([{".utf8)
     private static let closingBrackets = Array(")]}".utf8)
     /// The number of names and rows that are examined where that is slow.
@@ -22,9 +22,9 @@ struct PastedText {
     }
 
     /// Returns `error` with the text of its line.
-    func showingLine(of error: GraphFileError) -> GraphFileError {
+    func quotingLine(of error: GraphFileError) -> GraphFileError {
         guard error.line > 0, let line = lines.dropFirst(error.line - 1).first else { return error }
-        let excerpt = line.withSingleSpaces.excerpt
+        let excerpt = line.withSingleSpaces.quotedExcerpt
         return GraphFileError("\(error.problem); the line is \(excerpt)", line: error.line)
     }
 
@@ -38,7 +38,9 @@ struct PastedText {
 
     /// Throws if the text cannot have the nodes with these `names`, and returns warnings if it may
     /// not. `linkRows` are its rows if it was read as an edge list, and otherwise empty.
-    func check(_ names: [String], linkRows: [TableRow]) throws(GraphFileError) -> [GraphFileError] {
+    func checkNodeNames(_ names: [String], linkRows: [TableRow]) throws(GraphFileError)
+        -> [GraphFileError]
+    {
         try checkBrackets(of: names)
         try checkHasNoTopology(linkRows)
         var warnings = [try checkTimes(in: names), try checkHasNoIndex(linkRows)]
@@ -56,7 +58,7 @@ struct PastedText {
     /// The attributes of a link are a dictionary too, but their values are not its keys.
     private func checkHasNoTopology(_ rows: [TableRow]) throws(GraphFileError) {
         let rowsWithBraces = rows.prefix(Self.sampleSize).filter { row in
-            (row.fields + [row.dictionary]).contains { $0.contains("{") && $0.contains("[") }
+            (row.fields + [row.pythonDictionary]).contains { $0.contains("{") && $0.contains("[") }
         }
         guard let last = rowsWithBraces.last else { return }
 
@@ -117,7 +119,7 @@ struct PastedText {
             let range = line.text.firstRange(of: name + "["),
             Self.hasNestedBrackets(String(line.text[range.lowerBound...]))
         else { return }
-        throw Self.refusal("there is text before \(name.excerpt)", line: line.number)
+        throw Self.refusal("there is text before \(name.quotedExcerpt)", line: line.number)
     }
 
     /// Throws if the name of a node ends inside brackets.
@@ -126,7 +128,7 @@ struct PastedText {
             let line = unquotedLine(with: name), Self.closesBracket(of: name, in: line.text)
         {
             throw Self.refusal(
-                "\(name.excerpt) ends inside brackets, so it is no node", line: line.number)
+                "\(name.quotedExcerpt) ends inside brackets, so it is no node", line: line.number)
         }
     }
 
@@ -146,10 +148,11 @@ struct PastedText {
         let isLogEntry = line.text.starts(with: timestamp) && !name.contains(" ")
         guard !isLogEntry else {
             throw Self.refusal(
-                "\(name.excerpt) has a time, as in a log, so it is no node", line: line.number)
+                "\(name.quotedExcerpt) has a time, as in a log, so it is no node", line: line.number
+            )
         }
         return GraphFileError(
-            "\(name.excerpt) is read as a node: delete the times if they come from a log",
+            "\(name.quotedExcerpt) is read as a node: delete the times if they come from a log",
             line: line.number)
     }
 
@@ -195,9 +198,9 @@ struct PastedText {
         let columns = EdgeListColumns(of: rows)
         let headingCount = columns.header?.fields.count ?? 0
 
-        for row in rows.dropFirst(columns.start).prefix(sampleSize)
+        for row in rows.dropFirst(columns.firstLinkRowIndex).prefix(sampleSize)
         where row.fields.count > headingCount {
-            let fields = row.filled.map { row[$0] }
+            let fields = row.nonEmptyIndices.map { row[$0] }
             let hasArrow = fields.contains(where: EdgeListParser.arrows.keys.contains)
             guard fields.count > 1, !hasArrow else { continue }
 
@@ -208,8 +211,8 @@ struct PastedText {
             if mayBeList || mayBeLinks(fields[0], fields[1]) || !hasOnlyAttributes(row, in: fields)
             {
                 return GraphFileError(
-                    "this is read as one link, between \(fields[0].excerpt) and "
-                        + "\(fields[1].excerpt): for more, write one link per line, as in 'a b'",
+                    "this is read as one link, between \(fields[0].quotedExcerpt) and "
+                        + "\(fields[1].quotedExcerpt): for more, write one link per line, as in 'a b'",
                     line: row.line)
             }
         }
@@ -259,7 +262,7 @@ struct PastedText {
     private static func hasOnlyAttributes(_ row: TableRow, in fields: [String]) -> Bool {
         let rest = fields.dropFirst(2)
         let columns = rest.prefix { !$0.hasPrefix("{") }
-        let dictionary = rest.dropFirst(columns.count).joined() + row.dictionary
+        let dictionary = rest.dropFirst(columns.count).joined() + row.pythonDictionary
         guard dictionary.utf8.count(where: openingBrackets.contains) <= 2 else { return false }
 
         let texts = columns.filter { Double($0) == nil && !LinkLatencyReader.isUnit($0) }

@@ -1,5 +1,5 @@
 /// Lists indexed by a group number, stored in two flat arrays.
-struct Groups<Member> {
+struct GroupedLists<Member> {
     /// The index of each list's first member, followed by the number of members.
     let starts: [Int32]
     /// All members, list by list.

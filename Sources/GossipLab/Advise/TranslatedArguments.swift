@@ -8,7 +8,7 @@ import Formats
 /// from Consul's documentation works: `--gossip-interval` is the time between packets, not between
 /// anti-entropy exchanges. The other commands keep our meaning, because stored scenarios rely on
 /// it.
-struct NamedArguments {
+struct TranslatedArguments {
     private(set) var arguments: [String]
     /// Each translated option, with the spelling that the user gave.
     private var given: [(ours: String, own: String)] = []
@@ -16,7 +16,7 @@ struct NamedArguments {
     /// Throws a `ValidationError` for a configuration file, or for a memberlist setting that does
     /// not affect the question. Probe settings are accepted only if `isAboutFailureDetection`.
     init(_ arguments: [String], isAboutFailureDetection: Bool = false) throws {
-        let arguments = try BareWord.spellingOut(arguments)
+        let arguments = try BareWord.insertingOptions(arguments)
         self.arguments = arguments
         try Self.refuseFiles(in: arguments)
         // The search knows the settings by the names of the table.
@@ -38,17 +38,17 @@ struct NamedArguments {
         for (index, word) in arguments.enumerated() where word.hasPrefix("-") {
             let option = String(word.prefix { $0 != "=" })
             if option == "--gossip-interval" && hasBatchInterval { continue }
-            if isAboutFailureDetection, let name = MemberlistNames.probeSetting(of: option) {
+            if isAboutFailureDetection, let name = MemberlistNames.probeSettingName(of: option) {
                 self.arguments[index] = "--\(name)" + word.dropFirst(option.count)
                 continue
             }
-            guard !MemberlistNames.isOther(option) else {
+            guard !MemberlistNames.isOtherMemberlistOption(option) else {
                 throw ValidationError(
                     "'\(option)' does not affect how fast changes spread. These do: "
                         + "--gossip-interval, --gossip-nodes, --retransmit-mult, "
                         + "--push-pull-interval and --rejoin-interval.")
             }
-            guard let name = MemberlistNames.setting(of: option), option != "--\(name)" else {
+            guard let name = MemberlistNames.settingName(of: option), option != "--\(name)" else {
                 continue
             }
             if name == "batch-interval", Self.hasZero(Self.value(of: option, in: arguments)) {
@@ -61,12 +61,12 @@ struct NamedArguments {
     }
 
     /// Returns the error with the names that the user gave.
-    func naming(_ error: ValidationError) -> ValidationError {
-        ValidationError(naming(error.message))
+    func restoringUserSpelling(_ error: ValidationError) -> ValidationError {
+        ValidationError(restoringUserSpelling(error.message))
     }
 
     /// Returns `text` with the names that the user gave.
-    func naming(_ text: String) -> String {
+    func restoringUserSpelling(_ text: String) -> String {
         text.replacing(/--[a-z-]+/) { match in
             given.first { $0.ours == match.output }?.own ?? String(match.output)
         }
@@ -80,13 +80,14 @@ struct NamedArguments {
             let isPath = word.first?.isNumber == false && word.contains { "./".contains($0) }
             let isFile =
                 isOption ? word.drop { $0 == "-" }.hasPrefix("config") : index == 0 || isPath
-            guard isValue || !MemberlistNames.isProgram(word) else {
+            guard isValue || !MemberlistNames.isMemberlistProgram(word) else {
                 throw ValidationError(
                     "the answer has a line for each program built on memberlist: "
                         + "leave '\(word)' out."
                 )
             }
-            if isFile, !isValue, !isOption, !isPath, let name = word.nearest(among: BareWord.names)
+            if isFile, !isValue, !isOption, !isPath,
+                let name = word.closestMatch(among: BareWord.allNames)
             {
                 throw ValidationError("'\(word)' names nothing; did you mean '\(name)'?")
             }
@@ -118,7 +119,7 @@ struct NamedArguments {
     private static func hasZero(_ list: Substring?) -> Bool {
         (list ?? "").split(separator: ",").contains { time in
             let first = time.split(separator: "..").first ?? ""
-            return OptionText.span(first, in: .milliseconds) == .zero
+            return OptionText.timeSpan(first, in: .milliseconds) == .zero
         }
     }
 

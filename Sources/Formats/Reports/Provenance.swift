@@ -3,14 +3,14 @@ package import Engine
 package import JSON
 
 /// The program that stored a run.
-package struct Origin: Hashable, Sendable {
+package struct Provenance: Hashable, Sendable {
     /// The version of the program.
     package let version: String
     /// The engine with which the run was made.
     package let engine: EngineVersion
 
     /// This program.
-    package static let current = Origin(version: Release.version, engine: .current)
+    package static let current = Provenance(version: Release.version, engine: .current)
 
     /// Creates an origin.
     package init(version: String, engine: EngineVersion) {
@@ -31,8 +31,8 @@ package struct Origin: Hashable, Sendable {
     package var release: ReleaseNumber { ReleaseNumber(version) ?? .current }
 
     /// The members with which a stored run begins.
-    package var members: [(String, JSONValue)] {
-        [("version", .string(version))] + engine.members
+    package var jsonMembers: [(String, JSONValue)] {
+        [("version", .string(version))] + engine.jsonMembers
     }
 }
 
@@ -55,7 +55,7 @@ extension EngineVersion {
     }
 
     /// A warning for replaying a run from this engine; nil if nothing can differ.
-    package var remark: String? {
+    package var replayWarning: String? {
         guard !hasSameEvents(as: .current) else { return nil }
         return
             "this run is from engine \(number); with engine \(Self.current.number), details may differ"
@@ -63,7 +63,7 @@ extension EngineVersion {
 
     /// The `engine` member of a stored run. It is omitted for the first engine, whose files and
     /// commands stay unchanged.
-    package var members: [(String, JSONValue)] {
+    package var jsonMembers: [(String, JSONValue)] {
         self == .unnamed ? [] : [(Self.name, JSONValue(number))]
     }
 }

@@ -5,22 +5,24 @@ import Maelstrom
 import Text
 
 /// Comparison of stored runs with new runs, across versions whose JSON members differ.
-extension Origin {
+extension Provenance {
     /// Returns `new` reshaped to the members of `stored`, a JSON object of this origin. The result
     /// equals `stored` if the runs agree in everything that can be compared.
-    func form(of new: JSONValue, like stored: String) -> JSONValue {
+    func comparableJSON(from new: JSONValue, like stored: String) -> JSONValue {
         // Builds that name the same version have written reports without these members.
         let laterKeys = ["duplicates-per-node", "until-95-percent-of-nodes", "by-outcome"]
         let isComplete = self == .current && laterKeys.allSatisfy { stored.contains("\"\($0)\":") }
         guard !isComplete, let stored = try? JSONValue(parsing: Array(stored.utf8)[...]) else {
             return new
         }
-        let recounted = Recount.keys(in: stored, differingFrom: new)
+        let recounted = ReportCorrection.keys(in: stored, differingFrom: new)
         return stored.updated(with: new, except: ignoredKeys.union(recounted))
     }
 
     /// Returns the trace line `new`, with its line break, reshaped to the members of `stored`.
-    func form(of new: [UInt8], like stored: LineReader.Line, except exceptions: Set<String>)
+    func comparableLine(
+        from new: [UInt8], like stored: LineReader.Line, except exceptions: Set<String>
+    )
         -> [UInt8]
     {
         guard self != .current, !new.dropLast().elementsEqual(stored.bytes),
@@ -41,11 +43,11 @@ extension Origin {
 
     /// Like `difference`, but a protocol may also have been corrected, and a protocol file may
     /// depend on its Python and math library. `commands` are those of a session.
-    func difference(
+    func mismatchCause(
         in scenario: Scenario, commands: [LiveCommand] = []
     ) -> (cause: String, advice: String)? {
-        if let difference { return difference }
-        if let cause = release.correction(of: PlannedRun(scenario, commands: commands)) {
+        if let engineMismatchCause { return engineMismatchCause }
+        if let cause = release.correctionNotice(for: PlannedRun(scenario, commands: commands)) {
             return (cause, "version \(version) repeats it exactly")
         }
 
@@ -66,7 +68,7 @@ extension Origin {
     }
 
     /// The cause of a difference from the new run, with advice; nil if the engine is not the cause.
-    var difference: (cause: String, advice: String)? {
+    var engineMismatchCause: (cause: String, advice: String)? {
         guard !engine.hasSameEvents(as: .current) else { return nil }
         return (
             "it is from engine \(engine.number), and engine \(EngineVersion.current.number) gives "

@@ -3,7 +3,7 @@ import Lessons
 import Text
 
 /// A reader of solutions in lines, each with a name before it, after it or above it.
-struct SubmissionList {
+struct SubmissionListParser {
     /// The student to whom the next solution belongs if it has no name of its own.
     private struct Owner {
         enum Kind {
@@ -46,7 +46,7 @@ struct SubmissionList {
         self.scanner = scanner
         owner = author.map { Owner(kind: .message(isQuoted: false, isMail: true), row: $0) }
         var rest = text.lines.enumerated().map { index, source in
-            let text = source.withoutHTML.onOneLine.withoutTypography.trimmed.unicodeScalars
+            let text = source.withoutHTML.onOneLine.withASCIIPunctuation.trimmed.unicodeScalars
             return Line(
                 number: line ?? index + 1,
                 text: String(text.drop { "> \u{200E}".unicodeScalars.contains($0) }),
@@ -111,15 +111,18 @@ struct SubmissionList {
 
     /// Returns the part of a solution in `text` that `next` continues; nil if there is none.
     private func continuation(of text: String, in next: String) -> Continuation? {
-        guard !text.isEmpty, !next.isEmpty, !next.has("gossip-tui"), !next.has(": ") else {
+        guard !text.isEmpty, !next.isEmpty, !next.containsBytes("gossip-tui"),
+            !next.containsBytes(": ")
+        else {
             return nil
         }
-        let hasOption = next.has(SolutionScanner.option)
+        let hasOption = next.containsBytes(SolutionScanner.solutionOption)
         let command = scanner.commands(in: text).last
         let isWrapped =
             command.map {
-                !hasOption && ($0.solution.moves == nil || text.hasSuffix(SolutionScanner.option))
-            } ?? (text.has("gossip-tui") || text.has("lesson ") && hasOption)
+                !hasOption
+                    && ($0.solution.moves == nil || text.hasSuffix(SolutionScanner.solutionOption))
+            } ?? (text.containsBytes("gossip-tui") || text.containsBytes("lesson ") && hasOption)
         if isWrapped { return .command }
         guard !hasOption, scanner.beginsWithMove(next),
             command?.isUnquoted ?? (bareSolution(in: text) != nil)
@@ -131,19 +134,20 @@ struct SubmissionList {
 
     private mutating func read(_ line: Line, before next: String) {
         let text = line.text
-        if text.hasPrefix("#"), !text.has(SolutionScanner.option) {
+        if text.hasPrefix("#"), !text.containsBytes(SolutionScanner.solutionOption) {
             let title = text.drop { $0 == "#" }.trimmed
-            if text.hasPrefix("##"), sender == nil, case let name = name(in: title), name.mayBeName
+            if text.hasPrefix("##"), sender == nil, case let name = name(in: title),
+                name.mayBeStudentName
             {
                 replaceOwner(with: Owner(kind: .heading, row: row(of: name, in: line)))
             }
         } else if text.isEmpty {
             if sender == nil, owner?.puzzles.isEmpty == false { replaceOwner(with: nil) }
         } else if text.utf8.allSatisfy(",;\t\"`|-=_ ".utf8.contains) || MessageHeader.isTime(text)
-            || text.hasPrefix("```") && !text.has(" ")
+            || text.hasPrefix("```") && !text.containsBytes(" ")
         {
             return
-        } else if let header = MessageHeader(text, before: next), header.isOfMail || !isInMail {
+        } else if let header = MessageHeader(text, before: next), header.isEmail || !isInMail {
             read(header, in: line)
         } else if case let found = solutions(in: text), !found.isEmpty {
             read(found, in: line)
@@ -159,9 +163,13 @@ struct SubmissionList {
         guard let owner else { return }
         let text = line.text
         let hasMoves = scanner.solution(inSentence: text) != nil
-        guard hasMoves || text.has("gossip-tui") || text.contains(#/\bn\d+\b/#) else { return }
-        if owner.puzzles.isEmpty, scanner.solution(inSentence: owner.row.text) == nil {
-            self.owner?.row.text = text
+        guard hasMoves || text.containsBytes("gossip-tui") || text.contains(#/\bn\d+\b/#) else {
+            return
+        }
+        if owner.puzzles.isEmpty,
+            scanner.solution(inSentence: owner.row.textInsteadOfSolution) == nil
+        {
+            self.owner?.row.textInsteadOfSolution = text
         } else if hasMoves {
             file.warn(line.number, "has moves in \(text.excerpt), which are not graded")
         }
@@ -169,17 +177,17 @@ struct SubmissionList {
 
     private mutating func read(_ header: MessageHeader, in line: Line) {
         var row = row(of: header.sender, in: line)
-        (row.id, row.text) = (header.address.visible, header.text)
+        (row.id, row.textInsteadOfSolution) = (header.address.terminalEscaped, header.text)
         let message = Owner(
-            kind: .message(isQuoted: line.isQuoted, isMail: header.isOfMail), row: row)
+            kind: .message(isQuoted: line.isQuoted, isMail: header.isEmail), row: row)
         replaceOwner(with: header.sender.isEmpty ? nil : message)
         add(solutions(in: header.text), in: line)
     }
 
     private mutating func read(_ found: [SolutionScanner.Match], in line: Line) {
-        var name = name(in: found[0].before)
+        var name = name(in: found[0].textBefore)
         if name.isEmpty, found.count == 1, owner?.puzzles.isEmpty != true, sender == nil,
-            case let after = self.name(in: found[0].after), after.mayBeName
+            case let after = self.name(in: found[0].textAfter), after.mayBeStudentName
         {
             name = after
         }
@@ -188,14 +196,15 @@ struct SubmissionList {
             let own = ColumnHeading("\(sender) \(owner.row.id)").words
             let words = ColumnHeading(name).words
             // Without a colon, the words before a command may be part of a sentence.
-            let isName = found[0].before.labelAndText != nil || !line.isQuoted && words.count <= 3
+            let isName =
+                found[0].textBefore.labelAndText != nil || !line.isQuoted && words.count <= 3
             let isOfOther =
-                isName && name.mayBeName && !words.allSatisfy(own.contains)
+                isName && name.mayBeStudentName && !words.allSatisfy(own.contains)
                 && !own.contains(words.joined())
                 && !own.contains(words.reversed().joined())
             guard isOfOther || line.isQuoted && !isQuoted else {
-                if !line.text.has(SolutionScanner.option),
-                    owner.puzzles.contains(found[0].solution.puzzle)
+                if !line.text.containsBytes(SolutionScanner.solutionOption),
+                    owner.puzzles.contains(found[0].solution.puzzleName)
                 {
                     file.warn(
                         line.number,
@@ -210,11 +219,11 @@ struct SubmissionList {
             file.warn(line.number, "counts for \(name.excerpt), \(place)")
             return append(found, from: row(of: name, in: line), in: line)
         }
-        if !name.isEmpty, name.mayBeName || owner?.puzzles.isEmpty != true || isLabel {
+        if !name.isEmpty, name.mayBeStudentName || owner?.puzzles.isEmpty != true || isLabel {
             replaceOwner(with: Owner(kind: .label, row: row(of: name, in: line)))
         } else if let owner {
             // A second solution of one puzzle is more likely that of a student without a name.
-            let isRepeated = found.contains { owner.puzzles.contains($0.solution.puzzle) }
+            let isRepeated = found.contains { owner.puzzles.contains($0.solution.puzzleName) }
             if isLabel, isRepeated {
                 replaceOwner(with: nil)
             } else if isLabel || isRepeated {
@@ -231,38 +240,39 @@ struct SubmissionList {
     private mutating func readText(_ line: Line) {
         let parts = line.text.labelAndText
         let heading = ColumnHeading(parts?.label ?? line.text)
-        if let parts, heading.isID || heading.isAddress, owner?.puzzles.isEmpty == true {
-            owner?.row.id = parts.text.visible
+        if let parts, heading.isID || heading.isEmailAddress, owner?.puzzles.isEmpty == true {
+            owner?.row.id = parts.text.terminalEscaped
             return
         }
         if owner?.puzzles.isEmpty == true, isOfSolution(parts?.label ?? line.text) {
-            owner?.row.text = parts?.text ?? ""
+            owner?.row.textInsteadOfSolution = parts?.text ?? ""
             return
         }
         var row = row(of: name(in: line.text), in: line)
         // In a table without a header, a time or an address is one of several cells of the name.
         let isSeparator = { (character: Character) in ",;\t".contains(character) }
-        let start = String(line.text.prefix { !isSeparator($0) }).withoutPunctuation
+        let start = String(line.text.prefix { !isSeparator($0) }).withoutQuotesAndBullets
         if parts == nil,
-            let cell = start.isAddress || MessageHeader.isTime(start)
+            let cell = start.isEmailAddress || MessageHeader.isTime(start)
                 ? line.text.lastIndex(where: isSeparator)
                 : line.text.firstIndex(where: isSeparator),
-            !row.student.mayBeName, !heading.isTitle
+            !row.student.mayBeStudentName, !heading.isTitle
         {
             row = self.row(of: name(in: String(line.text[..<cell])), in: line)
-            row.text = line.text[cell...].dropFirst().trimmed
+            row.textInsteadOfSolution = line.text[cell...].dropFirst().trimmed
         } else if !heading.isName {
-            row.text = parts?.text ?? ""
+            row.textInsteadOfSolution = parts?.text ?? ""
         }
-        guard row.student.mayBeName else {
+        guard row.student.mayBeStudentName else {
             if owner?.puzzles.isEmpty == true, scanner.solution(inSentence: line.text) != nil {
                 return readSentence(line)
             }
-            let text = line.text.withoutPunctuation.visible
+            let text = line.text.withoutQuotesAndBullets.terminalEscaped
             return file.submissions.append(
                 Submission(line: line.number, student: text, isRemark: true))
         }
-        replaceOwner(with: Owner(kind: row.text.isEmpty ? .heading : .label, row: row))
+        replaceOwner(
+            with: Owner(kind: row.textInsteadOfSolution.isEmpty ? .heading : .label, row: row))
     }
 
     // MARK: Owners
@@ -277,15 +287,15 @@ struct SubmissionList {
     private var isLabel: Bool { if case .label? = owner?.kind { true } else { false } }
 
     private func row(of student: String, in line: Line) -> Submission {
-        Submission(line: line.number, student: student.visible)
+        Submission(line: line.number, student: student.terminalEscaped)
     }
 
     /// Gives the owner a row if there is none yet, and continues with `next`.
     private mutating func replaceOwner(with next: Owner?) {
         defer { owner = next }
         guard var row = owner?.row, owner?.puzzles.isEmpty == true else { return }
-        if let solution = scanner.solution(inSentence: row.text) {
-            (row.solution, row.text) = (solution, "")
+        if let solution = scanner.solution(inSentence: row.textInsteadOfSolution) {
+            (row.solution, row.textInsteadOfSolution) = (solution, "")
             file.warn(row.line, ofSentenceWith: solution)
         } else if sender == nil, let next = next?.row {
             // A title or a label between a name and its solution looks like a name.
@@ -300,7 +310,7 @@ struct SubmissionList {
     /// Adds solutions of the owner.
     private mutating func add(_ found: [SolutionScanner.Match], in line: Line) {
         append(found, from: owner?.row ?? row(of: "", in: line), in: line)
-        owner?.puzzles.formUnion(found.map(\.solution.puzzle))
+        owner?.puzzles.formUnion(found.map(\.solution.puzzleName))
     }
 
     private mutating func append(
@@ -309,8 +319,10 @@ struct SubmissionList {
         file.submissions += found.map {
             Submission(line: line.number, student: row.student, id: row.id, solution: $0.solution)
         }
-        for match in found.dropFirst() where match.before.labelAndText != nil {
-            guard case let other = name(in: match.before), other.mayBeName else { continue }
+        for match in found.dropFirst() where match.textBefore.labelAndText != nil {
+            guard case let other = name(in: match.textBefore), other.mayBeStudentName else {
+                continue
+            }
             file.warn(line.number, "may also have a solution of \(other.excerpt)")
         }
     }
@@ -342,20 +354,21 @@ struct SubmissionList {
             else { return nil }
             moves = text[start...].prefix { $0 != "|" && $0 != "\t" }.trimmed
             let name = name(in: String(text[..<start]))
-            guard name.isEmpty || name.mayBeName else { return nil }
+            guard name.isEmpty || name.mayBeStudentName else { return nil }
         }
         // A sentence may have a word such as "link", too.
         guard moves.contains(where: \.isNumber) || scanner.isAttempt(moves) else { return nil }
         let before = text[..<(text.firstRange(of: moves)?.lowerBound ?? text.startIndex)]
         return scanner.bareSolution(in: moves, below: label).map {
-            SolutionScanner.Match(before: String(before), solution: $0, after: "")
+            SolutionScanner.Match(textBefore: String(before), solution: $0, textAfter: "")
         }
     }
 
     /// Returns true if `label` names a solution, a puzzle or the lesson, and so no student.
     private func isOfSolution(_ label: String) -> Bool {
         let heading = ColumnHeading(label)
-        return heading.isSolution || heading.isRevision || scanner.puzzle(called: label) != nil
+        return heading.isSolution || heading.isRevision
+            || scanner.puzzleName(matching: label) != nil
             || label.lowercased() == scanner.lessonTitle.lowercased()
     }
 
@@ -369,7 +382,7 @@ struct SubmissionList {
             label = String(rest.dropFirst(2))
         }
         return label[...].split(atScalars: ",;\t|".unicodeScalars.contains)
-            .map { String($0).withoutPunctuation }
+            .map { String($0).withoutQuotesAndBullets }
             .filter { !$0.isEmpty && !MessageHeader.isTime($0) && !isOfSolution($0) }
             .joined(separator: ", ")
     }

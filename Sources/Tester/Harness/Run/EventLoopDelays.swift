@@ -1,7 +1,7 @@
 import Engine
 
 /// The turns of the tester's event loop that took much longer than they meant to wait.
-struct DelayLog {
+struct EventLoopDelays {
     private struct Delay {
         /// The time of the run at which the delay ended.
         let end: Instant
@@ -27,7 +27,7 @@ struct DelayLog {
     }
 
     /// Returns the log without the delays that began after `end`.
-    func prefix(until end: Instant) -> DelayLog {
+    func prefix(until end: Instant) -> EventLoopDelays {
         var log = self
         log.delays = Array(delays.prefix { $0.end - $0.stall <= end })
         return log
@@ -53,7 +53,7 @@ struct DelayLog {
 
     /// Returns the lower quartile of the time that was left out of a `period`, among the periods of
     /// a run of this `duration`.
-    func lowSuspension(within period: TimeSpan, of duration: TimeSpan) -> TimeSpan {
+    func lowerQuartileSuspension(within period: TimeSpan, of duration: TimeSpan) -> TimeSpan {
         let suspended = delays.filter { $0.suspension > .zero }
         let step = max(.zero, duration - period) / Self.sampleCount
         let sums = (0..<Self.sampleCount).map { index in

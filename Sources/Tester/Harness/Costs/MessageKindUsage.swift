@@ -1,7 +1,7 @@
 /// The use that a program has made of one kind of message.
 ///
 /// Programs name their messages as they like, so the purpose of a kind is inferred from its use.
-struct KindHistory: Sendable {
+struct MessageKindUsage: Sendable {
     let name: String
     /// True if the messages have `in_reply_to`, or the name of a reply.
     let isReply: Bool
@@ -16,11 +16,11 @@ struct KindHistory: Sendable {
     /// The number of control messages that have replied to those control messages.
     var replyCount = 0
     /// The number of answers, by the habits of the messages that they answered.
-    var answeredHabits: [Habit: Int] = [:]
+    var answerCountsByHabit: [Habit: Int] = [:]
 
     init(_ kind: MessageHeading.Kind) {
         name = kind.name
-        isReply = kind.hasReplyID || name.hasSuffix("_ok") || name.namesAcknowledgement
+        isReply = kind.hasReplyID || name.hasSuffix("_ok") || name.isAcknowledgementType
     }
 
     var isError: Bool { name == "error" }
@@ -30,7 +30,9 @@ struct KindHistory: Sendable {
 
     /// True if the control messages of this kind are acknowledgements. A heartbeat may follow a
     /// value by chance, but not nine times out of ten.
-    var acknowledges: Bool { (isReply && !spreadsValues) || answerCount * 10 >= controlCount * 9 }
+    var isAcknowledgement: Bool {
+        (isReply && !spreadsValues) || answerCount * 10 >= controlCount * 9
+    }
 
     /// Returns true if a message without values looks like those with values. Some JSON libraries
     /// leave an empty list out.

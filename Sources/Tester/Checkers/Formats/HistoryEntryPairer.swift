@@ -1,7 +1,7 @@
 import JSON
 
 /// Pairs the invocations and completions of a history into operations.
-struct HistoryEntries {
+struct HistoryEntryPairer {
     /// An entry, as Jepsen records it.
     struct Entry {
         /// The number of the client; nil if the history has a single one without a number.
@@ -59,7 +59,7 @@ struct HistoryEntries {
     private var endedCount = 0
 
     /// The history index of the oldest open invocation.
-    var oldestIndex: Int { begun.values.map(\.moment.index).min() ?? count }
+    var oldestOpenIndex: Int { begun.values.map(\.moment.index).min() ?? count }
 
     /// Removes and returns the operations that have ended.
     mutating func takeEnded() -> [HistoryOperation] {

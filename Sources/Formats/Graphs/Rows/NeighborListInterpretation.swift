@@ -2,7 +2,7 @@
 ///
 /// A row may begin with its node, or stand for the node with its number. It may then have the
 /// number of neighbours, and a weight after each neighbour.
-struct ListReading {
+struct NeighborListInterpretation {
     enum Evidence: Comparable {
         /// The rows are valid lists, and nothing more.
         case none
@@ -13,14 +13,14 @@ struct ListReading {
         case conclusive
     }
 
-    let graph: ListedGraph
+    let graph: NeighborListGraph
     var evidence: Evidence
     /// The rows above the first list, without a header.
-    var titles: [TableRow] = []
+    var titleRows: [TableRow] = []
     /// True if a sign, such as a colon, follows each node.
-    var hasSigns = false
+    var hasSeparatorAfterNodes = false
     /// The number of the first node if the rows do not begin with their nodes.
-    private(set) var firstNumber: Int?
+    private(set) var firstImplicitNodeNumber: Int?
 
     private static let headingStems = [
         "neighbo", "adjacen", "peers", "targets", "nachbar", "voisin", "vecin", "vizinh",
@@ -28,11 +28,11 @@ struct ListReading {
 
     /// Creates the best reading of lists that begin with their nodes.
     init(keyed lists: [NeighborList]) {
-        let plain = ListedGraph(lists)
+        let plain = NeighborListGraph(lists)
         let hasWeights = lists.contains { $0.neighbors.contains { !$0.attributes.isEmpty } }
         // A weighted list is known as such, and one neighbour per row says nothing of the layout.
         let layouts = hasWeights ? [] : [lists.withoutDegrees, lists.withAlternatingWeights]
-        let others = layouts.compactMap(\.self).map(ListedGraph.init).filter {
+        let others = layouts.compactMap(\.self).map(NeighborListGraph.init).filter {
             $0.maximumDegree > 1
         }
         if let symmetric = ([plain] + others).first(where: { $0.isSymmetric && !$0.hasRepetitions })
@@ -44,17 +44,20 @@ struct ListReading {
         let isRagged = lists.contains { $0.neighbors.count != lists[0].neighbors.count }
         let hasDegrees = isRagged && !hasWeights && lists.withoutDegrees != nil
         let ordered = hasDegrees ? others + [plain] : [plain] + others
-        let graph = ordered.first { !$0.hasRepetitions && ($0.isClosed || $0.hasConsecutiveNames) }
+        let graph = ordered.first {
+            !$0.hasRepetitions && ($0.hasListForEveryNode || $0.hasConsecutiveNames)
+        }
         self.init(graph ?? plain, graph.map(Self.evidence) ?? .none)
     }
 
     /// Creates the best reading of the rows of a table; nil if there are none.
     init?(_ rows: [TableRow]) {
-        var best: ListReading?
+        var best: NeighborListInterpretation?
         let titleCount = Self.titleCount(in: rows)
         for start in (0...titleCount).reversed() {
             guard best?.evidence != .conclusive,
-                let reading = ListReading(rows[start...], below: Array(rows[..<start])),
+                let reading = NeighborListInterpretation(
+                    rows[start...], below: Array(rows[..<start])),
                 best.map({ reading.evidence > $0.evidence }) ?? true
             else { continue }
             best = reading
@@ -63,14 +66,14 @@ struct ListReading {
         self = best
     }
 
-    private init(_ graph: ListedGraph, _ evidence: Evidence, firstNumber: Int? = nil) {
-        (self.graph, self.evidence, self.firstNumber) = (graph, evidence, firstNumber)
+    private init(_ graph: NeighborListGraph, _ evidence: Evidence, firstNumber: Int? = nil) {
+        (self.graph, self.evidence, self.firstImplicitNodeNumber) = (graph, evidence, firstNumber)
     }
 
     private init?(_ rows: ArraySlice<TableRow>, below titles: [TableRow]) {
         let header = titles.last.flatMap { Self.isHeader($0) ? $0 : nil }
         let table = rows.map { row in header.map { Self.cells(of: row, below: $0) } ?? row.fields }
-        var best: ListReading?
+        var best: NeighborListInterpretation?
         for (rank, marks) in ["", ",;|[]{}()'", ",;|[]{}()' "].enumerated() {
             let split = table.map { Self.split($0, at: marks) }
             guard rank == 0 || split != table, best?.evidence != .conclusive else { continue }
@@ -83,7 +86,7 @@ struct ListReading {
                     && zip(split, table).contains { new, old in
                         new.prefix(2) != old.prefix(2)
                     }
-            if isDeclared, reading.evidence > .none, reading.firstNumber == nil {
+            if isDeclared, reading.evidence > .none, reading.firstImplicitNodeNumber == nil {
                 reading.evidence = .conclusive
             }
             if best.map({ reading.evidence > $0.evidence }) ?? true
@@ -93,77 +96,81 @@ struct ListReading {
             }
         }
         guard var best, !rows.isEmpty else { return nil }
-        if header != nil && best.graph.maximumDegree > 1 && best.firstNumber == nil {
+        if header != nil && best.graph.maximumDegree > 1 && best.firstImplicitNodeNumber == nil {
             best.evidence = .conclusive
         }
-        best.titles = titles.dropLast(header == nil ? 0 : 1)
-        let counts = titles.first { $0.sizes != nil }
-        guard counts.map(best.graph.hasSizes) ?? true else { return nil }
+        best.titleRows = titles.dropLast(header == nil ? 0 : 1)
+        let counts = titles.first { $0.declaredCounts != nil }
+        guard counts.map(best.graph.matchesCounts) ?? true else { return nil }
         self = best
     }
 
     // MARK: Evidence
 
-    private static func reading(of lists: [NeighborList]) -> ListReading {
-        var best = ListReading(keyed: lists.withAttachedWeights ?? lists)
+    private static func reading(of lists: [NeighborList]) -> NeighborListInterpretation {
+        var best = NeighborListInterpretation(keyed: lists.withAttachedWeights ?? lists)
         // With one neighbour in every row, the lists are an edge list.
         if lists.allSatisfy({ $0.neighbors.count == 1 }) { best.evidence = .none }
         guard best.evidence < .conclusive else { return best }
         for first in [0, 1] {
             guard let numbered = lists.numbered(from: first) else { break }
-            let graph = ListReading(keyed: numbered).graph
-            guard graph.isClosed, !graph.hasRepetitions, !graph.hasSelfLoops else { continue }
+            let graph = NeighborListInterpretation(keyed: numbered).graph
+            guard graph.hasListForEveryNode, !graph.hasRepetitions, !graph.hasSelfLoops else {
+                continue
+            }
             let isPairs = lists.allSatisfy { $0.neighbors.count == 1 }
             if graph.isSymmetric && (!isPairs || lists.count > 3) {
-                return ListReading(graph, isPairs ? .likely : .conclusive, firstNumber: first)
+                return NeighborListInterpretation(
+                    graph, isPairs ? .likely : .conclusive, firstNumber: first)
             }
             if best.evidence == .none && !isPairs {
-                best = ListReading(graph, .possible, firstNumber: first)
+                best = NeighborListInterpretation(graph, .possible, firstNumber: first)
             }
         }
         return best
     }
 
     /// Returns the evidence of lists that are not symmetric, but have no strange names.
-    private static func evidence(for graph: ListedGraph) -> Evidence {
+    private static func evidence(for graph: NeighborListGraph) -> Evidence {
         let lists = graph.lists
         // A weight is a number, so a name in its place is a neighbour.
         if lists.contains(where: { $0.neighbors.dropFirst().contains { !$0.name.looksLikeNumber } })
         {
-            return graph.isClosed ? .conclusive : graph.hasListedNeighbor ? .likely : .possible
+            return graph.hasListForEveryNode
+                ? .conclusive : graph.hasNeighborWithOwnList ? .likely : .possible
         }
         let isRagged = lists.contains { $0.neighbors.count != lists[0].neighbors.count }
         // No edge list has a single node below its first link.
         let hasSingle = lists.drop(while: \.neighbors.isEmpty).contains(where: \.neighbors.isEmpty)
-        if graph.isClosed && hasSingle { return .conclusive }
+        if graph.hasListForEveryNode && hasSingle { return .conclusive }
         guard graph.maximumDegree > 1, !graph.hasSelfLoops else { return .none }
-        if graph.maximumDegree > 2 && (graph.isClosed || isRagged)
-            || graph.linkCount >= 8 && 4 * graph.mutualCount >= 3 * graph.linkCount
+        if graph.maximumDegree > 2 && (graph.hasListForEveryNode || isRagged)
+            || graph.linkCount >= 8 && 4 * graph.reciprocalLinkCount >= 3 * graph.linkCount
         {
             return .likely
         }
-        let links = ListedGraph(
+        let links = NeighborListGraph(
             lists.map {
                 NeighborList([$0.node] + $0.neighbors.prefix(1).map(\.name), line: $0.line)
             })
-        let hasGaps = !links.hasConsecutiveNames && !links.isInOnePiece
-        return hasGaps && graph.hasConsecutiveNames && graph.isInOnePiece ? .likely : .possible
+        let hasGaps = !links.hasConsecutiveNames && !links.isWeaklyConnected
+        return hasGaps && graph.hasConsecutiveNames && graph.isWeaklyConnected ? .likely : .possible
     }
 
     // MARK: Rows
 
     /// Returns the number of first rows that may be sizes, titles or a header.
     private static func titleCount(in rows: [TableRow]) -> Int {
-        let top = rows.dropLast().prefix(RowFileParser.titleLimit)
+        let top = rows.dropLast().prefix(RowFileParser.maximumTitleRowCount)
         if let index = top.dropFirst().firstIndex(where: isHeader), !top[index][0].looksLikeNumber,
-            top[..<index].allSatisfy({ $0.filled.count == 1 })
+            top[..<index].allSatisfy({ $0.nonEmptyIndices.count == 1 })
         {
             return index + 1
         }
         var count = 0
-        while count < min(RowFileParser.titleLimit, rows.count - 1) {
+        while count < min(RowFileParser.maximumTitleRowCount, rows.count - 1) {
             let (row, below) = (rows[count], rows[(count + 1)...])
-            let isSizes = row.sizes != nil
+            let isSizes = row.declaredCounts != nil
             let isAboveNumbers =
                 !row.fields.allSatisfy(\.looksLikeNumber)
                 && below.suffix(3).allSatisfy { $0[0].looksLikeNumber }
@@ -195,7 +202,7 @@ struct ListReading {
     private static func cells(of row: TableRow, below header: TableRow) -> [String] {
         guard row.separator != nil else { return row.fields }
         // pandas numbers its rows in a column without a heading.
-        let start = header.filled.prefix(2).first { !isListHeading(header[$0]) } ?? 0
+        let start = header.nonEmptyIndices.prefix(2).first { !isListHeading(header[$0]) } ?? 0
         let first = header[0].isEmpty && isListHeading(header[1]) ? 0 : start
         let columns = row.fields.indices.filter {
             $0 != first && isListHeading(header[min($0, header.fields.count - 1)])

@@ -6,7 +6,7 @@ import Engine
 /// name. A line that a report merely echoed counts as typed. The order of options is not compared.
 /// For example, `kill n3@2 end@9` may have been printed, but not `kill n3@2s end@9s`, nor a line
 /// without an `end`. The line of a sweep or a race is always typed.
-struct PrintedLine {
+struct LegacyLineDetector {
     let line: SessionLine
     let given: GivenSettings
     /// The line's session under today's models.
@@ -15,20 +15,20 @@ struct PrintedLine {
     /// The release that has printed the line and would run it differently; nil if there is none.
     ///
     /// If several releases print the same line, it counts as a line of the latest.
-    var release: ReleaseNumber? {
-        let affecting = session.planned.modelsOfUnmarkedLines
+    var printingRelease: ReleaseNumber? {
+        let affecting = session.plannedRun.modelsOfUnmarkedLines
         guard !affecting.isEmpty, session.end != nil, hasPrintedValues, hasPrintedCommands else {
             return nil
         }
         return affecting.map(\.lastRelease).first { release in
             hasStart(of: release, needsEngine: affecting.contains { $0.lastRelease < release })
-                && words(of: release).allSatisfy(release.has)
+                && words(of: release).allSatisfy(release.hasInVocabulary)
         }
     }
 
     /// Returns true if the words before the first command are those of `release`.
     private func hasStart(of release: ReleaseNumber, needsEngine: Bool) -> Bool {
-        guard line.release == nil, line.origin == nil else { return false }
+        guard line.release == nil, line.originWord == nil else { return false }
         let hasLatencyMap = given.contains("latency-map")
         guard let engine = line.engine else {
             return !needsEngine && !line.isEndless && !hasLatencyMap
@@ -45,9 +45,9 @@ struct PrintedLine {
     private var hasPrintedValues: Bool {
         let scenario = session.scenario
         let faults = scenario.faults.flatMap { ["\($0)", scenario.text(of: $0)] }
-        guard hasNames || given.faults.allSatisfy(faults.contains) else { return false }
+        guard hasNames || given.faultTexts.allSatisfy(faults.contains) else { return false }
 
-        return given.values.values.allSatisfy { given in
+        return given.settingsByName.values.allSatisfy { given in
             switch Setting.named(given.name)?.value(scenario) {
             case .integer?, .number?, .duration?: given.text == scenario.text(of: given.name)
             default: true
@@ -59,13 +59,14 @@ struct PrintedLine {
     /// settings varied between releases, and are left to `words(of:)`.
     private var hasPrintedCommands: Bool {
         let commands = commands
-        guard commands.count == line.series.count - 1, !line.hasCommas else { return false }
+        guard commands.count == line.timedCommands.count - 1, !line.hasCommas else { return false }
 
         let moments = commands.map(\.entry.moment) + [session.end].compactMap(\.self)
-        guard line.series.map(\.time?.text) == moments.map({ "@\($0.instant.inSeconds)" }) else {
+        guard line.timedCommands.map(\.time?.text) == moments.map({ "@\($0.instant.secondsText)" })
+        else {
             return false
         }
-        return zip(line.series, commands).allSatisfy { typed, command in
+        return zip(line.timedCommands, commands).allSatisfy { typed, command in
             guard command.entry.liveCommand.changesSettings else {
                 return hasNames || typed.command == command.text
             }
@@ -78,7 +79,7 @@ struct PrintedLine {
     /// run, which a line leaves out.
     private var commands: [(entry: RunHistory.Entry, text: String)] {
         let skippedCount = session.scenario.firstBroadcast == nil ? 0 : 1
-        return zip(session.entries, session.lines).dropFirst(skippedCount).map { ($0, $1) }
+        return zip(session.entries, session.commandTexts).dropFirst(skippedCount).map { ($0, $1) }
     }
 
     /// True if the nodes may have names, whose quoting has changed.
@@ -86,19 +87,23 @@ struct PrintedLine {
 
     /// Returns the names of the options, presets, protocols and features that the line needs.
     private func words(of release: ReleaseNumber) -> [String] {
-        let scenarios = session.planned.scenarios
-        var words = given.values.values.map { $0.spelling ?? $0.name }
-        words += ["preset", "dissemination"].compactMap { given.values[$0]?.text }
+        let scenarios = session.plannedRun.successiveScenarios
+        var words = given.settingsByName.values.map { $0.typedOptionName ?? $0.name }
+        words += ["preset", "dissemination"].compactMap { given.settingsByName[$0]?.text }
         words += scenarios.filter { $0.protocolFile == nil }.map(\.broadcastProtocol.rule.name)
 
-        for (typed, entry) in zip(line.series, commands.map(\.entry)) {
+        for (typed, entry) in zip(line.timedCommands, commands.map(\.entry)) {
             if entry.liveCommand.changesSettings { words += typed.settingWords }
-            if case .message = entry.liveCommand { words.append(ReleaseNumber.singleMessages) }
+            if case .message = entry.liveCommand {
+                words.append(ReleaseNumber.singleMessagesFeature)
+            }
         }
         if session.scenario.faults.contains(where: { $0.share != nil }) {
-            words.append(ReleaseNumber.percentages)
+            words.append(ReleaseNumber.percentagesFeature)
         }
-        if !release.has(ReleaseNumber.anyGraph) { words += scenarios.map(\.overlay.text) }
+        if !release.hasInVocabulary(ReleaseNumber.anyGraphFeature) {
+            words += scenarios.map(\.overlay.text)
+        }
         return words
     }
 }
@@ -110,7 +115,7 @@ extension LiveCommand {
     }
 }
 
-extension TimedText {
+extension TimedCommandText {
     /// The words of the command that name settings, without `no-`.
     fileprivate var settingWords: [String] {
         command.split(separator: " ").map { String($0.trimmingPrefix("no-")) }

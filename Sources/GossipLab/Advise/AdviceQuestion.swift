@@ -5,7 +5,7 @@ import Search
 
 /// The input of `advise`: the cluster, the conditions under which the goals must be met, and the
 /// settings that may change.
-struct Question {
+struct AdviceQuestion {
     /// The search among all settings of the protocol.
     let search: SettingSearch
     /// The scenario under each condition, with the baseline settings.
@@ -15,7 +15,7 @@ struct Question {
     /// True if the user gave no request rate.
     let isRateAssumed: Bool
     /// The settings of memberlist for which the user has given a single value.
-    let givenValues: MemberlistProgram.Values
+    let givenValues: MemberlistProgram.SettingValues
     /// True if the goals are about failure detection rather than dissemination.
     let isAboutFailureDetection: Bool
     /// The settings that were given under each condition.
@@ -48,7 +48,8 @@ struct Question {
     ) throws {
         let isAboutFailureDetection = goals.contains(where: \.isAboutFailureDetection)
         let axes = try SweepAxis.axes(of: arguments)
-        let given = try Self.settings(axes.filter { $0.choices.count == 1 }.flatMap(\.choices))
+        let given = try Self.settings(
+            axes.filter { $0.argumentsPerValue.count == 1 }.flatMap(\.argumentsPerValue))
         let isChosen = axes.contains { Self.protocolOptions.contains($0.name) }
         var base = isChosen ? Scenario() : Self.defaultScenario
         let rate = try given.scenario(base: base).workload.valueRate
@@ -59,7 +60,7 @@ struct Question {
         let usual = try given.scenario(base: base)
         if !isAboutFailureDetection { try Self.checkSearchable(usual) }
         let isTunable = { (axis: SweepAxis) in
-            SearchSpace.includes(
+            SearchSpace.isSearchable(
                 axis.name, for: usual, isAboutFailureDetection: isAboutFailureDetection)
         }
         restricted = try axes.filter(isTunable).map { try Self.restriction($0, of: usual) }
@@ -71,14 +72,16 @@ struct Question {
             } : try Self.conditions(others, given, under: under)
         scenarios = try conditions.map { try $0.scenario(base: base) }
         warnings = try axes.flatMap { axis in
-            try axis.choices.map { try Self.settings([$0]) }.firstAmbiguities(in: [usual])
+            try axis.argumentsPerValue.map { try Self.settings([$0]) }.firstAmbiguityWarnings(in: [
+                usual
+            ])
         }
         isRateAssumed = !axes.contains { $0.name == "rate" }
         givenValues = Self.values(of: given, in: usual)
         var space = SearchSpace(
             for: usual, given: restricted, hasFaults: scenarios.contains(where: \.hasFaults),
             isAboutFailureDetection: isAboutFailureDetection)
-        space.mayRejoin =
+        space.mayAddRejoinInterval =
             !isAboutFailureDetection && !axes.contains { $0.name == "rejoin-interval" }
             && scenarios.allSatisfy {
                 Setting.named("rejoin-interval")?.inactiveReason(in: $0) == nil
@@ -113,10 +116,10 @@ struct Question {
     /// Returns the `given` settings of memberlist, with the values that they have in `scenario`.
     private static func values(
         of given: GivenSettings, in scenario: Scenario
-    ) -> MemberlistProgram.Values {
-        var values: MemberlistProgram.Values = [:]
-        for (name, value) in scenario.options
-        where given.contains(name) && MemberlistProgram.lan[name] != nil && name != "tcp" {
+    ) -> MemberlistProgram.SettingValues {
+        var values: MemberlistProgram.SettingValues = [:]
+        for (name, value) in scenario.settingValues
+        where given.contains(name) && MemberlistProgram.lanDefaults[name] != nil && name != "tcp" {
             switch value {
             case .flag(let isSet): values[name] = isSet ? "on" : "off"
             case .absent: if name == "rejoin-interval" { values[name] = "0s" }
@@ -130,7 +133,7 @@ struct Question {
     private static func restriction(
         _ axis: SweepAxis, of scenario: Scenario
     ) throws -> SearchSpace.Axis {
-        let values = try axis.choices.filter { $0.count == 2 }
+        let values = try axis.argumentsPerValue.filter { $0.count == 2 }
             .map { try settings([$0]).scenario(base: scenario).text(of: axis.name) }
         return SearchSpace.Axis(name: axis.name, values: values)
     }
@@ -140,7 +143,8 @@ struct Question {
     private static func conditions(
         _ axes: [SweepAxis], _ given: GivenSettings, under: String? = nil
     ) throws -> [GivenSettings] {
-        let conditions = try axes.map(\.choices).filter { $0.count > 1 }.combinations()
+        let conditions = try axes.map(\.argumentsPerValue).filter { $0.count > 1 }
+            .cartesianProduct()
             .map { given.adding(try settings($0)) }
         guard let under else { return conditions }
         let faults = try settings([["--nemesis", under]])
@@ -154,7 +158,7 @@ struct Question {
 
 // MARK: Programs
 
-extension Question {
+extension AdviceQuestion {
     /// The programs that the question may apply to; empty unless the protocol is memberlist.
     var programs: [MemberlistProgram] {
         guard scenarios[0].usesMemberlist else { return [] }
@@ -163,7 +167,7 @@ extension Question {
     }
 
     /// The names of the settings that the answer may change.
-    var changeable: Set<String> {
+    var changeableSettingNames: Set<String> {
         Set((space.axes.filter { $0.values.count > 1 } + restricted).map(\.name))
     }
 
@@ -180,13 +184,13 @@ extension Question {
     /// others keep the program's defaults. For numeric settings it tries only the default, the
     /// value in `answer`, and the maximum.
     func search(
-        for program: MemberlistProgram, near answer: [SearchSpace.Value],
-        given: MemberlistProgram.Values
+        for program: MemberlistProgram, near answer: [SearchSpace.SettingChoice],
+        given: MemberlistProgram.SettingValues
     ) -> SettingSearch {
         let defaults = program.defaults
-        var own = space.with { axis in
+        var own = space.replacingAxisValues { axis in
             let usual = defaults[axis.name].map { [$0] } ?? []
-            guard program.has(axis.name) else {
+            guard program.exposes(axis.name) else {
                 return axis.name == space.period.name ? usual : nil
             }
             if restricted.contains(where: { $0.name == axis.name }) { return axis.values }
@@ -198,16 +202,16 @@ extension Question {
             }
             // Without a higher multiplier, only push-pull can deliver missed values sooner.
             if axis.name == "gossip-interval",
-                axis.values.count > 1 || !program.has("retransmit-mult")
+                axis.values.count > 1 || !program.exposes("retransmit-mult")
             {
-                return usual + SearchSpace.exchangeIntervals.filter { !usual.contains($0) }
+                return usual + SearchSpace.antiEntropyIntervals.filter { !usual.contains($0) }
             }
             if axis.values.count == 1 { return usual }
             let near = answer.filter { $0.name == axis.name }.map(\.text) + axis.values.suffix(1)
             return near.reduce(usual) { $0.contains($1) ? $0 : $0 + [$1] }
         }
-        own.mayRejoin =
-            !isAboutFailureDetection && program.has("rejoin-interval")
+        own.mayAddRejoinInterval =
+            !isAboutFailureDetection && program.exposes("rejoin-interval")
             && given["rejoin-interval"] == nil
             && defaults["rejoin-interval"] == "0s"
         let current = own.axes.map { axis in
@@ -219,7 +223,7 @@ extension Question {
         ) { [conditions, scenarios, base] settings in
             let values = program.values(given: given, chosen: settings)
             return try? zip(conditions, scenarios).map { condition, scenario in
-                let fitted = MemberlistProgram.fitting(values, nodeCount: scenario.nodeCount)
+                let fitted = MemberlistProgram.clampingFanout(values, nodeCount: scenario.nodeCount)
                 return try condition.adding(fitted.map { ($0, $1) }, to: scenario, base)
             }
         }
@@ -232,7 +236,7 @@ extension GivenSettings {
     fileprivate func adding(
         _ values: [(name: String, value: String)], to usual: Scenario, _ base: Scenario
     ) throws -> Scenario {
-        let chosen = try values.map { try Setting.reader(of: $0.name)($0.value) }
+        let chosen = try values.map { try Setting.parser(of: $0.name)($0.value) }
         let all = adding(GivenSettings(chosen))
         var scenario = try all.scenario(base: base)
         if all.contains("probe-timeout") { return scenario }
@@ -271,7 +275,7 @@ extension GivenSettings {
         let last = NodeID(max(1, scenario.nodeCount / 8) - 1)
         // There are no clients, but faults must end before they would stop.
         let pause = ["--fault", "pause n0-\(last) at 10s for 5s", "--stall", "--time-limit", "20"]
-        return adding(try Question.settings([pause]))
+        return adding(try AdviceQuestion.settings([pause]))
     }
 }
 

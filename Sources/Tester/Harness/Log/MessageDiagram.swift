@@ -6,7 +6,7 @@ import Text
 import Workloads
 
 /// The sequence diagram of a run's first messages, for `messages.svg`.
-struct MessagePicture {
+struct MessageDiagram {
     /// The number of messages in the picture, which keeps its file below 1 MB.
     static let maxMessages = 500
 
@@ -26,7 +26,7 @@ struct MessagePicture {
             var body = MessageBody(entry.event, text: text, message)
             if !hasValues, let text = body?.text {
                 body?.shortDescription =
-                    (try? JSONValue(parsing: Array(text.utf8)[...]))?.object?.words
+                    (try? JSONValue(parsing: Array(text.utf8)[...]))?.object?.bodySummary
             }
             bodies.append(body)
         default: break
@@ -38,8 +38,8 @@ struct MessagePicture {
         var records = log.records(Self.maxMessages)
         for index in records.indices { records[index].body = bodies[records[index].eventNumber] }
         var diagram = SequenceDiagram(
-            title: "\(plan.workload.name), \(plan.names.count.of("node"))", records,
-            names: NodeNames(plan.names, services: Services.names))
+            title: "\(plan.workload.name), \(plan.nodeNames.count.withNoun("node"))", records,
+            names: NodeNames(plan.nodeNames, services: Services.addresses))
         if count > records.count, let last = records.last {
             diagram.omissionNote =
                 "The first \(records.count) of \(count.grouped) messages, up to "

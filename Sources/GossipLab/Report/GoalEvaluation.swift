@@ -3,10 +3,10 @@ import Formats
 import Text
 
 /// The evaluation of goals against the results of a sweep.
-struct GoalAnswer {
+struct GoalEvaluation {
     let goals: [Goal]
     let report: SweepReport
-    let names: SweepNames
+    let names: CombinationNames
 
     var quantities: [Quantity] { goals.quantities }
 
@@ -30,17 +30,17 @@ struct GoalAnswer {
     /// nearest; or else the largest cluster.
     var facts: [Fact] {
         if case let count = report.combinations.count(where: isUnknown), count > 0,
-            names.showsGrowth || !report.combinations.contains(where: isMet)
+            names.isNodeCountSweep || !report.combinations.contains(where: isMet)
         {
-            let subject = count.grouped("combination has", plural: "combinations have")
+            let subject = count.groupedWithNoun("combination has", plural: "combinations have")
             return goals.facts + [Fact("not judged", "\(subject) runs without these metrics")]
         }
         // The smallest cluster is always the cheapest, so report the sizes instead.
-        if names.showsGrowth { return goals.facts + sizes }
+        if names.isNodeCountSweep { return goals.facts + sizes }
         var tasks = names.tasks(of: report)
         if tasks.count > SweepReport.maxAnsweredTasks { tasks = [Array(tasks.joined())] }
         let cost: Metric =
-            !report.hasValues
+            !report.hasClients
             ? .messages : report.isAboutDeliveries ? .bytes : .messagesPerOperation
         let mean = { (combination: SweepReport.Combination) in
             combination.outcomes.mean(of: cost).mean ?? .infinity
@@ -50,7 +50,7 @@ struct GoalAnswer {
             let combinations = candidates(among: task.map { report.combinations[$0] })
             if let best = combinations.filter(isMet).min(by: { mean($0) < mean($1) }) {
                 facts.append(Fact("cheapest", description(of: best, cost: cost)))
-                if tasks.count == 1, let command = report.command(of: best) {
+                if tasks.count == 1, let command = report.repeatCommand(of: best) {
                     facts.append(Fact("repeat", command))
                 }
             } else if let nearest = combinations.min(by: isNearer) {
@@ -87,18 +87,18 @@ struct GoalAnswer {
         let costText = combination.outcomes.mean(of: cost).mean.map {
             cost == .bytes
                 ? $0.byteText
-                : cost == .messages ? "\($0.whole) messages" : "\($0.fixed(2)) msgs/op"
+                : cost == .messages ? "\($0.withNoDecimals) messages" : "\($0.fixed(2)) msgs/op"
         }
         let percent = (1_000 * reach(of: combination)).rounded(.down) / 10
         let isStated = percent == 100 || quantities.contains { $0.metric == .residue }
-        let reachText: String? = isStated ? nil : "reaches \(percent.plain) % of the nodes"
+        let reachText: String? = isStated ? nil : "reaches \(percent.compactText) % of the nodes"
         return "\(names.name(of: combination)): "
             + (metrics + [costText, reachText].compactMap(\.self)).joined(separator: ", ")
     }
 
     /// The cluster sizes that meet the goals, for each series of a sweep over the node count.
     private var sizes: [Fact] {
-        names.clusters(of: report).map { name, clusters in
+        names.combinationsBySeries(of: report).map { name, clusters in
             let met = clusters.filter(isMet).map(\.scenario.nodeCount)
             let missed = clusters.filter { !isMet(by: $0) }.map(\.scenario.nodeCount)
             let list = { (sizes: [Int]) in sizes.map(String.init).joined(separator: ", ") }
@@ -120,7 +120,7 @@ struct GoalAnswer {
 extension [Goal] {
     /// The goals in words, one per line.
     var facts: [Fact] {
-        enumerated().map { Fact($0 == 0 ? "goal" : "", GoalText.words(for: $1)) }
+        enumerated().map { Fact($0 == 0 ? "goal" : "", GoalText.sentence(for: $1)) }
     }
 }
 
@@ -129,6 +129,7 @@ extension Quantity {
     func text(of estimate: MeanEstimate) -> String {
         guard estimate.count > 0 else { return "-" }
         guard let mean = estimate.mean else { return metric.infinityText }
-        return metric.unit == .count && mean != mean.rounded() ? mean.fixed(2) : metric.cell(mean)
+        return metric.unit == .count && mean != mean.rounded()
+            ? mean.fixed(2) : metric.tableCellText(mean)
     }
 }

@@ -1,7 +1,7 @@
 /// Finds the anomalies of a log by Maelstrom's rules.
 ///
 /// Each message gets an index within its key: the rank of its offset among all observed offsets.
-struct LogAnomalies {
+struct KafkaAnalysis {
     /// The types of anomalies, causes before consequences, with the rule that each breaks.
     private static let rules: KeyValuePairs = [
         "inconsistent-offsets":
@@ -28,7 +28,7 @@ struct LogAnomalies {
     private let log: KafkaHistory
     private var list: [Anomaly] = []
     /// True if no send or poll is known to follow another.
-    private(set) var isWithoutOrder = false
+    private(set) var hasEmptyTransactionGraph = false
 
     /// The index of each message, by its last offset if it has several; nil if it has no offset.
     private var indices: [Int?]
@@ -39,7 +39,7 @@ struct LogAnomalies {
         self.log = log
         indices = Array(repeating: nil, count: log.messages.count)
         orders = Array(repeating: [], count: log.keys.values.count)
-        let messages = Groups(Array(0..<Int32(indices.count)), count: orders.count) {
+        let messages = GroupedLists(Array(0..<Int32(indices.count)), count: orders.count) {
             log.messages[Int($0)].key
         }
         for key in 0..<Int32(orders.count) { checkOffsets(key, messages[key]) }
@@ -51,7 +51,7 @@ struct LogAnomalies {
     var anomalies: [Anomaly] {
         // If all polls are empty, that is the first thing to report.
         let pollsAreAlwaysEmpty =
-            log.messages.allSatisfy { $0.reader == nil }
+            log.messages.allSatisfy { $0.firstPollOperation == nil }
             && log.operations.contains { $0.outcome == .ok && $0.isPoll }
         var anomalies = list.ranked(by: Self.rules)
         if pollsAreAlwaysEmpty, let index = anomalies.firstIndex(where: { $0.type == "unseen" }) {
@@ -83,7 +83,7 @@ struct LogAnomalies {
                 list.addInOrder(
                     "inconsistent-offsets",
                     "two messages got the same offset: \(name), offset \(offset)",
-                    [latest.message, message].map { log.observation(of: $0, at: offset) })
+                    [latest.message, message].map { log.offsetEvidence(of: $0, at: offset) })
             } else {
                 order.append(message)
             }
@@ -95,7 +95,7 @@ struct LogAnomalies {
                 list.addInOrder(
                     "duplicate", "a message has two offsets: \(log.keyAndMessage(of: message))",
                     log.messages[Int(message)].observations.prefix(2).map {
-                        log.observation(of: message, at: $0.offset)
+                        log.offsetEvidence(of: message, at: $0.offset)
                     })
             }
             indices[Int(message)] = index
@@ -107,27 +107,27 @@ struct LogAnomalies {
     private mutating func checkReaders(
         _ name: String, _ messages: [Int32], _ order: [Int32], _ firstIndices: [Int32: Int]
     ) {
-        let read = messages.filter { log.messages[Int($0)].reader != nil }
+        let read = messages.filter { log.messages[Int($0)].firstPollOperation != nil }
         let last = read.max { (indices[Int($0)] ?? -1) < (indices[Int($1)] ?? -1) }
         let lastIndex = last.flatMap { indices[Int($0)] } ?? -1
         for message in messages {
-            guard let sender = log.messages[Int(message)].sender else { continue }
+            guard let sender = log.messages[Int(message)].sendOperation else { continue }
             let outcome = log.operations[sender].outcome
-            let isRead = log.messages[Int(message)].reader != nil
+            let isRead = log.messages[Int(message)].firstPollOperation != nil
             if isRead, outcome == .failed {
                 list.addInOrder(
                     "G1a", "a refused message was polled: \(log.keyAndMessage(of: message))",
-                    [log.sending(of: message), log.reading(of: message)])
+                    [log.sendEvidence(of: message), log.pollEvidence(of: message)])
             }
             guard !isRead, outcome == .ok else { continue }
             if let index = firstIndices[message], let last, index <= lastIndex {
                 list.addInOrder(
                     "lost-write", "a message was lost: \(log.keyAndMessage(of: message))",
-                    [log.sending(of: message), log.reading(of: last)])
+                    [log.sendEvidence(of: message), log.pollEvidence(of: last)])
             }
             list.addInOrder(
                 "unseen", "a message was never polled: \(log.keyAndMessage(of: message))",
-                [log.sending(of: message)])
+                [log.sendEvidence(of: message)])
         }
     }
 
@@ -165,7 +165,7 @@ struct LogAnomalies {
         if let previous = last[key] {
             let name = "key \(log.name(ofKey: key))"
             let isWithin = previous.operation == operation
-            let evidence = [log.sending(of: previous.message), log.sending(of: message)]
+            let evidence = [log.sendEvidence(of: previous.message), log.sendEvidence(of: message)]
             if index < previous.index || message == previous.message {
                 list.addInOrder(
                     isWithin ? "int-nonmonotonic-send" : "nonmonotonic-send",
@@ -210,7 +210,7 @@ struct LogAnomalies {
             + "after \(log.text(ofMessage: previous))"
         let words =
             "polled \(log.text(ofMessage: next)) right after \(log.text(ofMessage: previous))"
-        let sending = skipped.flatMap { log.sending(of: $0) }
+        let sending = skipped.flatMap { log.sendEvidence(of: $0) }
         list.addInOrder(type, summary, [sending, log.evidence(in: operation, words)])
     }
 
@@ -223,13 +223,14 @@ struct LogAnomalies {
         for (number, operation) in log.operations.enumerated() {
             if operation.isAssignment { continue }
             let number = Int32(number)
-            events.append(.init(index: operation.begin.index, transaction: number, isEnd: false))
+            events.append(
+                .init(index: operation.begin.index, transaction: number, isCompletion: false))
             if operation.outcome == .ok, let end = operation.end {
-                events.append(.init(index: end.index, transaction: number, isEnd: true))
+                events.append(.init(index: end.index, transaction: number, isCompletion: true))
             }
             for case .poll(_, let entries) in operation.steps {
                 for entry in entries {
-                    guard let sender = log.messages[Int(entry.message)].sender,
+                    guard let sender = log.messages[Int(entry.message)].sendOperation,
                         log.operations[sender].outcome != .failed
                     else { continue }
                     graph.add(.writeRead, from: Int32(sender), to: number, version: entry.message)
@@ -238,14 +239,14 @@ struct LogAnomalies {
         }
         events.sort { $0.index < $1.index }
         graph.addRealtime(events)
-        isWithoutOrder = !graph.hasDataDependencies && !graph.hasTimeDependencies(.realtime)
+        hasEmptyTransactionGraph = !graph.hasDataDependencies && !graph.hasOrderingEdges(.realtime)
         for finding in CycleSearch.findings(in: graph, upTo: .realtime) {
-            let type = finding.form.name + finding.time.suffix
+            let type = finding.form.name + finding.ordering.anomalySuffix
             let message = finding.example?.steps.first { $0.version >= 0 }?.version
             let name = message.map { ": " + log.keyAndMessage(of: $0) }
             list.addInOrder(
                 type, "a message was polled before it was sent" + (name ?? ""),
-                message.map { [log.reading(of: $0), log.sending(of: $0)] } ?? [])
+                message.map { [log.pollEvidence(of: $0), log.sendEvidence(of: $0)] } ?? [])
         }
     }
 }
@@ -256,6 +257,6 @@ extension [Anomaly] {
         _ type: String, _ summary: @autoclosure () -> String,
         _ evidence: @autoclosure () -> [Evidence?]
     ) {
-        add(type, summary(), evidence().compactMap(\.self).inOrder)
+        add(type, summary(), evidence().compactMap(\.self).inHistoryOrder)
     }
 }

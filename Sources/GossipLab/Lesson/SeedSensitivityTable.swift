@@ -5,7 +5,7 @@ import Lessons
 import Text
 
 /// The table of `gossip-lab lesson --runs`: a row for each claim of a lesson.
-struct SeedTable {
+struct SeedSensitivityTable {
     let lesson: Lesson
     let seedCount: Int
     let isCSV: Bool
@@ -14,9 +14,9 @@ struct SeedTable {
 
     /// Runs the chapters and prints their rows, one chapter after the other. Returns the mistakes:
     /// those of the usual check, and the claims that depend on the seed without saying so.
-    func write() throws -> [LessonError] {
+    func runAndPrint() throws -> [LessonError] {
         try StandardOutput.writeLine(
-            isCSV ? Self.header : "\(lesson.title), with \(seedCount.of("seed"))")
+            isCSV ? Self.header : "\(lesson.title), with \(seedCount.withNoun("seed"))")
         var mistakes: [LessonError] = []
         for (index, chapter) in lesson.chapters.enumerated() {
             let own: ChapterResult
@@ -26,7 +26,7 @@ struct SeedTable {
                 mistakes.append(error)
                 continue
             }
-            let sensitivity = SeedSensitivity(chapter, own: own, seedCount: seedCount)
+            let sensitivity = SeedSensitivity(chapter, ownSeedResult: own, seedCount: seedCount)
             mistakes += (chapter.mistakes(in: own) + sensitivity.mistakes).sorted {
                 $0.line < $1.line
             }
@@ -36,7 +36,7 @@ struct SeedTable {
                 ? sensitivity.claims.map { row(of: $0, in: chapter, sensitivity) }
                 : [heading] + sensitivity.claims.map { line(of: $0, in: sensitivity) }
             for line in lines {
-                try isCSV ? StandardOutput.writeData(line) : StandardOutput.writeLine(line)
+                try isCSV ? StandardOutput.writeRawLine(line) : StandardOutput.writeLine(line)
             }
         }
         if mistakes.isEmpty, !isCSV {
@@ -49,24 +49,25 @@ struct SeedTable {
 
     /// Returns a line such as ` 59 of 100  answer: about 25 (unreached: 13 to 39)  DEPENDS …`.
     private func line(of claim: SeedSensitivity.Claim, in sensitivity: SeedSensitivity) -> String {
-        let share = "\(claim.holdCount) of \(seedCount)"
+        let share = "\(claim.passingSeedCount) of \(seedCount)"
         let start = (claim.kind == .number ? "" : share)
             .rightAligned(to: "     \(seedCount) of \(seedCount)".count)
-        let ends = [claim.range?.lowerBound, claim.range?.upperBound]
+        let ends = [claim.valueRange?.lowerBound, claim.valueRange?.upperBound]
         let (low, high) = (
-            claim.quantity?.metric.text(of: ends[0], beside: ends[1]) ?? "",
-            claim.quantity?.metric.text(of: ends[1], beside: ends[0]) ?? ""
+            claim.quantity?.metric.text(of: ends[0], distinctFrom: ends[1]) ?? "",
+            claim.quantity?.metric.text(of: ends[1], distinctFrom: ends[0]) ?? ""
         )
         guard claim.kind != .number else {
-            let gaps = claim.holdCount < seedCount ? "; it has a value with \(share) seeds" : ""
+            let gaps =
+                claim.passingSeedCount < seedCount ? "; it has a value with \(share) seeds" : ""
             return "\(start)  \(claim.text): "
                 + (low == high ? "always \(low)" : "\(low) to \(high)") + gaps
         }
         let values = low == high ? "" : " (\(claim.quantity?.text ?? ""): \(low) to \(high))"
         let remark =
             !sensitivity.dependsOnSeed(claim)
-            ? "" : claim.isQualified ? "  \"in this run\"" : "  DEPENDS ON THE SEED"
-        return "\(start)  \(claim.kind.rawValue): \(claim.text.visible)\(values)\(remark)"
+            ? "" : claim.isLimitedToShownRun ? "  \"in this run\"" : "  DEPENDS ON THE SEED"
+        return "\(start)  \(claim.kind.rawValue): \(claim.text.terminalEscaped)\(values)\(remark)"
     }
 
     /// Returns a row of CSV. Times are in milliseconds, and shares from 0 to 1.
@@ -75,11 +76,13 @@ struct SeedTable {
     ) -> String {
         let result =
             !sensitivity.dependsOnSeed(claim)
-            ? "ok" : claim.isQualified ? "in this run" : "depends on the seed"
+            ? "ok" : claim.isLimitedToShownRun ? "in this run" : "depends on the seed"
         let cells: [String] = [
-            chapter.name, "\(claim.line)", claim.kind.rawValue, claim.text, "\(claim.holdCount)",
-            "\(seedCount)", claim.quantity?.text ?? "", claim.range?.lowerBound.csvNumber ?? "",
-            claim.range?.upperBound.csvNumber ?? "", result,
+            chapter.name, "\(claim.line)", claim.kind.rawValue, claim.text,
+            "\(claim.passingSeedCount)",
+            "\(seedCount)", claim.quantity?.text ?? "",
+            claim.valueRange?.lowerBound.csvNumber ?? "",
+            claim.valueRange?.upperBound.csvNumber ?? "", result,
         ]
         return cells.csvRow
     }
@@ -87,5 +90,5 @@ struct SeedTable {
 
 extension Double {
     /// The value of a metric in a cell of CSV: at most six decimals, or `inf`.
-    var csvNumber: String { isFinite ? ((self * 1e6).rounded() / 1e6).plain : "inf" }
+    var csvNumber: String { isFinite ? ((self * 1e6).rounded() / 1e6).compactText : "inf" }
 }

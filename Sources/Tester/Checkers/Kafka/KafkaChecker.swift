@@ -1,14 +1,14 @@
 import JSON
 
 /// The checker of `kafka`, with Maelstrom's rules: no message may be lost, duplicated or reordered.
-package struct LogChecker: HistoryChecker {
+package struct KafkaChecker: HistoryChecker {
     private var log = KafkaHistory()
 
     /// Creates the checker of a run.
     package init() {}
 
     @discardableResult
-    package mutating func add(_ operation: HistoryOperation) -> Remark? {
+    package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         log.add(operation)
         return nil
     }
@@ -17,11 +17,11 @@ package struct LogChecker: HistoryChecker {
         if let unsentMessages = log.unsentMessages {
             return .unknown(because: unsentMessages.summary, [unsentMessages])
         }
-        let analysis = LogAnomalies(log)
+        let analysis = KafkaAnalysis(log)
         let anomalies = analysis.anomalies
         if let obstacle = log.obstacle { return .unknown(because: obstacle, anomalies) }
         var bad = anomalies.filter(\.isForbidden).flatMap(\.names)
-        if analysis.isWithoutOrder { bad.append("empty-transaction-graph") }
+        if analysis.hasEmptyTransactionGraph { bad.append("empty-transaction-graph") }
         let all = Set(bad + anomalies.flatMap(\.names)).sorted()
         var results: JSONObject = [
             "bad-error-types": .array(bad.sorted().map { .string($0) }),
@@ -34,7 +34,7 @@ package struct LogChecker: HistoryChecker {
             anomalies.first(where: \.isForbidden)?.summary
             ?? (bad.isEmpty
                 ? "no message was lost, duplicated or reordered"
-                : log.hasSucceeded
+                : log.hasSuccessfulSendOrPoll
                     ? "no send or poll followed another one, so there is nothing to judge"
                     : "no send or poll succeeded, so there is nothing to judge")
         return Findings(
@@ -58,7 +58,7 @@ extension KafkaHistory {
     /// The anomaly of polled messages that no client sent; nil if there are none. Maelstrom's
     /// checker aborts in this case, and has no name for it.
     fileprivate var unsentMessages: Anomaly? {
-        let unsentMessages = messages.indices.filter { messages[$0].sender == nil }
+        let unsentMessages = messages.indices.filter { messages[$0].sendOperation == nil }
         guard let first = unsentMessages.first else { return nil }
         let unsent = messages[first]
         let offset = unsent.observations.first?.offset
@@ -67,16 +67,16 @@ extension KafkaHistory {
                 && messages[index].observations.contains { $0.offset == offset }
         }
         let evidence = [
-            owner.flatMap { sending(of: Int32($0)) },
-            offset.flatMap { observation(of: Int32(first), at: $0) },
+            owner.flatMap { sendEvidence(of: Int32($0)) },
+            offset.flatMap { offsetEvidence(of: Int32(first), at: $0) },
         ]
         return Anomaly(
             "kafka", count: unsentMessages.count,
             summary: "a poll of key \(name(ofKey: unsent.key)) shows \(unsent.value), a "
                 + "message that nobody sent",
-            evidence: evidence.compactMap(\.self).inOrder,
+            evidence: evidence.compactMap(\.self).inHistoryOrder,
             advice: messages.contains {
-                $0.sender != nil && $0.value.plainText == unsent.value.plainText
+                $0.sendOperation != nil && $0.value.plainText == unsent.value.plainText
             }
                 ? "Return each message unchanged: a number must stay a number."
                 : "Polls may only return what was sent to their key.")

@@ -4,23 +4,26 @@ import Text
 
 /// A way in which earlier releases reported the same run with other figures. Their files are not
 /// compared in those members.
-package struct Recount: Sendable {
+package struct ReportCorrection: Sendable {
     private let releases: ClosedRange<ReleaseNumber>
     /// Returns the keys of the members that may differ between a stored report and a new one.
     private let keys: @Sendable (_ stored: JSONValue, _ new: JSONValue) -> [String]
 
-    private static let earlyEnds = Recount(releases: ReleaseNumber(0, 9)...ReleaseNumber(0, 10)) {
+    private static let earlyEnds = ReportCorrection(
+        releases: ReleaseNumber(0, 9)...ReleaseNumber(0, 10)
+    ) {
         // A run that its script had ended early got a verdict.
         _, new in new.value(at: RunReport.earlyEndKey) == nil ? [] : ["valid?", "ending", "rounds"]
     }
 
     private static let all = [
-        Recount(releases: ReleaseNumber(0, 4)...ReleaseNumber(0, 7), keys: keysOfConvergence),
+        ReportCorrection(
+            releases: ReleaseNumber(0, 4)...ReleaseNumber(0, 7), keys: keysOfConvergence),
         // The duplicates were also divided by the nodes that never ran.
-        Recount(releases: ReleaseNumber(0, 7)...ReleaseNumber(0, 8)) { _, new in
+        ReportCorrection(releases: ReleaseNumber(0, 7)...ReleaseNumber(0, 8)) { _, new in
             Metric.down.value(inReport: new) == 0 ? [] : ["duplicates-per-node"]
         },
-        Recount(releases: ReleaseNumber(0, 9)...ReleaseNumber(0, 9), keys: keysOfRecords),
+        ReportCorrection(releases: ReleaseNumber(0, 9)...ReleaseNumber(0, 9), keys: keysOfRecords),
         earlyEnds,
     ]
 

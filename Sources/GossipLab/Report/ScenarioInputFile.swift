@@ -5,7 +5,7 @@ import Formats
 ///
 /// A report gives each version of a protocol file, a graph or a latency map its own rows, and
 /// prints a caution.
-struct InputFile {
+struct ScenarioInputFile {
     /// The option that names the file, without `--`.
     let option: String
     let name: String
@@ -15,26 +15,30 @@ struct InputFile {
     let hash: () -> String
 
     /// The name of the column that tells the versions apart.
-    var column: String { "\(option)-hash" }
+    var hashColumnName: String { "\(option)-hash" }
 }
 
 extension Scenario {
     /// The files with the scenario's protocol, topology and latencies.
-    var inputFiles: [InputFile] {
+    var inputFiles: [ScenarioInputFile] {
         let code = protocolFile.map { file in
-            InputFile(option: "protocol", name: file.path, contents: file.hash) { file.hash }
+            ScenarioInputFile(option: "protocol", name: file.path, contents: file.hash) {
+                file.hash
+            }
         }
         let topology = overlay.givenGraph.map { graph, name in
-            InputFile(option: "topology", name: name, contents: graph) {
+            ScenarioInputFile(option: "topology", name: name, contents: graph) {
                 overlay.base.text.shortHash
             }
         }
         let map = network.latencyMap.map { map in
-            InputFile(option: "latency-map", name: map.name, contents: map) { "\(map)".shortHash }
+            ScenarioInputFile(option: "latency-map", name: map.name, contents: map) {
+                "\(map)".shortHash
+            }
         }
         let links = network.linkLatencies.map { latencies in
             let name = "\(text(of: "link-latency")) in \(overlay.name)"
-            return InputFile(option: "link-latency", name: name, contents: latencies) {
+            return ScenarioInputFile(option: "link-latency", name: name, contents: latencies) {
                 latencies.text.shortHash
             }
         }
@@ -44,7 +48,7 @@ extension Scenario {
 
 extension Sequence<Scenario> {
     /// The files of which there are several versions, with their numbers.
-    var changedFiles: [(file: InputFile, versionCount: Int)] {
+    var filesWithSeveralVersions: [(file: ScenarioInputFile, versionCount: Int)] {
         flatMap(\.inputFiles).grouped { "\($0.option) \($0.name)" }
             .map { ($1[0], Set($1.map(\.contents)).count) }.filter { $0.1 > 1 }
     }

@@ -5,7 +5,7 @@ import SystemPackage
 /// Everything that the programs read passes through here. A byte-order mark is dropped. UTF-16
 /// without a mark is recognized by its first character, which is always ASCII. Invalid UTF-8 is
 /// decoded as Windows-1252, which spreadsheets write. Compressed files are decompressed.
-struct UnicodeFile: ~Copyable {
+struct UTF8Transcoder: ~Copyable {
     private enum Encoding {
         case utf8
         case utf16BigEndian
@@ -22,7 +22,7 @@ struct UnicodeFile: ~Copyable {
     private var rest: [UInt8] = []
     private var decompression: Decompression?
 
-    init(isExact: Bool = false) {
+    init(preservesBytes isExact: Bool = false) {
         self.isExact = isExact
     }
 
