@@ -3,7 +3,11 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// The adds and the final reads of a counter that has ended with a wrong sum.
+/// The adds and the reads of a counter that has ended with a wrong sum.
+///
+/// Clients add numbers, called *deltas*, at any node. At the end, each *final read* must return one
+/// of the sums that the checker accepts. If clients added 3 and 4, and n1 finally reads 4, that
+/// read is wrong, and its *deviation* is -3.
 struct CounterFailure {
     /// A client's request to add a number.
     struct Add {
@@ -32,30 +36,50 @@ struct CounterFailure {
     let reads: [Read]
     let finalReads: [Read]
     /// The sums that a final read may have.
-    private let acceptable: [ClosedRange<Int>]
+    private let acceptableSums: [ClosedRange<Int>]
+
+    /// The number of a node's latest adds that are searched for open ones.
+    private static var maxSearchedAdds: Int { 200 }
 
     /// Fails unless the run is that of a counter with a wrong final read.
     init?(_ run: Diagnosis) {
-        let results = run.findings.results
         guard run.workload.kind == .counter, run.findings.validity == .invalid else { return nil }
-        acceptable = (results["acceptable"]?.arrayOrEmpty ?? []).compactMap { range in
-            let bounds = range.arrayOrEmpty.compactMap(\.integer)
-            return bounds.count == 2 ? bounds[0]...bounds[1] : nil
-        }
-        reads = run.completedCalls("read").sorted { $0.start < $1.start }.compactMap { call in
-            call.answer.body["value"]?.integer.map { Read(call: call, value: $0) }
-        }
-        let judged = results["final-reads"]?.arrayOrEmpty ?? []
-        finalReads = reads.suffix(judged.count)
-        let all = run.nodeNames.flatMap { run.calls(to: $0, ["add"]) }.map {
-            Add(request: $0, answer: $1, delta: $0.body["delta"]?.integer ?? 0)
-        }
-        adds = Dictionary(grouping: all, by: \.node)
-        guard finalReads.map(\.value).sorted() == judged.compactMap(\.integer).sorted(),
-            !acceptable.isEmpty, !wrongReads.isEmpty
-        else { return nil }
+
+        let results = run.findings.results
+        let checkedValues = results["final-reads"]?.arrayOrEmpty ?? []
+        acceptableSums = (results["acceptable"]?.arrayOrEmpty ?? []).compactMap(Self.parseRange)
+        adds = Dictionary(grouping: Self.collectAdds(in: run), by: \.node)
+        reads = Self.collectReads(in: run)
+
+        // The last reads in the log count as the final reads only if the checker saw their values.
+        finalReads = reads.suffix(checkedValues.count)
+        let agreesWithChecker =
+            finalReads.map(\.value).sorted() == checkedValues.compactMap(\.integer).sorted()
+        guard agreesWithChecker, !acceptableSums.isEmpty, !wrongReads.isEmpty else { return nil }
     }
 
+    /// Parses a range of sums from the checker's results, such as `[7, 9]`.
+    private static func parseRange(_ pair: JSONValue) -> ClosedRange<Int>? {
+        let bounds = pair.arrayOrEmpty.compactMap(\.integer)
+        return bounds.count == 2 ? bounds[0]...bounds[1] : nil
+    }
+
+    private static func collectAdds(in run: Diagnosis) -> [Add] {
+        let calls = run.nodeNames.flatMap { run.calls(to: $0, ["add"]) }
+        return calls.map { request, answer in
+            Add(request: request, answer: answer, delta: request.body["delta"]?.integer ?? 0)
+        }
+    }
+
+    private static func collectReads(in run: Diagnosis) -> [Read] {
+        let calls = run.completedCalls("read").sorted { $0.start < $1.start }
+        return calls.compactMap { call in
+            guard let value = call.answer.body["value"]?.integer else { return nil }
+            return Read(call: call, value: value)
+        }
+    }
+
+    /// The final reads whose value is not acceptable; never empty.
     var wrongReads: [Read] { finalReads.filter { deviation(of: $0.value) != 0 } }
 
     /// All adds, in order.
@@ -66,75 +90,27 @@ struct CounterFailure {
 
     /// Returns the distance from the nearest acceptable sum: negative if `sum` is too low.
     func deviation(of sum: Int) -> Int {
-        acceptable.map { sum &- min(max(sum, $0.lowerBound), $0.upperBound) }
-            .min { $0.magnitude < $1.magnitude } ?? 0
+        let distances = acceptableSums.map { range in
+            let nearest = min(max(sum, range.lowerBound), range.upperBound)
+            return sum &- nearest
+        }
+        return distances.min { $0.magnitude < $1.magnitude } ?? 0
     }
 
-    /// Returns the error in words, such as `3 too low`.
+    /// Returns the deviation in words: `3 too low`, `1 too high` or `right`.
     func describeDeviation(of sum: Int) -> String {
         let error = deviation(of: sum)
-        return error == 0 ? "right" : "\(error.magnitude) too \(error < 0 ? "low" : "high")"
+        guard error != 0 else { return "right" }
+        return "\(error.magnitude) too \(error < 0 ? "low" : "high")"
     }
 
     /// Returns the sum of all adds that clients have sent to a node.
     func total(at node: String) -> Int { (adds[node] ?? []).reduce(0) { $0 + $1.delta } }
 
-    /// Returns the adds, among a node's latest 200, that are open at a position in the traffic log.
+    /// Returns the adds, among a node's latest ones, that are open at a position in the traffic
+    /// log.
     func openAdds(of node: String, at position: Int) -> [Add] {
-        (adds[node] ?? []).between(-1, and: position, by: \.start).suffix(200)
-            .filter { $0.end > position }
-    }
-}
-
-/// The service keys in which nodes keep a counter: keys that they change and read, and that only
-/// ever hold integers of a plausible size.
-struct StoredCounter {
-    /// The keys, in the order of their first use.
-    let cells: [StoreAccess.StoreKey]
-    /// The requests for these keys, in the order in which the services got them.
-    let accesses: [StoreAccess]
-    /// The last value of each key.
-    let values: [StoreAccess.StoreKey: Int]
-
-    init(_ all: [StoreAccess], for sum: CounterFailure) {
-        let limit = 3 * sum.adds.values.joined().reduce(10) { $0 + $1.delta.magnitude }
-        var values: [StoreAccess.StoreKey: Int] = [:]
-        var others: Set<StoreAccess.StoreKey> = []
-        for access in all where access.isAcceptedChange {
-            if let value = access.attemptedValue?.integer, value.magnitude <= limit {
-                values[access.storeKey] = value
-            } else {
-                others.insert(access.storeKey)
-            }
-        }
-        let read = Set(all.filter(\.isRead).map(\.storeKey))
-        // There may be one key per node, including a key that is never read.
-        let pattern = { (cell: StoreAccess.StoreKey) in
-            cell.store + cell.key.plainText.filter { !$0.isNumber }
-        }
-        let patterns = Set(read.map(pattern))
-        let counted = Set(values.keys.filter { patterns.contains(pattern($0)) }).subtracting(others)
-        var seen: Set<StoreAccess.StoreKey> = []
-        accesses = all.filter { counted.contains($0.storeKey) }
-        cells = accesses.map(\.storeKey).filter { seen.insert($0).inserted }
-        self.values = values.filter { counted.contains($0.key) }
-    }
-
-    var total: Int { values.values.reduce(0, +) }
-
-    /// The accepted requests that have added something.
-    var changes: [StoreAccess] { accesses.filter { $0.isAcceptedChange && $0.difference != 0 } }
-
-    /// Returns the service reads that a node made for a client's read. For a key that it did not
-    /// read then, returns the node's previous read.
-    func reads(for call: CompletedCall) -> [[StoreAccess]] {
-        let own = accesses.filter {
-            $0.isRead && $0.node == call.node && $0.answer?.arrivalOrder ?? .max < call.end
-        }
-        let byCell = Dictionary(grouping: own, by: \.storeKey)
-        return cells.compactMap { byCell[$0] }.map { reads in
-            let during = reads.filter { $0.request.sendOrder > call.start }
-            return during.isEmpty ? reads.suffix(1) : during
-        }
+        let started = (adds[node] ?? []).between(-1, and: position, by: \.start)
+        return started.suffix(Self.maxSearchedAdds).filter { $0.end > position }
     }
 }

@@ -2,9 +2,14 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// A way in which a node may combine its clients' adds with the numbers that other nodes send it.
+/// A guess at how a node combines its clients' adds with the numbers that other nodes send it.
+///
+/// The modelled node keeps one number for each node, that number's *owner*, and answers a read with
+/// their total. For example, if n1 sends it `{"sum":3}` and then `{"sum":5}`, its number for n1 is
+/// 5 under the rule `replacing`, and 8 under `adding`. `explainsReads` tests the guess against the
+/// reads of the real node.
 struct CounterModel {
-    /// The rule for merging a received number with the number already known for its node.
+    /// The rule for merging a received number with the number already known for its owner.
     enum MergeRule {
         case replacing
         case adding
@@ -27,6 +32,7 @@ struct CounterModel {
     }
 
     let mergeRule: MergeRule
+    /// The field whose numbers are counted.
     let field: String
     /// True if a node also merges what others say about its own sum.
     let mergesOwnEntry: Bool
@@ -40,77 +46,146 @@ struct CounterModel {
         }
     }
 
-    /// Returns the result of merging a number.
-    private func merge(_ number: Int, into known: Int) -> Int {
+    // MARK: Replaying a node
+
+    /// A number that reaches the modelled node, from a client or from another node.
+    private struct Input {
+        let message: TrafficLog.Message
+        let owner: String
+        let number: Int
+
+        /// The position of its arrival in the traffic log.
+        var position: Int { message.arrivalOrder ?? 0 }
+    }
+
+    /// The total of the modelled node, from a position in the traffic log until the next input.
+    private struct State {
+        let position: Int
+        let time: Instant
+        let total: Int
+
+        static var initial: State { State(position: -1, time: .zero, total: 0) }
+    }
+
+    /// The time that a node may take to handle a message.
+    private static var maxHandlingTime: TimeSpan { .milliseconds(50) }
+
+    /// Returns true if the model reproduces every read of a node to which `updates` were sent.
+    func explainsReads(of node: String, in counter: CounterFailure, _ updates: [Update]) -> Bool {
+        let inputs = inputs(from: counter.adds[node] ?? [], and: updates)
+        let states = replay(inputs, at: node)
+        let reads = counter.reads.filter { $0.node == node }
+        return reads.allSatisfy { Self.isExplained($0, by: states) }
+    }
+
+    /// Returns a node's adds, and the counted numbers that reached it, in the order of arrival.
+    private func inputs(from adds: [CounterFailure.Add], and updates: [Update]) -> [Input] {
+        var inputs = adds.map { Input(message: $0.request, owner: $0.node, number: $0.delta) }
+        for update in updates where update.message.arrivalOrder != nil {
+            for entry in entries(of: update) {
+                inputs.append(
+                    Input(message: update.message, owner: entry.owner, number: entry.number))
+            }
+        }
+        return inputs.sorted { $0.position < $1.position }
+    }
+
+    /// Returns the initial state of a node, and its state after each input.
+    private func replay(_ inputs: [Input], at node: String) -> [State] {
+        var numbersByOwner: [String: Int] = [:]
+        var total = 0
+        var states = [State.initial]
+        for input in inputs {
+            let known = numbersByOwner[input.owner]
+            let old = known ?? 0
+            let isOwnAdd = input.message.type == "add" && input.owner == node
+            let new = isOwnAdd ? old &+ input.number : merge(input.number, into: known)
+
+            numbersByOwner[input.owner] = new
+            total = total &+ new &- old
+            states.append(State(position: input.position, time: input.message.time, total: total))
+        }
+        return states
+    }
+
+    /// Returns the result of merging a received number. `known` is nil for an owner's first number.
+    private func merge(_ number: Int, into known: Int?) -> Int {
+        if known == nil && !startsAtZero { return number }
+
+        let old = known ?? 0
         switch mergeRule {
-        case .replacing: number
-        case .adding: known &+ number
-        case .maximum: max(known, number)
+        case .replacing: return number
+        case .adding: return old &+ number
+        case .maximum: return max(old, number)
         }
     }
 
-    /// Returns true if the model reproduces every read of a node. A handler may take 50 ms, so a
-    /// read may show any state from 50 ms earlier until its reply.
-    func explainsReads(of node: String, in sum: CounterFailure, _ updates: [Update]) -> Bool {
-        let own = (sum.adds[node] ?? []).map {
-            (message: $0.request, owner: node, number: $0.delta)
+    /// Returns true if a read shows one of the `states`. Handlers take time, so it may show any
+    /// state from `maxHandlingTime` before its request until its reply.
+    private static func isExplained(_ read: CounterFailure.Read, by states: [State]) -> Bool {
+        let beforeReply = states.between(.min, and: read.call.end, by: \.position)
+        for state in beforeReply.reversed() {
+            if state.total == read.value { return true }
+
+            let hidesOlderStates = state.time + maxHandlingTime < read.call.request.time
+            if hidesOlderStates { break }
         }
-        let heard = updates.filter { $0.message.arrivalOrder != nil }.flatMap { update in
-            entries(of: update).map {
-                (message: update.message, owner: $0.owner, number: $0.number)
+        return false
+    }
+
+    // MARK: Finding the numbers in a message
+
+    /// Returns a message between nodes with the integers in its body.
+    ///
+    /// In each of these bodies from n1, the number 7 has the field `sum`:
+    ///
+    ///     {"sum":7}                owner n1, the sender
+    ///     {"sum":{"n2":7}}         owner n2, its key
+    ///     {"node":"n2","sum":7}    owner n2, named in the same object
+    ///     {"sum":[["n2",7]]}       owner n2, named in the same list
+    static func parseUpdate(_ message: TrafficLog.Message, _ nodeNames: Set<String>) -> Update {
+        var collector = EntryCollector(nodeNames: nodeNames)
+        collector.collect(from: .object(message.body), field: "", owner: message.source)
+        return Update(message: message, entries: collector.entries)
+    }
+}
+
+/// A walk through the body of a message that gives each integer a field and an owner.
+private struct EntryCollector {
+    let nodeNames: Set<String>
+    var entries: [CounterModel.Entry] = []
+
+    /// Collects the integers in `value`. They get `field` and `owner`, unless a key or a node's
+    /// name inside `value` is nearer to them.
+    mutating func collect(from value: JSONValue, field: String, owner: String) {
+        switch value {
+        case .number(let number):
+            guard let integer = number.integer else { return }
+            entries.append(CounterModel.Entry(field: field, owner: owner, number: integer))
+
+        case .array(let elements):
+            let nearestOwner = firstNodeName(in: elements) ?? owner
+            for element in elements { collect(from: element, field: field, owner: nearestOwner) }
+
+        case .object(let object):
+            let nearestOwner = firstNodeName(in: object.members.lazy.map(\.value)) ?? owner
+            for member in object.members where member.key != "msg_id" && member.key != "in_reply_to"
+            {
+                if nodeNames.contains(member.key) {
+                    collect(from: member.value, field: field, owner: member.key)
+                } else {
+                    collect(from: member.value, field: member.key, owner: nearestOwner)
+                }
             }
-        }
-        var (known, total) = ([String: Int](), 0)
-        var states: [(position: Int, at: Instant, total: Int)] = [(-1, .zero, 0)]
-        for step in (own + heard).sorted(by: {
-            $0.message.arrivalOrder ?? 0 < $1.message.arrivalOrder ?? 0
-        }) {
-            let old = known[step.owner] ?? 0
-            let new =
-                step.message.type == "add" && step.owner == node
-                ? old &+ step.number
-                : startsAtZero || known[step.owner] != nil
-                    ? merge(step.number, into: old) : step.number
-            (known[step.owner], total) = (new, total &+ new &- old)
-            states.append((step.message.arrivalOrder ?? 0, step.message.time, total))
-        }
-        return sum.reads.filter { $0.node == node }.allSatisfy { read in
-            for state in states.between(-2, and: read.call.end, by: \.position).reversed() {
-                if state.total == read.value { return true }
-                if state.at + .milliseconds(50) < read.call.request.time { break }
-            }
-            return false
+
+        default: break
         }
     }
 
-    /// Returns the whole numbers in a message between nodes with these names.
-    static func parseUpdate(_ message: TrafficLog.Message, _ names: Set<String>) -> Update {
-        var entries: [Entry] = []
-        func walk(_ value: JSONValue, _ field: String, _ owner: String) {
-            switch value {
-            case .number(let number):
-                if let number = number.integer {
-                    entries.append(Entry(field: field, owner: owner, number: number))
-                }
-            case .array(let elements):
-                let owner = elements.lazy.compactMap { name(in: $0) }.first ?? owner
-                for element in elements { walk(element, field, owner) }
-            case .object(let object):
-                let owner = object.members.lazy.compactMap { name(in: $0.value) }.first ?? owner
-                for member in object.members where !["msg_id", "in_reply_to"].contains(member.key) {
-                    if names.contains(member.key) {
-                        walk(member.value, field, member.key)
-                    } else {
-                        walk(member.value, member.key, owner)
-                    }
-                }
-            default: break
-            }
+    private func firstNodeName(in values: some Sequence<JSONValue>) -> String? {
+        for value in values {
+            if let name = value.string, nodeNames.contains(name) { return name }
         }
-        func name(in value: JSONValue) -> String? {
-            value.string.flatMap { names.contains($0) ? $0 : nil }
-        }
-        walk(.object(message.body), "", message.source)
-        return Update(message: message, entries: entries)
+        return nil
     }
 }

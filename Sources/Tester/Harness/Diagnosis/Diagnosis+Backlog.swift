@@ -3,126 +3,159 @@ import Text
 
 /// Nodes that lose no value, but cannot pass values on as fast as clients add them.
 ///
-/// The symptom is that final reads lack values which were never sent to their node. A node that
-/// clears its outbox has the same symptom, but falls silent once the clients stop. A node with a
-/// backlog is still sending old values at the final reads.
+/// The symptom is that final reads lack values which were never sent to their node. The evidence
+/// comes from the *quiet time*, between the last addition and the final reads: a node with a
+/// backlog is still sending old values at its end. A node that clears its outbox has the same
+/// symptom, but is ruled out because it falls silent once the clients stop.
 extension Diagnosis {
     /// A link on which values were still waiting at the final reads.
     struct Backlog {
         /// The last two messages before the final reads that carried a value for the first time.
         let previousMessage: Message
         let lastMessage: Message
-        /// A value of `last`, which the sender had already when it sent `previous`.
-        let value: ValueID
-        /// The message by which the sender got `value`.
+        /// A value of `lastMessage` that the sender had already when it sent `previousMessage`.
+        let heldBackValue: ValueID
+        /// The message by which the sender got `heldBackValue`.
         let arrival: Message
-        /// The number of values in `last` that were new on the link.
+        /// The number of values in `lastMessage` that were new on the link.
         let batchSize: Int
-        /// The number of values that the sender had, and the receiver's final read lacks.
+        /// The number of values that the sender had and did not send, and that the receiver's final
+        /// read lacks.
         let waitingCount: Int
     }
 
-    /// The fewest messages with new values, after the last value was added, that show a backlog.
+    /// The fewest messages with new values, in the quiet time, that show a backlog.
     private static let minMessagesOfBacklog = 3
+
+    // MARK: Finding a backlog
 
     /// Returns the backlog with the most waiting values; nil if there is none.
     func findBacklog() -> Backlog? {
-        guard !incompleteReads.isEmpty, let flow = valueFlow, flow.explainsAllReads,
-            let finalReads = trafficLog.timing.finalReadsStart,
-            let lastAddition = flow.additions.values.map(\.sentAt).max(), lastAddition < finalReads,
-            // A node that is blocked or overloaded has not even read the values that it holds back.
-            !trafficLog.messages.contains(where: \.hasTimedOut)
-        else { return nil }
+        guard !incompleteReads.isEmpty, let flow = valueFlow, flow.explainsAllReads else {
+            return nil
+        }
 
-        let links = Dictionary(grouping: flow.carriers.filter { !$0.message.isReply }) {
-            [$0.message.sender, $0.message.destination]
-        }
-        let arrivals = firstArrivals(in: flow)
+        guard let finalReadsStart = trafficLog.timing.finalReadsStart,
+            let lastAddition = flow.additions.values.map(\.sentAt).max(),
+            lastAddition < finalReadsStart
+        else { return nil }
+        let quietTime = lastAddition..<finalReadsStart
+
+        // A node that is blocked or overloaded has not even read the values that it holds back.
+        guard !trafficLog.messages.contains(where: \.hasTimedOut) else { return nil }
+
+        let requests = flow.carriers.filter { !$0.message.isReply }
+        let links = Dictionary(grouping: requests) { [$0.message.sender, $0.message.destination] }
+        let arrivalsByNode = firstArrivals(in: flow)
         let backlogs = links.values.compactMap { link in
-            let received = arrivals[link[0].message.sender] ?? [:]
-            return backlog(on: link, from: received, in: lastAddition..<finalReads)
+            let sender = link[0].message.sender
+            return backlog(on: link, from: arrivalsByNode[sender] ?? [:], in: quietTime)
         }
-        return backlogs.max {
-            ($0.waitingCount, $0.lastMessage.sendOrder) < (
-                $1.waitingCount, $1.lastMessage.sendOrder
-            )
+
+        return backlogs.max { one, other in
+            if one.waitingCount != other.waitingCount {
+                return one.waitingCount < other.waitingCount
+            }
+            return one.lastMessage.sendOrder < other.lastMessage.sendOrder
         }
     }
 
     /// Returns the message by which each node first got each value.
     private func firstArrivals(in flow: ValueFlow) -> [String: [ValueID: Message]] {
-        let additions = flow.additions.map {
-            ValueFlow.Carrier(message: $1, values: ValueSet([$0]))
+        let additions = flow.additions.map { value, request in
+            ValueFlow.Carrier(message: request, values: ValueSet([value]))
         }
-        let delivered = (additions + flow.carriers).filter { $0.message.arrivalOrder != nil }
+        let arrivedCarriers = (additions + flow.carriers).filter { $0.message.arrivalOrder != nil }
+            .sorted { ($0.message.arrivalOrder ?? 0) < ($1.message.arrivalOrder ?? 0) }
 
         var known: [String: ValueSet] = [:]
         var arrivals: [String: [ValueID: Message]] = [:]
-        for carrier in delivered.sorted(by: {
-            $0.message.arrivalOrder ?? 0 < $1.message.arrivalOrder ?? 0
-        }) {
+        for carrier in arrivedCarriers {
             let node = carrier.message.destination
-            let news = carrier.values.subtracting(known[node] ?? ValueSet())
-            known[node, default: ValueSet()].formUnion(news)
-            for value in news { arrivals[node, default: [:]][value] = carrier.message }
+            let newValues = carrier.values.subtracting(known[node] ?? ValueSet())
+            known[node, default: ValueSet()].formUnion(newValues)
+            for value in newValues { arrivals[node, default: [:]][value] = carrier.message }
         }
         return arrivals
     }
 
-    /// Returns the backlog of a `link` whose sender has `received` these values; nil unless it was
-    /// still being worked off at the end of the `quietTime`, in which clients added nothing.
+    /// Returns the backlog of a link; nil unless it was still being worked off at the end of the
+    /// quiet time.
+    ///
+    /// - Parameters:
+    ///   - link: The requests with values from one sender to one receiver, in order; not empty.
+    ///   - received: The message by which the sender first got each value.
+    ///   - quietTime: The time from the last addition until the final reads.
     private func backlog(
         on link: [ValueFlow.Carrier], from received: [ValueID: Message],
         in quietTime: Range<Instant>
     ) -> Backlog? {
-        guard let gap = incompleteReads.first(where: { $0.node == link[0].message.destination })
-        else {
+        // The symptom: the receiver lacks values that the sender had, and did not send.
+        let receiver = link[0].message.destination
+        guard let finalRead = incompleteReads.first(where: { $0.node == receiver }) else {
             return nil
         }
+        let (sent, batches) = progress(on: link, in: quietTime)
+        let waitingCount = finalRead.missingValues.subtracting(sent).count { received[$0] != nil }
+        guard waitingCount > 0 else { return nil }
 
-        // Retries show no progress, so only the first message with each value counts.
-        var sent = ValueSet()
-        var progress: [ValueFlow.Carrier] = []
-        for carrier in link where carrier.message.sentAt < quietTime.upperBound {
-            let news = carrier.values.subtracting(sent)
-            sent.formUnion(news)
-            if !news.isEmpty, quietTime.contains(carrier.message.sentAt) {
-                progress.append(ValueFlow.Carrier(message: carrier.message, values: news))
-            }
-        }
-        guard progress.count >= Self.minMessagesOfBacklog, let last = progress.last else {
+        // The evidence: the sender kept sending new values until the end.
+        guard batches.count >= Self.minMessagesOfBacklog, let last = batches.last else {
             return nil
         }
+        let quietDuration = quietTime.upperBound - quietTime.lowerBound
+        let startOfLastQuarter = quietTime.upperBound - quietDuration / 4
+        guard last.message.sentAt >= startOfLastQuarter else { return nil }
 
-        let lastQuarter = quietTime.upperBound - (quietTime.upperBound - quietTime.lowerBound) / 4
-        let waitingCount = gap.missingValues.subtracting(sent).count { received[$0] != nil }
-        guard last.message.sentAt >= lastQuarter, waitingCount > 0 else { return nil }
-
-        // Slow gossip is late too, but each of its messages has all that its sender knows.
-        let previous = progress[progress.count - 2].message
-        let isHeldBack = { (value: ValueID) in
-            received[value]?.time ?? previous.sentAt < previous.sentAt
+        // Slow gossip is late too. It is ruled out by a value that was held back, because each of
+        // its messages has all that its sender knows.
+        let previous = batches[batches.count - 2].message
+        for value in last.values {
+            guard let arrival = received[value], arrival.time < previous.sentAt else { continue }
+            return Backlog(
+                previousMessage: previous, lastMessage: last.message, heldBackValue: value,
+                arrival: arrival, batchSize: last.values.count, waitingCount: waitingCount)
         }
-        guard let value = last.values.first(where: isHeldBack), let arrival = received[value] else {
-            return nil
-        }
-        return Backlog(
-            previousMessage: previous, lastMessage: last.message, value: value, arrival: arrival,
-            batchSize: last.values.count, waitingCount: waitingCount)
+        return nil
     }
 
+    /// Returns all values that were sent on a link before the final reads, and the batches of new
+    /// values in the quiet time.
+    private func progress(
+        on link: [ValueFlow.Carrier], in quietTime: Range<Instant>
+    ) -> (sent: ValueSet, batches: [ValueFlow.Carrier]) {
+        var sent = ValueSet()
+        var batches: [ValueFlow.Carrier] = []
+        for carrier in link where carrier.message.sentAt < quietTime.upperBound {
+            // Retries show no progress, so only the first message with each value counts.
+            let newValues = carrier.values.subtracting(sent)
+            sent.formUnion(newValues)
+            if !newValues.isEmpty, quietTime.contains(carrier.message.sentAt) {
+                batches.append(ValueFlow.Carrier(message: carrier.message, values: newValues))
+            }
+        }
+        return (sent, batches)
+    }
+
+    // MARK: Reporting a backlog
+
     /// Returns the observation that replaces those about values which were late or never sent.
+    ///
+    ///     new values were still arriving at the end: n0 got 21 at 0.600 s, and first sent it to n1
+    ///     at 7.200 s
     func observation(of backlog: Backlog) -> Observation {
         let last = backlog.lastMessage
         return Observation(
             .missingValues, at: backlog.arrival.time,
-            "new values were still arriving at the end: \(last.sender) got \(backlog.value) at "
-                + "\(backlog.arrival.time.secondsText), and first sent it to \(last.destination) at "
-                + last.sentAt.secondsText,
+            "new values were still arriving at the end: \(last.sender) got "
+                + "\(backlog.heldBackValue) at \(backlog.arrival.time.secondsText), and first sent "
+                + "it to \(last.destination) at \(last.sentAt.secondsText)",
             evidence: Message.timeline([backlog.arrival, backlog.previousMessage, last]))
     }
 
-    /// Nodes that send too few values at a time.
+    /// Names the cause of a backlog: nodes send too few values at a time.
+    ///
+    ///     cannot keep up: n0 still had 90 values for n1, but its last message had only 1 new value
     func findUndersizedBatches() -> Mistake? {
         guard let backlog else { return nil }
         let last = backlog.lastMessage

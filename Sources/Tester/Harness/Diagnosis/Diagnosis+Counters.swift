@@ -3,230 +3,380 @@ import Engine
 import Maelstrom
 import Text
 
-/// Observations on a counter whose final reads are wrong.
+/// Observations on a counter whose final reads are wrong: facts that help to find the bug, without
+/// naming a cause.
+///
+/// The first observation says how wrong the reads are, such as `2 of 3 final reads are too low`.
+/// The others depend on where the nodes keep the sum: in a key-value service, or in their own
+/// memory, with messages to each other. A *delta* is the number that a client adds.
 extension Diagnosis {
+    /// Returns the observations on a wrong counter; none for any other run.
     func observationsOfCounter() -> [Observation] {
-        guard let sum = counterFailure, let stored = storedCounter, let read = sum.wrongReads.first
-        else {
-            return []
+        guard let counter = counterFailure, let stored = storedCounter,
+            let read = counter.wrongReads.first
+        else { return [] }
+
+        let summary = summaryOfFinalReads(counter)
+        let details = details(ofFirstWrongRead: read, counter, stored)
+        return [summary] + details.compactMap(\.self)
+    }
+
+    /// Returns the observations that follow the summary, by the first case that applies:
+    ///
+    /// 1. The traffic log is incomplete: those that need only a part of the run.
+    /// 2. A rule names the cause: only the stored sum, because the rule shows the messages that
+    ///    matter.
+    /// 3. The sum is in a service: the stored sum, and a wrong change or the node's reads of it.
+    /// 4. Nodes use a service, but no key looks like a sum: as in case 1.
+    /// 5. Nodes use no service: the messages between them.
+    private func details(
+        ofFirstWrongRead read: CounterFailure.Read, _ counter: CounterFailure,
+        _ stored: StoredCounter
+    ) -> [Observation?] {
+        guard trafficLog.isComplete else { return generalDetails(of: read) }
+
+        let isSumInService = !stored.cells.isEmpty
+        if causeOfWrongResult() != nil {
+            return isSumInService ? [observationOfStoredValues(stored, counter)] : []
         }
-        var found: [Observation?] = [finalReads(sum)]
-        if !trafficLog.isComplete {
-            found += [observationOfLostData(), messagesOfFinalRead(read)]
-        } else if causeOfWrongResult() != nil {
-            // The rule shows the messages that matter.
-            if !stored.cells.isEmpty { found.append(observationOfStoredValues(stored, sum)) }
-        } else if !stored.cells.isEmpty {
-            found += [
-                observationOfStoredValues(stored, sum),
-                observationOfWrongChange(in: stored, sum)
+
+        if isSumInService {
+            return [
+                observationOfStoredValues(stored, counter),
+                observationOfWrongChange(in: stored, counter)
                     ?? observationOfStoreReads(for: read, stored),
             ]
-        } else if !storeAccesses.isEmpty {
-            found += [observationOfLostData(), messagesOfFinalRead(read)]
-        } else {
-            found += [
-                addedNumbers(read, sum) ?? lastMessages(to: read, sum),
-                repeatedDelta(to: read.node, sum) ?? impossibleRead(sum),
-            ]
         }
-        return found.compactMap(\.self)
+
+        if !storeAccesses.isEmpty { return generalDetails(of: read) }
+
+        return [
+            addedNumbers(before: read, counter) ?? lastMessages(before: read, counter),
+            repeatedDelta(to: read.node, counter) ?? firstImpossibleRead(counter),
+        ]
+    }
+
+    /// Returns data that was lost in a service, and the messages of the first wrong final read.
+    private func generalDetails(of read: CounterFailure.Read) -> [Observation?] {
+        [
+            observationOfLostData(),
+            observation("the first wrong final read was that of \(read.node)", of: [read.call]),
+        ]
     }
 
     // MARK: The final reads
 
-    /// The error of each final read, and other numbers of the run that it equals.
-    private func finalReads(_ sum: CounterFailure) -> Observation {
-        let wrong = sum.wrongReads
-        let errors = Set(wrong.map { sum.deviation(of: $0.value) })
-        let direction =
-            errors.count == 1
-            ? sum.describeDeviation(of: wrong[0].value)
-            : errors.allSatisfy { $0 < 0 }
-                ? "too low" : errors.allSatisfy { $0 > 0 } ? "too high" : "too low or too high"
+    /// Returns how wrong the final reads are, with up to five distinct lines about them.
+    ///
+    ///     2 of 3 final reads are too low
+    ///         n0 read 12, 30 too low; that equals the sum of its own clients' adds
+    private func summaryOfFinalReads(_ counter: CounterFailure) -> Observation {
+        let wrongReads = counter.wrongReads
+        let verb = wrongReads.count == 1 ? "is" : "are"
+
         var seen: Set<String> = []
-        let lines = wrong.map { read in
-            "\(read.node) read \(read.value), \(sum.describeDeviation(of: read.value))"
-                + (trafficLog.isComplete ? "; \(comparison(of: read, sum))" : "")
-                + (trafficLog.wasKilled(read.node, from: -1, to: read.call.end)
-                    ? "; it was killed and restarted" : "")
-        }
+        let lines = wrongReads.map { line(aboutWrongRead: $0, counter) }
+        let distinctLines = lines.filter { seen.insert($0).inserted }
+
         return Observation(
-            .wrongResult, at: wrong[0].call.answer.sentAt,
-            "\(wrong.count) of \(sum.finalReads.count.withNoun("final read")) "
-                + "\(wrong.count == 1 ? "is" : "are") \(direction)",
-            evidence: Array(lines.filter { seen.insert($0).inserted }.prefix(5)))
+            .wrongResult, at: wrongReads[0].call.answer.sentAt,
+            "\(wrongReads.count) of \(counter.finalReads.count.withNoun("final read")) \(verb) "
+                + describeCommonError(counter),
+            evidence: Array(distinctLines.prefix(5)))
     }
 
-    /// Returns a quantity of the run that a read equals, if every wrong read equals the
-    /// corresponding quantity; otherwise the node's own share of the sum.
-    private func comparison(of read: CounterFailure.Read, _ sum: CounterFailure) -> String {
-        let deltas = sum.allAdds.map(\.delta)
+    /// Returns what the errors of all wrong reads have in common: `3 too low`, or just `too low`.
+    private func describeCommonError(_ counter: CounterFailure) -> String {
+        let wrongReads = counter.wrongReads
+        let errors = Set(wrongReads.map { counter.deviation(of: $0.value) })
+        if errors.count == 1 { return counter.describeDeviation(of: wrongReads[0].value) }
+        if errors.allSatisfy({ $0 < 0 }) { return "too low" }
+        if errors.allSatisfy({ $0 > 0 }) { return "too high" }
+        return "too low or too high"
+    }
+
+    /// Returns a line such as `n0 read 12, 30 too low; its own clients added 9`.
+    private func line(aboutWrongRead read: CounterFailure.Read, _ counter: CounterFailure) -> String
+    {
+        var line = "\(read.node) read \(read.value), \(counter.describeDeviation(of: read.value))"
+        if trafficLog.isComplete {
+            if let quantity = quantityThatAllWrongReadsEqual(counter) {
+                line += "; that equals \(quantity.name)"
+            } else {
+                line += "; its own clients added \(counter.total(at: read.node))"
+            }
+        }
+        if trafficLog.wasKilled(read.node, from: -1, to: read.call.end) {
+            line += "; it was killed and restarted"
+        }
+        return line
+    }
+
+    /// Returns the first quantity of the run that every wrong read equals; nil if there is none.
+    private func quantityThatAllWrongReadsEqual(_ counter: CounterFailure) -> Quantity? {
+        let wrongReads = counter.wrongReads
+        let deltas = counter.allAdds.map(\.delta)
         let total = deltas.reduce(0, +)
-        var numbers: [(name: String, value: (String) -> Int)] = [
-            ("the sum of its own clients' adds", sum.total)
-        ]
+        var candidates = [Quantity("the sum of its own clients' adds", atNode: counter.total)]
+
         // Small numbers are often equal by chance.
-        if deltas.count >= 10
-            && sum.wrongReads.contains(where: { sum.deviation(of: $0.value).magnitude >= 10 })
-        {
-            var fixed = [
-                ("the number of adds", deltas.count),
-                ("the sum of the positive deltas", deltas.filter { $0 > 0 }.reduce(0, +)),
-                ("the sum of the deltas without their signs", deltas.map(abs).reduce(0, +)),
-            ]
-            if storeAccesses.isEmpty {
-                fixed += nodeNames.map {
-                    ("the sum without the adds at \($0)", total - sum.total(at: $0))
-                }
-            }
-            fixed += (2...max(2, nodeNames.count)).map { ("\($0) times the sum", total * $0) }
-            numbers += fixed.map { name, value in (name, { _ in value }) }
-            numbers += [
-                ("the sum with its own clients' adds twice", { total + sum.total(at: $0) }),
-                ("the sum without its own clients' adds", { total - sum.total(at: $0) }),
-            ]
+        let hasLargeError = wrongReads.contains { counter.deviation(of: $0.value).magnitude >= 10 }
+        if deltas.count >= 10 && hasLargeError {
+            candidates += miscalculations(of: total, from: deltas, counter)
         }
-        let equal = numbers.first { number in
-            sum.wrongReads.allSatisfy { $0.value == number.value($0.node) }
+
+        return candidates.first { quantity in
+            wrongReads.allSatisfy { $0.value == quantity.valueAtNode($0.node) }
         }
-        return equal.map { "that equals \($0.name)" }
-            ?? "its own clients added \(sum.total(at: read.node))"
     }
 
-    private func messagesOfFinalRead(_ read: CounterFailure.Read) -> Observation {
-        observation("the first wrong final read was that of \(read.node)", of: [read.call])
-    }
-
-    // MARK: Nodes that send each other messages
-
-    /// The first delta that a node sent to another more often than its clients had added it.
-    private func repeatedDelta(to node: String, _ sum: CounterFailure) -> Observation? {
-        guard let model = fitCounterModel(.adding) else { return nil }
-        var sent: [String: [Int: [Message]]] = [:]
-        for update in counterUpdates[node] ?? [] where update.message.arrivalOrder != nil {
-            let message = update.message
-            for entry in model.entries(of: update) where entry.number != 0 {
-                let earlier = sent[entry.owner]?[entry.number] ?? []
-                sent[entry.owner, default: [:]][entry.number] = earlier + [message]
-                let count = (sum.adds[entry.owner] ?? []).count {
-                    $0.delta == entry.number && $0.start < message.sendOrder
-                }
-                guard count > 0 else { return nil }
-                guard earlier.count >= count else { continue }
-                return Observation(
-                    .wrongResult, at: message.sentAt,
-                    "by \(message.sentAt.secondsText), the delta \(entry.number) of \(entry.owner) had "
-                        + "been sent to \(node) \((earlier.count + 1).times), and clients had added "
-                        + "it there \(count.times)",
-                    evidence: (earlier.suffix(2) + [message]).map(traceLine))
+    /// Returns the results that a faulty node may compute instead of the `total` of all `deltas`.
+    private func miscalculations(
+        of total: Int, from deltas: [Int], _ counter: CounterFailure
+    ) -> [Quantity] {
+        var results = [
+            Quantity("the number of adds", deltas.count),
+            Quantity("the sum of the positive deltas", deltas.filter { $0 > 0 }.reduce(0, +)),
+            Quantity("the sum of the deltas without their signs", deltas.map(abs).reduce(0, +)),
+        ]
+        if storeAccesses.isEmpty {
+            results += nodeNames.map { node in
+                Quantity("the sum without the adds at \(node)", total - counter.total(at: node))
             }
         }
-        return nil
+        for factor in 2...max(2, nodeNames.count) {
+            results.append(Quantity("\(factor) times the sum", total * factor))
+        }
+        results += [
+            Quantity("the sum with its own clients' adds twice") { total + counter.total(at: $0) },
+            Quantity("the sum without its own clients' adds") { total - counter.total(at: $0) },
+        ]
+        return results
     }
 
-    /// The field whose numbers, added up over all messages, give a node's reads.
-    private func addedNumbers(_ read: CounterFailure.Read, _ sum: CounterFailure) -> Observation? {
+    // MARK: Nodes that add up the numbers in their messages
+
+    /// Returns what the messages brought to a node that adds up all numbers in one field; nil if
+    /// that model does not reproduce the reads.
+    ///
+    ///     every read of n0 equals its own clients' adds plus each "by" that had reached it
+    ///         40 messages brought 85; the other nodes' clients added 91
+    ///         lost on the way: 3 messages with 6
+    private func addedNumbers(
+        before read: CounterFailure.Read, _ counter: CounterFailure
+    ) -> Observation? {
         guard let model = fitCounterModel(.adding) else { return nil }
         let updates = (counterUpdates[read.node] ?? []).filter { !model.entries(of: $0).isEmpty }
         guard !updates.isEmpty else { return nil }
-        let total = { (updates: [CounterModel.Update]) in
+
+        func messageCount(_ updates: [CounterModel.Update]) -> String {
+            updates.count.withNoun("message")
+        }
+        func total(_ updates: [CounterModel.Update]) -> Int {
             updates.flatMap(model.entries).reduce(0) { $0 &+ $1.number }
         }
-        let arrived = updates.filter { $0.message.arrivalOrder ?? .max < read.call.end }
+
+        let arrived = updates.filter { ($0.message.arrivalOrder ?? .max) < read.call.end }
+        let addedElsewhere = nodeNames.filter { $0 != read.node }.map(counter.total).reduce(0, +)
+        var evidence = [
+            "\(messageCount(arrived)) brought \(total(arrived)); the other nodes' clients added "
+                + "\(addedElsewhere)"
+        ]
+
         let lost = updates.filter { $0.message.dropReason != nil }
-        let others = nodeNames.filter { $0 != read.node }.map(sum.total).reduce(0, +)
-        let lostReplies = arrived.filter { trafficLog.answer(to: $0.message)?.dropReason != nil }
+        if !lost.isEmpty {
+            evidence.append("lost on the way: \(messageCount(lost)) with \(total(lost))")
+        }
+
+        let withLostReply = arrived.filter { trafficLog.answer(to: $0.message)?.dropReason != nil }
+        if !withLostReply.isEmpty {
+            evidence.append(
+                "arrived, but the reply was lost: \(messageCount(withLostReply)) with "
+                    + "\(total(withLostReply))")
+        }
+
         return Observation(
             .wrongResult, at: read.call.answer.sentAt,
             "every read of \(read.node) equals its own clients' adds plus each \"\(model.field)\" "
-                + "that had reached it",
-            evidence: [
-                "\(arrived.count.withNoun("message")) brought \(total(arrived)); the other nodes' "
-                    + "clients added \(others)",
-                lost.isEmpty
-                    ? nil
-                    : "lost on the way: \(lost.count.withNoun("message")) with \(total(lost))",
-                lostReplies.isEmpty
-                    ? nil
-                    : "arrived, but the reply was lost: \(lostReplies.count.withNoun("message")) with "
-                        + "\(total(lostReplies))",
-            ].compactMap(\.self))
+                + "that had reached it", evidence: evidence)
     }
 
-    /// The first read that exceeds the node's own acknowledged adds plus all adds that may have
-    /// reached the node.
-    private func impossibleRead(_ sum: CounterFailure) -> Observation? {
-        let adds = sum.allAdds
-        let wrongNodes = Set(sum.wrongReads.map(\.node))
-        let isGrowOnly = sum.isGrowOnly
-        var previous: [String: CounterFailure.Read] = [:]
-        for read in sum.reads.prefix(3_000) where wrongNodes.contains(read.node) {
-            let before = previous.updateValue(read, forKey: read.node)
-            var (low, high) = (0, 0)
-            for add in adds.between(-1, and: read.call.end, by: \.start) {
-                let isOwn = add.node == read.node && add.isAcknowledged && add.end < read.call.start
-                if isOwn || add.delta < 0 { low += add.delta }
-                if isOwn || add.delta > 0 { high += add.delta }
+    /// Returns the first delta that reached a node more often than clients had added it.
+    ///
+    ///     by 1.300 s, the delta 4 of n1 had been sent to n0 3 times, and clients had added it
+    ///     there 2 times
+    private func repeatedDelta(to node: String, _ counter: CounterFailure) -> Observation? {
+        guard let model = fitCounterModel(.adding) else { return nil }
+
+        // The messages so far, by the owner of a delta and by the delta.
+        var copies: [String: [Int: [Message]]] = [:]
+        for update in counterUpdates[node] ?? [] where update.message.arrivalOrder != nil {
+            let message = update.message
+            for entry in model.entries(of: update) where entry.number != 0 {
+                let addCount = (counter.adds[entry.owner] ?? []).count {
+                    $0.delta == entry.number && $0.start < message.sendOrder
+                }
+                // No client had added this number, so the field does not hold single deltas.
+                guard addCount > 0 else { return nil }
+
+                let messages = (copies[entry.owner]?[entry.number] ?? []) + [message]
+                copies[entry.owner, default: [:]][entry.number] = messages
+                guard messages.count > addCount else { continue }
+
+                return Observation(
+                    .wrongResult, at: message.sentAt,
+                    "by \(message.sentAt.secondsText), the delta \(entry.number) of \(entry.owner) "
+                        + "had been sent to \(node) \(messages.count.times), and clients had added "
+                        + "it there \(addCount.times)",
+                    evidence: messages.suffix(3).map(traceLine))
             }
-            let fact: String
-            if read.value > high {
-                fact = "the adds until then allow at most \(high)"
-            } else if isGrowOnly, let before, before.call.end < read.call.start,
-                read.value < before.value
-            {
-                fact = "it had answered \(before.value) before"
-            } else if read.value < low {
-                fact = "the adds that it had acknowledged make at least \(low)"
-            } else {
-                continue
-            }
-            let start = before?.call.start ?? -1
-            let arrivals = trafficLog.arrivals(at: read.node)
-                .between(start, and: read.call.end) { $0.arrivalOrder ?? 0 }
-                .filter { isNode($0.sender) || $0.type == "add" }
-            let wasKilled = trafficLog.wasKilled(read.node, from: start, to: read.call.end)
-            return Observation(
-                .wrongResult, at: read.call.answer.sentAt,
-                "at \(read.call.answer.sentAt.secondsText), \(read.node) answered a read with "
-                    + "\(read.value), although \(fact). Since "
-                    + (before.map { "its read of \($0.value)" } ?? "the start") + ", it had "
-                    + (wasKilled ? "been killed and restarted, and " : "")
-                    + "received \(arrivals.count.withNoun("message")) with adds or from nodes",
-                evidence: arrivals.suffix(4).map { "\($0.time.secondsText)  \($0.line)" })
         }
         return nil
     }
 
-    /// The last message from each other node to a node with a wrong final read.
-    private func lastMessages(to read: CounterFailure.Read, _ sum: CounterFailure) -> Observation? {
-        let all = (counterUpdates[read.node] ?? []).filter { $0.message.sendOrder < read.call.end }
-        guard !peerMessages.isEmpty else { return nil }
-        let lines = nodeNames.filter { $0 != read.node }.prefix(4).flatMap { peer in
-            let own = all.filter { $0.message.source == peer }
-            let sent = own.filter { !$0.entries.isEmpty }.map(\.message)
-            let arrived = sent.filter { $0.arrivalOrder != nil }.max {
-                $0.arrivalOrder ?? 0 < $1.arrivalOrder ?? 0
+    // MARK: Reads that the adds cannot explain
+
+    /// The number of reads, from the start of the run, that are searched for an impossible one.
+    private static var maxSearchedCounterReads: Int { 3_000 }
+
+    /// Returns the first impossible read of a node whose final read is wrong. A read is impossible
+    /// if it is outside `possibleSums`, or if it shows that a grow-only counter has decreased.
+    private func firstImpossibleRead(_ counter: CounterFailure) -> Observation? {
+        let adds = counter.allAdds
+        let wrongNodes = Set(counter.wrongReads.map(\.node))
+        let isGrowOnly = counter.isGrowOnly
+
+        var latestReads: [String: CounterFailure.Read] = [:]
+        for read in counter.reads.prefix(Self.maxSearchedCounterReads) {
+            guard wrongNodes.contains(read.node) else { continue }
+            let previous = latestReads.updateValue(read, forKey: read.node)
+            let (lowest, highest) = possibleSums(for: read, adds)
+
+            let objection: String
+            if read.value > highest {
+                objection = "the adds until then allow at most \(highest)"
+            } else if isGrowOnly, let previous, read.showsDecrease(since: previous) {
+                objection = "it had answered \(previous.value) before"
+            } else if read.value < lowest {
+                objection = "the adds that it had acknowledged make at least \(lowest)"
+            } else {
+                continue
             }
-            guard let last = sent.last ?? own.last?.message else {
-                return ["\(peer), whose clients added \(sum.total(at: peer)), sent it nothing"]
-            }
-            let lastAdd = sum.adds[peer]?.last { $0.delta != 0 }?.request.time
-            let isEarly = lastAdd.map { $0 > last.sentAt } ?? false
-            return [
-                traceLine(of: last) + "; \(peer)'s clients added \(sum.total(at: peer))"
-                    + (isEarly ? ", the last at \(lastAdd?.secondsText ?? "")" : ""),
-                arrived.flatMap {
-                    $0.sendOrder == last.sendOrder
-                        ? nil : traceLine(of: $0) + " (the last to arrive)"
-                },
-            ].compactMap(\.self)
+            return observation(ofImpossibleRead: read, after: previous, objection: objection)
         }
-        let lostCount = all.count { $0.message.dropReason != nil }
+        return nil
+    }
+
+    /// Returns the bounds of a read. It must include the adds that its own node had acknowledged,
+    /// and may include any other add that began before its reply. `adds` are in order.
+    private func possibleSums(
+        for read: CounterFailure.Read, _ adds: [CounterFailure.Add]
+    ) -> (lowest: Int, highest: Int) {
+        var lowest = 0
+        var highest = 0
+        for add in adds.between(-1, and: read.call.end, by: \.start) {
+            let isRequired =
+                add.node == read.node && add.isAcknowledged && add.end < read.call.start
+            if isRequired || add.delta < 0 { lowest += add.delta }
+            if isRequired || add.delta > 0 { highest += add.delta }
+        }
+        return (lowest, highest)
+    }
+
+    /// Returns an impossible read, with the last messages that its node had received before it.
+    ///
+    ///     at 2.100 s, n0 answered a read with 2, although it had answered 31 before. Since its
+    ///     read of 31, it had been killed and restarted, and received 1 message with adds or from
+    ///     nodes
+    private func observation(
+        ofImpossibleRead read: CounterFailure.Read, after previous: CounterFailure.Read?,
+        objection: String
+    ) -> Observation {
+        let start = previous?.call.start ?? -1
+        let arrivals = trafficLog.arrivals(at: read.node)
+            .between(start, and: read.call.end) { $0.arrivalOrder ?? 0 }
+            .filter { isNode($0.sender) || $0.type == "add" }
+        let wasKilled = trafficLog.wasKilled(read.node, from: start, to: read.call.end)
+
+        let answeredAt = read.call.answer.sentAt
+        let since = previous.map { "its read of \($0.value)" } ?? "the start"
+        let restart = wasKilled ? "been killed and restarted, and " : ""
+        return Observation(
+            .wrongResult, at: answeredAt,
+            "at \(answeredAt.secondsText), \(read.node) answered a read with \(read.value), "
+                + "although \(objection). Since \(since), it had \(restart)received "
+                + "\(arrivals.count.withNoun("message")) with adds or from nodes",
+            evidence: arrivals.suffix(4).map { "\($0.time.secondsText)  \($0.line)" })
+    }
+
+    // MARK: The last messages between nodes
+
+    /// Returns the last messages from up to four other nodes to a node with a wrong final read.
+    ///
+    ///     other nodes sent n0 52 messages before its final read, of which 9 got lost. The last
+    ///     ones were these
+    private func lastMessages(
+        before read: CounterFailure.Read, _ counter: CounterFailure
+    ) -> Observation? {
+        guard !peerMessages.isEmpty else { return nil }
+
+        let updates = (counterUpdates[read.node] ?? []).filter {
+            $0.message.sendOrder < read.call.end
+        }
+        let peers = nodeNames.filter { $0 != read.node }.prefix(4)
+        let evidence = peers.flatMap { linesAboutLastMessage(from: $0, among: updates, counter) }
+
+        let lostCount = updates.count { $0.message.dropReason != nil }
+        let lost = lostCount == 0 ? "none" : "\(lostCount)"
         return Observation(
             .wrongResult, at: read.call.answer.sentAt,
-            "other nodes sent \(read.node) \(all.count.withNoun("message")) before its final read, of "
-                + "which \(lostCount == 0 ? "none" : "\(lostCount)") got lost. The last ones were these",
-            evidence: lines)
+            "other nodes sent \(read.node) \(updates.count.withNoun("message")) before its final "
+                + "read, of which \(lost) got lost. The last ones were these", evidence: evidence)
+    }
+
+    /// Returns a line about a peer's last message, preferring those with numbers. A second line
+    /// follows if another message with numbers was the last to arrive.
+    private func linesAboutLastMessage(
+        from peer: String, among updates: [CounterModel.Update], _ counter: CounterFailure
+    ) -> [String] {
+        let fromPeer = updates.filter { $0.message.source == peer }
+        let withNumbers = fromPeer.filter { !$0.entries.isEmpty }.map(\.message)
+        guard let lastSent = withNumbers.last ?? fromPeer.last?.message else {
+            return ["\(peer), whose clients added \(counter.total(at: peer)), sent it nothing"]
+        }
+
+        // The message cannot include an add that came after it.
+        var line = "\(traceLine(of: lastSent)); \(peer)'s clients added \(counter.total(at: peer))"
+        let lastAdd = counter.adds[peer]?.last { $0.delta != 0 }
+        if let lastAdd, lastAdd.request.time > lastSent.sentAt {
+            line += ", the last at \(lastAdd.request.time.secondsText)"
+        }
+
+        let arrived = withNumbers.filter { $0.arrivalOrder != nil }
+        let lastArrived = arrived.max { ($0.arrivalOrder ?? 0) < ($1.arrivalOrder ?? 0) }
+        guard let lastArrived, lastArrived.sendOrder != lastSent.sendOrder else { return [line] }
+        return [line, "\(traceLine(of: lastArrived)) (the last to arrive)"]
+    }
+}
+
+/// A number of the run that a wrong read may equal, such as the number of adds.
+private struct Quantity {
+    let name: String
+    let valueAtNode: (String) -> Int
+
+    /// Creates a quantity that depends on the node that reads.
+    init(_ name: String, atNode valueAtNode: @escaping (String) -> Int) {
+        self.name = name
+        self.valueAtNode = valueAtNode
+    }
+
+    /// Creates a quantity that is the same for all nodes.
+    init(_ name: String, _ value: Int) { self.init(name) { _ in value } }
+}
+
+extension CounterFailure.Read {
+    /// Returns true if this read began after `earlier` had ended, and returned less.
+    fileprivate func showsDecrease(since earlier: Self) -> Bool {
+        earlier.call.end < call.start && value < earlier.value
     }
 }

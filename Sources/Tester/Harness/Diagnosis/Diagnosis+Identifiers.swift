@@ -10,193 +10,329 @@ struct IssuedIdentifier {
     var node: String { call.node }
 }
 
-/// Rules and observations about duplicate identifiers.
+/// Rules and observations about nodes that give out the same identifier twice.
+///
+/// Clients send `generate`, and each reply, such as `{"type":"generate_ok","id":"n0-17"}`, must
+/// contain an identifier that no other reply has. The symptom of every rule here is a *duplicate*:
+/// a reply that repeats an identifier.
 extension Diagnosis {
-    private typealias Duplicate = (first: IssuedIdentifier, second: IssuedIdentifier)
+    /// Two successive uses of one identifier.
+    private struct DuplicateID {
+        let first: IssuedIdentifier
+        let second: IssuedIdentifier
+
+        var isFromOneNode: Bool { first.node == second.node }
+        var replies: [Message] { [first.call.answer, second.call.answer] }
+        var interval: TimeSpan { second.call.answer.sentAt - first.call.answer.sentAt }
+    }
 
     // MARK: Rules
 
-    /// Nodes that all generate the same sequence.
+    /// Finds nodes that all generate the same sequence, such as 1, 2, 3.
+    ///
+    /// The evidence is that one node has given out every identifier of the others. The rule does
+    /// not apply if nodes send messages to anybody but clients, or if a node repeats itself.
     func findSameIDSequences() -> Mistake? {
-        let duplicates = duplicates
-        let sets = Dictionary(grouping: identifiers, by: \.node).mapValues { Set($0.map(\.value)) }
-        guard let (first, second) = duplicates.first, nonClientMessages.isEmpty,
-            sets.values.map(\.count).reduce(0, +) == identifiers.count,
-            let longest = sets.values.max(by: { $0.count < $1.count }),
-            sets.values.allSatisfy({ $0.isSubset(of: longest) })
+        guard let duplicate = duplicates.first else { return nil }
+
+        let identifiersByNode = Dictionary(grouping: identifiers, by: \.node)
+        let sequences = identifiersByNode.values.map { Set($0.map(\.value)) }
+        guard let longest = sequences.max(by: { $0.count < $1.count }),
+            sequences.allSatisfy({ $0.isSubset(of: longest) })
         else { return nil }
+
+        let hasRepetitionAtOneNode = sequences.map(\.count).reduce(0, +) != identifiers.count
+        guard nonClientMessages.isEmpty, !hasRepetitionAtOneNode else { return nil }
+
+        let second = duplicate.second
         return second.call.mistake(
-            .repeatedIdentifier, of: first.node,
+            .repeatedIdentifier, of: duplicate.first.node,
             "and \(second.node) give out the same identifiers, such as \(second.value.abridged): "
-                + "nothing in them tells the nodes apart",
-            shownBy: [first.call.answer, second.call.answer],
+                + "nothing in them tells the nodes apart", shownBy: duplicate.replies,
             advice: "Put the node's name into each identifier. It is known only once init has come."
         )
     }
 
-    /// Identifiers that are repeated only after a restart.
+    /// Finds a node that repeats its identifiers after a restart.
+    ///
+    /// The evidence is that the node was killed between the two uses. Any other duplicate rules
+    /// this out.
     func findIDsReusedAfterRestart() -> Mistake? {
         let duplicates = duplicates
-        guard let (first, second) = duplicates.first, duplicates.allSatisfy(isAcrossRestart) else {
+        guard let duplicate = duplicates.first, duplicates.allSatisfy(isAcrossRestart) else {
             return nil
         }
-        return second.call.mistake(
+
+        return duplicate.second.call.mistake(
             .repeatedIdentifier,
-            "gave out the identifier \(second.value.abridged) again after it was killed and had "
-                + "started again", shownBy: [first.call.answer, second.call.answer],
+            "gave out the identifier \(duplicate.second.value.abridged) again after it was killed "
+                + "and had started again", shownBy: duplicate.replies,
             advice: "Add something that is new at each start, such as its time or a random number.")
     }
 
-    /// Large numbers that have been rounded to floating-point numbers.
+    /// Finds large numbers that became equal when they were rounded to floating-point numbers.
+    ///
+    /// The evidence is that all identifiers are floats above 2^53. That is not enough if their low
+    /// bits may have been 0 anyway.
     func findRoundedIDs() -> Mistake? {
-        guard let (first, second) = duplicates.first, rounding == .proven else { return nil }
-        return second.call.mistake(
+        guard let duplicate = duplicates.first, FloatRounding(identifiers) == .proven else {
+            return nil
+        }
+
+        return duplicate.second.call.mistake(
             .repeatedIdentifier,
-            "gave out \(second.value.abridged) again: all identifiers are above 2^53, and rounded "
-                + "as 64-bit floats, which drops their lowest bits",
-            shownBy: [first.call.answer, second.call.answer],
+            "gave out \(duplicate.second.value.abridged) again: all identifiers are above 2^53, "
+                + "and rounded as 64-bit floats, which drops their lowest bits",
+            shownBy: duplicate.replies,
             advice: "Join the parts of an identifier as a string, or keep it below 2^53. "
                 + "JavaScript and some JSON libraries pass every number through a float.")
     }
 
-    /// Identifiers in which only the time changes.
+    /// Finds identifiers in which only the time changes, such as `"n0-1700000000040"`.
+    ///
+    /// The evidence is a timestamp in all identifiers, beside a part that is constant at each node.
+    /// Any sign of rounding rules this out.
     func findTimestampOnlyIDs() -> Mistake? {
         let duplicates = duplicates
-        guard let (first, second) = duplicates.first, rounding == nil, let clock, clock.isAll
-        else { return nil }
-        let isShared = duplicates.contains { $0.first.node != $0.second.node }
-        return second.call.mistake(
+        guard let duplicate = duplicates.first else { return nil }
+        guard let clock = IdentifierClock(identifiers), clock.isOnlyChangingPart else { return nil }
+        guard FloatRounding(identifiers) == nil else { return nil }
+
+        let doNodesCollide = duplicates.contains { !$0.isFromOneNode }
+        return duplicate.second.call.mistake(
             .repeatedIdentifier,
-            "gave out \(second.value.abridged) again: only the time in \(clock.unit)s changes in "
-                + "its identifiers, and the clock showed the same time for two requests",
-            shownBy: [first.call.answer, second.call.answer],
+            "gave out \(duplicate.second.value.abridged) again: only the time in "
+                + "\(clock.unit.name)s changes in its identifiers, and the clock showed the same "
+                + "time for two requests", shownBy: duplicate.replies,
             advice:
                 "Each identifier needs a part that changes with every request, such as a counter"
-                + (isShared ? ", and the node's name." : "."))
+                + (doNodesCollide ? ", and the node's name." : "."))
     }
 
     // MARK: Observations
 
+    /// Returns how often and how soon identifiers were repeated, and what they are made of.
+    ///
+    ///     12 of 300 replies repeated an identifier, 0 ms to 31 ms after its previous use: 12 from
+    ///     another node. The identifiers contain the time in milliseconds
     func observationsOfIdentifiers() -> [Observation] {
         let duplicates = duplicates
-        guard let (first, second) = duplicates.first else { return [] }
-        let own = duplicates.filter { $0.first.node == $0.second.node }
-        let ways = [
-            (duplicates.count - own.count, "from another node"),
-            (own.count(where: isAcrossRestart), "from the same node before a restart"),
-            (
-                own.count { $0.first.call.end > $0.second.call.start && !isAcrossRestart($0) },
-                "from the same node, for a request that was open at the same time"
-            ),
-            (
-                own.count { $0.first.call.end < $0.second.call.start && !isAcrossRestart($0) },
-                "from the same node, for an earlier request"
-            ),
-        ]
-        let gaps = duplicates.map { $0.second.call.answer.sentAt - $0.first.call.answer.sentAt }
-        let counts = ways.filter { $0.0 > 0 }.map { "\($0.0) \($0.1)" }.joined(separator: "; ")
+        guard let example = duplicates.first else { return [] }
+
+        let intervals = duplicates.map(\.interval)
+        let shortest = (intervals.min() ?? .zero).millisecondsText
+        let longest = (intervals.max() ?? .zero).millisecondsText
         var sentences = [
             "\(duplicates.count) of \(identifiers.count) replies repeated an identifier, "
-                + "\((gaps.min() ?? .zero).millisecondsText) to \((gaps.max() ?? .zero).millisecondsText) after its previous use: \(counts)"
+                + "\(shortest) to \(longest) after its previous use: "
+                + describeOrigins(of: duplicates)
         ]
-        if let clock { sentences.append("The identifiers contain the time in \(clock.unit)s") }
-        if rounding != nil {
+
+        if let clock = IdentifierClock(identifiers) {
+            sentences.append("The identifiers contain the time in \(clock.unit.name)s")
+        }
+        if FloatRounding(identifiers) != nil {
             sentences.append("All are above 2^53, and are values that a 64-bit float can have")
         }
-        return [observation(sentences.joined(separator: ". "), of: [first.call, second.call])]
+
+        let calls = [example.first.call, example.second.call]
+        return [observation(sentences.joined(separator: ". "), of: calls)]
+    }
+
+    /// Returns where the previous uses came from, such as `9 from another node; 3 from the same
+    /// node before a restart`.
+    private func describeOrigins(of duplicates: [DuplicateID]) -> String {
+        let withoutRestart = duplicates.filter { $0.isFromOneNode && !isAcrossRestart($0) }
+        let concurrentCount = withoutRestart.count { $0.first.call.end > $0.second.call.start }
+        let sequentialCount = withoutRestart.count { $0.first.call.end < $0.second.call.start }
+
+        let origins: [(count: Int, text: String)] = [
+            (duplicates.count { !$0.isFromOneNode }, "from another node"),
+            (duplicates.count(where: isAcrossRestart), "from the same node before a restart"),
+            (concurrentCount, "from the same node, for a request that was open at the same time"),
+            (sequentialCount, "from the same node, for an earlier request"),
+        ]
+        let clauses = origins.filter { $0.count > 0 }.map { "\($0.count) \($0.text)" }
+        return clauses.joined(separator: "; ")
     }
 
     // MARK: The record
 
     /// Computes the identifiers, in the order of their replies.
     func allIdentifiers() -> [IssuedIdentifier] {
-        completedCalls("generate").filter(\.answer.isOk).sorted { $0.end < $1.end }.compactMap {
-            call in
-            call.answer.body["id"].map { IssuedIdentifier(call: call, value: $0) }
+        let calls = completedCalls("generate").filter(\.answer.isOk).sorted { $0.end < $1.end }
+        return calls.compactMap { call in
+            guard let value = call.answer.body["id"] else { return nil }
+            return IssuedIdentifier(call: call, value: value)
         }
     }
 
-    /// Each duplicate identifier, with its previous use.
-    private var duplicates: [Duplicate] {
-        var latest: [JSONValue: IssuedIdentifier] = [:]
-        return identifiers.compactMap { second in
-            latest.updateValue(second, forKey: second.value).map { ($0, second) }
+    /// Each repeated identifier, with its previous use. O(identifiers).
+    private var duplicates: [DuplicateID] {
+        var latestUses: [JSONValue: IssuedIdentifier] = [:]
+        var duplicates: [DuplicateID] = []
+        for identifier in identifiers {
+            if let previous = latestUses.updateValue(identifier, forKey: identifier.value) {
+                duplicates.append(DuplicateID(first: previous, second: identifier))
+            }
         }
+        return duplicates
     }
 
-    private func isAcrossRestart(_ pair: Duplicate) -> Bool {
-        pair.first.node == pair.second.node
+    /// Returns true if one node gave out both identifiers, and was killed between the replies.
+    private func isAcrossRestart(_ duplicate: DuplicateID) -> Bool {
+        duplicate.isFromOneNode
             && trafficLog.wasKilled(
-                pair.first.node, from: pair.first.call.end, to: pair.second.call.end)
+                duplicate.first.node, from: duplicate.first.call.end, to: duplicate.second.call.end)
     }
+}
 
-    private enum Rounding {
-        /// The identifiers may also have low bits that are always 0.
-        case possible
-        case proven
-    }
+/// The evidence that identifiers were rounded to 64-bit floats, which cannot hold every integer
+/// above 2^53.
+private enum FloatRounding {
+    /// The identifiers may also have low bits that are always 0.
+    case possible
+    /// An identifier is printed as a float is, or it uses the float's lowest bit.
+    case proven
 
-    /// The evidence that identifiers were rounded as floats; nil unless all are floats above 2^53.
-    private var rounding: Rounding? {
-        var (bitCount, isProven) = (0, false)
+    /// The bits of precision that the floats must lack in total. Each bit halves the chance that
+    /// the identifiers are floats by coincidence.
+    private static var minMissingBits: Int { 20 }
+
+    /// Fails unless all identifiers are floats above 2^53: either exactly, as 2^57 in
+    /// `144115188075855872`, or in their shortest digits, as in `144115188075855870`.
+    init?(_ identifiers: [IssuedIdentifier]) {
+        var missingBits = 0
+        var isProven = false
         for value in Set(identifiers.map(\.value)) {
             let text = value.plainText
             guard let float = Double(text), float.isFinite, float.magnitude > 0x1p53 else {
                 return nil
             }
-            let isExact = UInt64(text).map { UInt64(exactly: float) == $0 } ?? false
-            // Go and JavaScript print the shortest digits that identify the float, and then zeros.
-            guard isExact || Self.digits(of: text) == Self.digits(of: "\(float)") else {
+
+            if let integer = UInt64(text), UInt64(exactly: float) == integer {
+                let usesLowestBit = float.significandBitPattern & 1 == 1
+                if usesLowestBit { isProven = true }
+            } else if Self.significantDigits(of: text) == Self.significantDigits(of: "\(float)") {
+                // Go and JavaScript print the shortest digits that identify the float, and then
+                // zeros.
+                isProven = true
+            } else {
                 return nil
             }
-            isProven = isProven || !isExact || float.significandBitPattern & 1 == 1
-            bitCount += float.ulp.exponent
+            missingBits += float.ulp.exponent
         }
-        // Each bit of precision that a float lacks halves the chance of a coincidence.
-        return bitCount < 20 ? nil : isProven ? .proven : .possible
+
+        guard missingBits >= Self.minMissingBits else { return nil }
+        self = isProven ? .proven : .possible
     }
 
-    /// Returns the significant digits of a number.
-    private static func digits(of number: String) -> String {
-        let digits = number.prefix { $0 != "e" && $0 != "E" }.filter(\.isNumber)
-        return String(digits.reversed().drop { $0 == "0" })
+    /// Returns the digits without the exponent and trailing zeros: `125` for `1.25e+17` or `12500`.
+    private static func significantDigits(of number: String) -> String {
+        let mantissa = String(number.prefix { $0 != "e" && $0 != "E" })
+        var digits = mantissa.filter(\.isNumber)
+        while digits.last == "0" { digits.removeLast() }
+        return digits
     }
+}
 
-    /// The unit of a timestamp that occurs in all identifiers, and a flag that is true if nothing
-    /// else changes in a node's identifiers; nil if there is no timestamp.
-    private var clock: (unit: String, isAll: Bool)? {
-        let parts = identifiers.map { id -> (time: Int, rest: String)? in
-            let runs = id.value.description.split { !$0.isNumber }
-            // A number above a billion is a timestamp, not a counter.
-            guard let run = runs.first(where: { Int($0) ?? 0 > 1_000_000_000 }), let time = Int(run)
-            else { return nil }
-            return (
-                time, id.node + id.value.description.replacing(run, with: "", maxReplacements: 1)
-            )
-        }.compactMap(\.self)
-        let times = Set(parts.map(\.time)).sorted()
-        guard parts.count == identifiers.count, let origin = times.first, times.count > 1,
-            let first = identifiers.first, let last = identifiers.last,
-            last.call.request.sentAt - first.call.answer.sentAt > .milliseconds(400)
-        else { return nil }
-        let units = [
-            (1.0, "second"), (1e3, "millisecond"), (1e6, "microsecond"), (1e9, "nanosecond"),
-        ]
-        // A counter that starts at the current time and serves 1,000 requests per second has no
-        // gaps.
-        let hasGaps = zip(times, times.dropFirst()).contains { $1 - $0 > 2 }
-        let unit = units.first { perSecond, _ in
-            var (low, high) = (-Double.infinity, Double.infinity)
-            for (id, part) in zip(identifiers, parts) {
-                let seconds = Double(part.time - origin) / perSecond
-                low = max(
-                    low, id.call.request.sentAt.sinceStart.inSeconds - seconds - 1 / perSecond)
-                high = min(high, id.call.answer.sentAt.sinceStart.inSeconds - seconds)
+/// A clock whose time occurs in all identifiers, such as the milliseconds in `"n0-1700000000040"`.
+private struct IdentifierClock {
+    enum Unit: String, CaseIterable {
+        case second, millisecond, microsecond, nanosecond
+
+        var name: String { rawValue }
+
+        var ticksPerSecond: Double {
+            switch self {
+            case .second: 1
+            case .millisecond: 1e3
+            case .microsecond: 1e6
+            case .nanosecond: 1e9
             }
-            return low < high + 0.1 && (perSecond == 1 || hasGaps)
         }
-        let isAll = Set(parts.map(\.rest)).count == Set(identifiers.map(\.node)).count
+    }
+
+    /// An identifier that is split into a timestamp and the rest.
+    private struct Stamp {
+        let call: CompletedCall
+        let ticks: Int
+        /// The name of the node, followed by the identifier without the timestamp.
+        let nodeAndRest: String
+
+        /// A number above a billion is a timestamp, not a counter.
+        private static var maxCounter: Int { 1_000_000_000 }
+
+        /// Takes the first timestamp in an identifier such as `"n0-1700000000040"`.
+        init?(_ identifier: IssuedIdentifier) {
+            let text = identifier.value.description
+            let numbers = text.split { !$0.isNumber }
+            guard let digits = numbers.first(where: { (Int($0) ?? 0) > Self.maxCounter }),
+                let ticks = Int(digits)
+            else { return nil }
+
+            call = identifier.call
+            self.ticks = ticks
+            nodeAndRest = identifier.node + text.replacing(digits, with: "", maxReplacements: 1)
+        }
+    }
+
+    let unit: Unit
+    /// True if nothing else changes in a node's identifiers.
+    let isOnlyChangingPart: Bool
+
+    /// The identifiers must span more than this time for their clock to be recognized.
+    private static var minObservedTime: TimeSpan { .milliseconds(400) }
+    /// The error by which timestamps may disagree with the times of their calls.
+    private static var toleranceSeconds: Double { 0.1 }
+
+    /// Fails unless every identifier contains a number that keeps pace with the time of the run.
+    init?(_ identifiers: [IssuedIdentifier]) {
+        let stamps = identifiers.compactMap(Stamp.init)
+        guard stamps.count == identifiers.count, let first = stamps.first, let last = stamps.last
+        else { return nil }
+
+        let observedTime = last.call.request.sentAt - first.call.answer.sentAt
+        guard observedTime > Self.minObservedTime, let unit = Self.unit(of: stamps) else {
+            return nil
+        }
+        self.unit = unit
+
         // The last digits of a finer unit may well be a counter.
-        return unit.map { ($0.1, isAll && $0.0 <= 1e3) }
+        let isCoarse = unit == .second || unit == .millisecond
+        let nodeCount = Set(identifiers.map(\.node)).count
+        let isRestConstantAtEachNode = Set(stamps.map(\.nodeAndRest)).count == nodeCount
+        isOnlyChangingPart = isCoarse && isRestConstantAtEachNode
+    }
+
+    /// Returns the coarsest unit in which the timestamps keep pace with the run; nil if there is
+    /// none, or if they never change.
+    private static func unit(of stamps: [Stamp]) -> Unit? {
+        let ticks = Set(stamps.map(\.ticks)).sorted()
+        guard ticks.count > 1 else { return nil }
+
+        // A counter that starts at the current time and serves 1,000 requests per second looks
+        // like a clock, but has no gaps.
+        let hasGaps = zip(ticks, ticks.dropFirst()).contains { tick, next in next - tick > 2 }
+        let candidates = hasGaps ? Unit.allCases : [.second]
+        return candidates.first { keepsPace(stamps, in: $0, from: ticks[0]) }
+    }
+
+    /// Returns true if one clock with this unit can have given each timestamp during its call.
+    ///
+    /// Each call bounds the time of the run at which the clock reached `firstTick`. Some time must
+    /// lie within all these bounds.
+    private static func keepsPace(_ stamps: [Stamp], in unit: Unit, from firstTick: Int) -> Bool {
+        let tickSeconds = 1 / unit.ticksPerSecond
+        var earliest = -Double.infinity
+        var latest = Double.infinity
+        for stamp in stamps {
+            let elapsedSeconds = Double(stamp.ticks - firstTick) / unit.ticksPerSecond
+            let requestSeconds = stamp.call.request.sentAt.sinceStart.inSeconds
+            let replySeconds = stamp.call.answer.sentAt.sinceStart.inSeconds
+            earliest = max(earliest, requestSeconds - elapsedSeconds - tickSeconds)
+            latest = min(latest, replySeconds - elapsedSeconds)
+        }
+        return earliest < latest + toleranceSeconds
     }
 }

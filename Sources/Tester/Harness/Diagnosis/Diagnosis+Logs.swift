@@ -24,115 +24,206 @@ struct LogPoll {
     var offsets: [Int] { messages.map { $0.offset } }
 }
 
-/// Mistakes of nodes that keep logs.
+/// Mistakes of nodes that keep logs, as Kafka does.
+///
+/// Each key has a log. A `send` appends a message to it, and is answered with the message's place
+/// in the log, its *offset*. A `poll` asks for the messages from an offset on, and is answered with
+/// pairs of offset and message, such as `[[3, 17], [4, 18]]`.
 extension Diagnosis {
-    /// Polls that always begin after the requested offset, or always before it.
+    /// The fewest polls, pairs or sends that must show a mistake for it to count as systematic.
+    private static var minLogInstances: Int { 3 }
+
+    // MARK: Wrong polls
+
+    /// The offset that a poll asked for, and the offset with which its reply began.
+    private struct PollStart {
+        let poll: LogPoll
+        let requested: Int
+        let actual: Int
+    }
+
+    /// Finds polls that always begin after the requested offset, or always before it.
+    ///
+    /// The symptom is a poll that begins at another offset, and the evidence is that several do. A
+    /// poll that errs in the other direction, or that is right although it could have erred, rules
+    /// this out.
     func findWrongPollStart() -> Mistake? {
-        let known = sendsByKeyAndOffset
-        // Only acknowledged messages are required to appear.
-        let judged = polls.compactMap { poll -> (poll: LogPoll, start: Int, first: Int)? in
-            guard let start = poll.requestedOffset, let first = poll.messages.first,
-                known[poll.key]?[first.offset]?.message == first.message,
-                let send = known[poll.key]?[min(start, first.offset)],
-                send.call.end < poll.call.start
-            else { return nil }
-            return (poll, start, first.offset)
-        }
-        let isLate = judged.allSatisfy { $0.first > $0.start }
-        // No poll can begin before the first message.
-        let isEarly = judged.allSatisfy {
-            $0.first < $0.start || $0.first == $0.start && known[$0.poll.key]?[$0.start - 1] == nil
-        }
-        let wrong = judged.filter { $0.first != $0.start }
-        guard isLate || isEarly, wrong.count >= 3, let (poll, start, first) = wrong.first else {
+        let sendsByOffset = sendsByKeyAndOffset
+        let starts = polls.compactMap { checkableStart(of: $0, sendsByOffset[$0.key] ?? [:]) }
+
+        let wrongStarts = starts.filter { $0.actual != $0.requested }
+        guard let example = wrongStarts.first, wrongStarts.count >= Self.minLogInstances else {
             return nil
         }
-        return poll.call.mistake(
+
+        let areAllLate = starts.allSatisfy { $0.actual > $0.requested }
+        let areAllEarly = starts.allSatisfy { start in
+            guard start.actual == start.requested else { return start.actual < start.requested }
+            // No poll can begin before the first message.
+            return sendsByOffset[start.poll.key]?[start.requested - 1] == nil
+        }
+        guard areAllLate || areAllEarly else { return nil }
+
+        return example.poll.call.mistake(
             .wrongPoll,
-            "was asked for the messages of key \(poll.key) from offset \(start), and began with "
-                + "offset \(first); \(wrong.count) polls began too \(isLate ? "late" : "early")",
+            "was asked for the messages of key \(example.poll.key) from offset "
+                + "\(example.requested), and began with offset \(example.actual); "
+                + "\(wrongStarts.count) polls began too \(areAllLate ? "late" : "early")",
             advice: "Begin with the offset that is asked for.")
     }
 
-    /// Polls whose messages are sorted as strings, or by descending offset.
-    func findWrongPollOrder() -> Mistake? {
-        let lists = polls.map(\.offsets)
-        guard let poll = polls.first(where: { $0.offsets != $0.offsets.sorted() }),
-            let (offset, next) = zip(poll.offsets, poll.offsets.dropFirst()).first(where: >)
+    /// Returns where a poll began; nil unless the sends of its key show where it should have.
+    private func checkableStart(of poll: LogPoll, _ sendsByOffset: [Int: LogSend]) -> PollStart? {
+        guard let requested = poll.requestedOffset, let first = poll.messages.first,
+            sendsByOffset[first.offset]?.message == first.message
         else { return nil }
-        let isText = lists.allSatisfy { $0 == $0.sorted { "\($0)" < "\($1)" } }
-        guard isText || lists.allSatisfy({ $0 == $0.sorted(by: >) }) else { return nil }
+
+        // Only acknowledged messages are required to appear.
+        guard let earlierSend = sendsByOffset[min(requested, first.offset)],
+            earlierSend.call.end < poll.call.start
+        else { return nil }
+
+        return PollStart(poll: poll, requested: requested, actual: first.offset)
+    }
+
+    /// Finds polls whose messages are sorted as strings (10 before 9), or by descending offset.
+    ///
+    /// The symptom is a poll whose offsets do not ascend. The evidence is that all polls have the
+    /// same one of these two orders, so a poll in any other order rules this out.
+    func findWrongPollOrder() -> Mistake? {
+        guard let poll = polls.first(where: { $0.offsets != $0.offsets.sorted() }) else {
+            return nil
+        }
+        let adjacentOffsets = zip(poll.offsets, poll.offsets.dropFirst())
+        guard let (offset, next) = adjacentOffsets.first(where: >) else { return nil }
+
+        let lists = polls.map(\.offsets)
+        let order: String
+        if lists.allSatisfy({ list in list == list.sorted { "\($0)" < "\($1)" } }) {
+            order = "sorted as texts"
+        } else if lists.allSatisfy({ list in list == list.sorted(by: >) }) {
+            order = "in descending order"
+        } else {
+            return nil
+        }
+
         return poll.call.mistake(
             .wrongPoll,
-            "gave offset \(offset) of key \(poll.key) before offset \(next): all polls are "
-                + (isText ? "sorted as texts" : "in descending order"), shownBy: [poll.call.answer],
+            "gave offset \(offset) of key \(poll.key) before offset \(next): all polls are \(order)",
+            shownBy: [poll.call.answer],
             advice: "Give messages in the ascending order of their offsets, as numbers.")
     }
 
-    /// Polls that give every message before its offset.
+    /// Finds polls that give every message before its offset: `[17, 3]` for message 17 at offset 3.
+    ///
+    /// The symptom is a pair that matches a send when it is reversed, and the evidence is that
+    /// several do. A pair that cannot be a reversed send rules this out.
     func findSwappedPollPairs() -> Mistake? {
-        let (known, sent) = (sendsByKeyAndMessage, sentMessages)
-        let pairs = polls.flatMap { poll in poll.messages.map { (poll: poll, entry: $0) } }
-        let isSwapped = pairs.allSatisfy { poll, entry in
-            // The offset of a send without a reply is unknown.
-            known[poll.key]?[entry.offset].map { $0.offset == entry.message }
-                ?? sent[poll.key]?.contains(entry.offset) ?? false
+        let sendsByMessage = sendsByKeyAndMessage
+        let sentMessages = sentMessagesByKey
+
+        var swapped: [(poll: LogPoll, send: LogSend)] = []
+        for poll in polls {
+            // Each pair is read in reverse.
+            for (message, offset) in poll.messages {
+                if let send = sendsByMessage[poll.key]?[message] {
+                    guard send.offset == offset else { return nil }
+                    if message != offset { swapped.append((poll, send)) }
+                } else {
+                    // The offset of a send without a reply is unknown.
+                    guard sentMessages[poll.key, default: []].contains(message) else { return nil }
+                }
+            }
         }
-        let wrong = pairs.filter { poll, entry in
-            known[poll.key]?[entry.offset] != nil && entry.offset != entry.message
+        guard swapped.count >= Self.minLogInstances, let (poll, send) = swapped.first else {
+            return nil
         }
-        guard isSwapped, wrong.count >= 3, let (poll, entry) = wrong.first,
-            let send = known[poll.key]?[entry.offset]
-        else { return nil }
+
         return poll.call.mistake(
             .wrongPoll,
             "showed message \(send.message) of key \(poll.key), whose offset is \(send.offset), as "
-                + "[\(entry.offset), \(entry.message)]: all polls give [message, offset]",
+                + "[\(send.message), \(send.offset)]: all polls give [message, offset]",
             shownBy: [send.call.request, send.call.answer, poll.call.answer],
             advice: "Give each message as [offset, message].")
     }
 
-    /// Polls that show every message at the same distance from the offset of its `send_ok`.
+    // MARK: Wrong offsets
+
+    /// An acknowledged send, and the offset at which a poll showed its message.
+    private struct PolledSend {
+        let send: LogSend
+        let polledOffset: Int
+
+        var shift: Int { polledOffset &- send.offset }
+    }
+
+    /// Finds polls that show every message at the same distance from the offset of its `send_ok`.
+    ///
+    /// The symptom is a message at another offset, and the evidence is the same shift for several
+    /// sends. Another shift rules this out, and so does a message that no client sent.
     func findShiftedOffsets() -> Mistake? {
-        let (known, sent) = (sendsByKeyAndMessage, sentMessages)
-        // Messages are consecutive numbers, so a changed message looks like a shifted offset.
-        let areUnchanged = polls.allSatisfy { poll in
-            poll.messages.allSatisfy { sent[poll.key]?.contains($0.message) ?? false }
-        }
-        let pairs = polls.flatMap { poll in
-            poll.messages.compactMap { entry in
-                known[poll.key]?[entry.message].map { (send: $0, offset: entry.offset) }
-            }
-        }
-        guard areUnchanged, let (send, offset) = pairs.first, offset != send.offset,
-            Set(pairs.map(\.send.call.start)).count >= 3,
-            pairs.allSatisfy({ $0.offset &- $0.send.offset == offset &- send.offset })
+        let polled = polledSends
+        guard let example = polled.first, example.shift != 0 else { return nil }
+
+        let sendCount = Set(polled.map(\.send.call.start)).count
+        guard sendCount >= Self.minLogInstances, polled.allSatisfy({ $0.shift == example.shift })
         else { return nil }
+
+        // Messages are consecutive numbers, so a changed message looks like a shifted offset.
+        let sentMessages = sentMessagesByKey
+        let areMessagesUnchanged = polls.allSatisfy { poll in
+            let sent = sentMessages[poll.key] ?? []
+            return poll.messages.allSatisfy { sent.contains($0.message) }
+        }
+        guard areMessagesUnchanged else { return nil }
+
+        let send = example.send
         return send.call.mistake(
             .wrongOffset, of: send.node,
             "answered send with offset \(send.offset), and polls show that message at offset "
-                + "\(offset); all polled messages are shifted in that way",
+                + "\(example.polledOffset); all polled messages are shifted in that way",
             advice: "Answer with the offset at which polls show the message.")
     }
 
-    /// Logs that all begin below the offset at which clients start polling.
+    /// Each appearance of an acknowledged message in a poll, in the order of `polls`.
+    private var polledSends: [PolledSend] {
+        let sendsByMessage = sendsByKeyAndMessage
+        var polled: [PolledSend] = []
+        for poll in polls {
+            for (offset, message) in poll.messages {
+                guard let send = sendsByMessage[poll.key]?[message] else { continue }
+                polled.append(PolledSend(send: send, polledOffset: offset))
+            }
+        }
+        return polled
+    }
+
+    /// Finds logs that all begin below offset 0, at which clients start polling.
+    ///
+    /// The symptom is a negative offset, and the evidence is that every log begins with it. A
+    /// repeated offset rules this out.
     func findNegativeOffset() -> Mistake? {
-        guard let send = sends.first(where: { $0.offset < 0 }),
-            sendsByKeyAndOffset.values.allSatisfy({ $0.keys.min() == send.offset }),
-            sendsWithSameOffset.isEmpty
-        else { return nil }
+        guard let send = sends.first(where: { $0.offset < 0 }) else { return nil }
+
+        let beginsEveryLog = sendsByKeyAndOffset.values.allSatisfy { $0.keys.min() == send.offset }
+        guard beginsEveryLog, sendsWithSameOffset.isEmpty else { return nil }
+
         return send.call.mistake(
             .wrongOffset, of: send.node,
             "begins each log with offset \(send.offset), and polls begin with 0",
             advice: "Begin with offset 0.")
     }
 
-    /// Nodes that assign offsets of the same key without coordination.
+    /// Finds nodes that assign offsets of the same key without coordination.
+    ///
+    /// The symptom is two sends with one offset, and the evidence is that different nodes answered
+    /// them, each time. A send for which a node consulted another node or a service rules this out.
     func findUncoordinatedOffsets() -> Mistake? {
-        let shared = sendsWithSameOffset
-        guard let (first, second) = shared.first, shared.allSatisfy({ $0.node != $1.node }),
-            !sends.contains(where: { hasCoordinated(during: $0.call) })
-        else { return nil }
+        let collisions = sendsWithSameOffset
+        guard let (first, second) = collisions.first else { return nil }
+        guard collisions.allSatisfy({ $0.first.node != $0.second.node }) else { return nil }
+        guard !sends.contains(where: { hasCoordinated(during: $0.call) }) else { return nil }
+
         return second.call.mistake(
             .wrongOffset, of: first.node,
             "and \(second.node) both gave out offset \(first.offset) of key \(first.key), each on "
@@ -142,15 +233,22 @@ extension Diagnosis {
                 + "cas, and try again if that fails.")
     }
 
-    /// A node that repeats an offset only for concurrent sends (a race condition).
+    /// Finds a node that repeats an offset only for concurrent sends (a race condition).
+    ///
+    /// The symptom is two sends with one offset, and the evidence is that one node handled both at
+    /// the same time, each time. It is ruled out if the node consulted another node or a service
+    /// for one of these sends.
     func findRacingOffsets() -> Mistake? {
-        let shared = sendsWithSameOffset
-        guard let (first, second) = shared.first,
-            shared.allSatisfy({
-                $0.node == $1.node && $1.call.start < $0.call.end
-                    && !hasCoordinated(during: $0.call) && !hasCoordinated(during: $1.call)
-            })
-        else { return nil }
+        let collisions = sendsWithSameOffset
+        guard let (first, second) = collisions.first else { return nil }
+
+        let areAllLocalRaces = collisions.allSatisfy { earlier, later in
+            let areConcurrent = earlier.node == later.node && later.call.start < earlier.call.end
+            guard areConcurrent else { return false }
+            return !hasCoordinated(during: earlier.call) && !hasCoordinated(during: later.call)
+        }
+        guard areAllLocalRaces else { return nil }
+
         return second.call.mistake(
             .wrongOffset,
             "gave offset \(first.offset) of key \(first.key) to two messages that it handled at "
@@ -161,34 +259,49 @@ extension Diagnosis {
 
     // MARK: The record
 
-    /// Each send that got the offset of an earlier message, after the latest such send.
+    /// Each send that repeated an offset of its key (`second`), with the latest send before it that
+    /// got this offset (`first`).
     var sendsWithSameOffset: [(first: LogSend, second: LogSend)] {
-        var owners: [String: [Int: LogSend]] = [:]
-        return sends.compactMap { send in
-            owners[send.key, default: [:]].updateValue(send, forKey: send.offset).map { ($0, send) }
+        var latestSends: [String: [Int: LogSend]] = [:]
+        var collisions: [(first: LogSend, second: LogSend)] = []
+        for send in sends {
+            let previous = latestSends[send.key, default: [:]].updateValue(
+                send, forKey: send.offset)
+            if let previous { collisions.append((previous, send)) }
         }
+        return collisions
     }
 
     /// The messages that clients have sent to each key, with or without a reply.
-    private var sentMessages: [String: Set<Int>] {
-        nodeNames.flatMap { calls(to: $0, ["send"]) }.reduce(into: [:]) { sent, call in
-            let body = call.request.body
-            guard let key = body["key"], let message = body["msg"]?.integer else { return }
-            sent[key.plainText, default: []].insert(message)
+    private var sentMessagesByKey: [String: Set<Int>] {
+        var messages: [String: Set<Int>] = [:]
+        for node in nodeNames {
+            for call in calls(to: node, ["send"]) {
+                let body = call.request.body
+                guard let key = body["key"], let message = body["msg"]?.integer else { continue }
+                messages[key.plainText, default: []].insert(message)
+            }
         }
+        return messages
     }
 
     /// The sends of each key by their messages.
     var sendsByKeyAndMessage: [String: [Int: LogSend]] {
-        sends.reduce(into: [:]) { $0[$1.key, default: [:]][$1.message] = $1 }
+        var index: [String: [Int: LogSend]] = [:]
+        for send in sends { index[send.key, default: [:]][send.message] = send }
+        return index
     }
 
     /// The latest sends of each key by their offsets.
     var sendsByKeyAndOffset: [String: [Int: LogSend]] {
-        sends.reduce(into: [:]) { $0[$1.key, default: [:]][$1.offset] = $1 }
+        var index: [String: [Int: LogSend]] = [:]
+        for send in sends { index[send.key, default: [:]][send.offset] = send }
+        return index
     }
 
-    /// Computes the sends that were acknowledged with an offset, in order.
+    /// Computes the sends that were acknowledged with an offset, in the order of their replies.
+    ///
+    ///     {"type":"send","key":"9","msg":17} → {"type":"send_ok","offset":3}
     func allSends() -> [LogSend] {
         completedCalls("send").sorted { $0.end < $1.end }.compactMap { call in
             guard let offset = call.answer.body["offset"]?.integer,
@@ -199,21 +312,30 @@ extension Diagnosis {
     }
 
     /// Computes the answered polls: node by node, in order, and key by key.
+    ///
+    ///     {"type":"poll","offsets":{"9":3}} → {"type":"poll_ok","msgs":{"9":[[3,17],[4,18]]}}
     func allPolls() -> [LogPoll] {
         completedCalls("poll").flatMap { call in
-            let asked = call.request.body["offsets"]?.object?.members ?? []
-            let starts = Dictionary(asked.map { ($0.key, $0.value) }) { _, last in last }
+            var requestedOffsets: [String: JSONValue] = [:]
+            for member in call.request.body["offsets"]?.object?.members ?? [] {
+                requestedOffsets[member.key] = member.value
+            }
+
             let lists = call.answer.body["msgs"]?.object?.sortedMembers ?? []
             return lists.map { list in
-                let messages = list.value.arrayOrEmpty.map(\.arrayOrEmpty).compactMap {
-                    pair -> (Int, Int)? in
-                    guard pair.count == 2, let offset = pair[0].integer else { return nil }
-                    return pair[1].integer.map { (offset, $0) }
-                }
-                let start = starts[list.key]?.integer
-                return LogPoll(
-                    call: call, key: list.key, requestedOffset: start, messages: messages)
+                LogPoll(
+                    call: call, key: list.key, requestedOffset: requestedOffsets[list.key]?.integer,
+                    messages: list.value.arrayOrEmpty.compactMap(Self.parsePolledPair))
             }
         }
+    }
+
+    /// Parses a pair such as `[3, 17]`; returns nil unless it consists of two integers.
+    private static func parsePolledPair(_ value: JSONValue) -> (offset: Int, message: Int)? {
+        let pair = value.arrayOrEmpty
+        guard pair.count == 2, let offset = pair[0].integer, let message = pair[1].integer else {
+            return nil
+        }
+        return (offset, message)
     }
 }

@@ -1,0 +1,60 @@
+import Checkers
+import Engine
+import Maelstrom
+import Workloads
+
+/// The values that the reads of a set workload, such as `broadcast`, show or lack.
+///
+/// Clients add values at any node, and at the end, each node's *final read* should show all of
+/// them. If n0 finally reads `[1, 2, 3]` and n1 reads `[1, 3]`, the read of n1 is *incomplete*.
+extension Diagnosis {
+    /// The final read of a node that lacks values.
+    struct IncompleteRead {
+        let read: CompletedCall
+        let missingValues: ValueSet
+
+        var node: String { read.node }
+    }
+
+    /// The successful reads of a node, in order.
+    func successfulReads(of node: String) -> [CompletedCall] {
+        completedCalls("read", by: node).filter(\.answer.isOk)
+    }
+
+    /// Returns the flow of values; nil for other workloads, or if the traffic log is incomplete.
+    func traceValueFlow() -> ValueFlow? {
+        guard !workload.valueKeys.isEmpty, trafficLog.isComplete else { return nil }
+
+        var shownValuesByNode: [String: ValueSet] = [:]
+        for node in nodeNames {
+            var shown = ValueSet()
+            for read in successfulReads(of: node) { shown.formUnion(read.answer.shownValues) }
+            shownValuesByNode[node] = shown
+        }
+
+        return ValueFlow(
+            trafficLog, nodeNames: nodeNames, valueKeys: workload.valueKeys,
+            shownValues: shownValuesByNode)
+    }
+
+    /// Returns the final reads that lack a value which was lost, or which another final read shows.
+    func findIncompleteReads() -> [IncompleteRead] {
+        guard !workload.valueKeys.isEmpty, let start = trafficLog.timing.finalReadsStart else {
+            return []
+        }
+        let lastReads = nodeNames.compactMap { successfulReads(of: $0).last }
+        let finalReads = lastReads.filter { $0.request.sentAt >= start }
+
+        let lostNumbers = findings.results["lost"]?.arrayOrEmpty.compactMap(\.integer) ?? []
+        var lostOrShown = ValueSet(lostNumbers.compactMap(ValueID.init(ofClient:)))
+        for read in finalReads { lostOrShown.formUnion(read.answer.shownValues) }
+
+        // The checker also reports values that no client added.
+        let expected = ValueSet(lostOrShown.filter { $0.index < trafficLog.additionCount })
+
+        return finalReads.compactMap { read in
+            let missing = expected.subtracting(read.answer.shownValues)
+            return missing.isEmpty ? nil : IncompleteRead(read: read, missingValues: missing)
+        }
+    }
+}
