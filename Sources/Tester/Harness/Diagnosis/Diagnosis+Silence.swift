@@ -2,49 +2,66 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// Rules about the causes of time-outs. They examine the whole run, so a late reply refutes them.
+/// Rules that explain why a client's request timed out, such as a deadlock between two nodes.
+///
+/// Each rule gets the first request that timed out at a node. The rules examine the whole run, so a
+/// late reply refutes them. A *position* is a place in the order of all sends and arrivals, such as
+/// a message's `sendOrder` or `arrivalOrder`.
 extension Diagnosis {
     /// Returns the cause of the time-outs; nil if none is proven.
     func causeOfTimeouts() -> Mistake? {
-        let timedOut = Dictionary(
+        let timeoutsByNode = Dictionary(
             grouping: trafficLog.messages.filter(\.hasTimedOut), by: \.destination)
+        let firstTimeouts = nodeNames.compactMap { timeoutsByNode[$0]?.first }
+
         for rule in [deadlock, blockedByPartition, futileRequest, droppedRequests] {
-            for first in nodeNames.compactMap({ timedOut[$0]?.first }) {
-                if let found = rule(first) { return found }
+            for timedOut in firstTimeouts {
+                if let mistake = rule(timedOut) { return mistake }
             }
         }
         return nil
     }
 
-    // MARK: Waiting
+    // MARK: Deadlocks
 
-    /// A deadlock: nodes that wait for each other, and reply to no client meanwhile.
+    /// Finds nodes that wait for each other, and leave their clients without a reply meanwhile.
+    ///
+    /// The evidence is a cycle of requests on which their senders are blocked. A sign that a node
+    /// works while it waits takes that node out of the cycle.
+    ///
+    ///     n0 waits for n1's copy_ok, and n1 for n0's copy_ok: a deadlock
     private func deadlock(_ timedOut: Message) -> Mistake? {
         guard trafficLog.isComplete else { return nil }
-        var path: [Message] = []
-        var visited: Set<String> = []
-        func search(from node: String) -> Bool {
-            guard visited.insert(node).inserted else { return false }
-            for request in blockingRequests(of: node) {
-                path.append(request)
-                if request.destination == timedOut.destination || search(from: request.destination)
-                {
-                    return true
-                }
-                path.removeLast()
-            }
-            return false
-        }
-        guard search(from: timedOut.destination), let first = path.first, path.count > 1 else {
-            return nil
-        }
-        let others = path.dropFirst().map { "\($0.source) for \($0.destination)'s \($0.type)_ok" }
+        let cycle = cycleOfBlockingRequests(through: timedOut.destination)
+        guard let first = cycle.first, cycle.count > 1 else { return nil }
+
+        let others = cycle.dropFirst().map { "\($0.source) for \($0.destination)'s \($0.type)_ok" }
         return Mistake(
             .deadlock, of: first.sender, at: first.sentAt,
             "waits for \(first.destination)'s \(first.type)_ok, and "
                 + others.joined(separator: ", and ") + ": a deadlock",
-            evidence: path.prefix(2).map(\.line),
+            evidence: cycle.prefix(2).map(\.line),
             advice: "Do not hold a lock while you wait for another node, and keep reading.")
+    }
+
+    /// Searches depth-first for blocking requests that lead from `origin` back to `origin`. Returns
+    /// an empty array if there is no such cycle.
+    private func cycleOfBlockingRequests(through origin: String) -> [Message] {
+        var path: [Message] = []
+        var visited: Set<String> = []
+
+        func reachesOrigin(from node: String) -> Bool {
+            guard visited.insert(node).inserted else { return false }
+            for request in blockingRequests(of: node) {
+                path.append(request)
+                if request.destination == origin { return true }
+                if reachesOrigin(from: request.destination) { return true }
+                path.removeLast()
+            }
+            return false
+        }
+
+        return reachesOrigin(from: origin) ? path : []
     }
 
     /// Returns the requests on which a node is blocked at the end of the run; none if the run has
@@ -53,135 +70,215 @@ extension Diagnosis {
         let requests = peerMessages.filter {
             $0.sender == node && $0.id != nil && $0.inReplyTo == nil
         }
-        guard let last = requests.last,
-            (trafficLog.timing.end - last.sentAt) * 2 >= trafficLog.timing.timeout,
-            let client = unansweredRequests.first(where: { $0.destination == node })
+        guard let last = requests.last else { return [] }
+
+        let hasWaitedHalfATimeout =
+            (trafficLog.timing.end - last.sentAt) * 2 >= trafficLog.timing.timeout
+        guard hasWaitedHalfATimeout,
+            let clientRequest = unansweredRequests.first(where: { $0.destination == node })
         else { return [] }
+
         // If such a request never gets a reply, only total silence distinguishes a deadlock from a
         // missing handler or a wrong reply.
-        guard
-            answeredTypes.contains(last.type)
-                || trafficLog.latestMessages[node]?.sendOrder == last.sendOrder
-        else { return [] }
-        let served = trafficLog.arrivals(at: node).filter {
-            $0.type == last.type && isNode($0.sender) && $0.answerIndex != nil
-        }
-        let worksWhileWaiting = requests.contains { request in
-            guard request.type == last.type, request.dropReason == nil else { return false }
-            let end = trafficLog.answer(to: request)?.sendOrder ?? .max
-            return served.between(request.sendOrder, and: end, by: { $0.arrivalOrder ?? 0 })
-                .contains {
-                    trafficLog.answer(to: $0)?.sendOrder ?? .max < end
-                }
-        }
-        guard !worksWhileWaiting else { return [] }
-        // The requests that were sent together for a client that is still waiting. Retries come
-        // later.
-        let open = requests.filter { $0.answerIndex == nil && $0.type == last.type }
-        guard let first = open.first, first.sendOrder > client.sendOrder,
-            last.sentAt - first.sentAt < .milliseconds(50)
-        else { return [] }
+        let isSilentSince = trafficLog.latestMessages[node]?.sendOrder == last.sendOrder
+        guard answeredTypes.contains(last.type) || isSilentSince else { return [] }
+
+        let ofLastType = requests.filter { $0.type == last.type }
+        if servesPeers(node, type: last.type, whileWaitingFor: ofLastType) { return [] }
+
+        // The open requests must have been sent together, for a client that is still waiting.
+        // Retries come later.
+        let open = ofLastType.filter { $0.answerIndex == nil }
+        guard let first = open.first else { return [] }
+        let followsClientRequest = first.sendOrder > clientRequest.sendOrder
+        let wereSentTogether = last.sentAt - first.sentAt < .milliseconds(50)
+        guard followsClientRequest, wereSentTogether else { return [] }
+
         return open.filter { $0.arrivalOrder != nil }
     }
 
-    /// A node that replies to its client only after hearing from another node, which is
+    /// Returns true if a node received and answered another node's request of `type` while one of
+    /// its own `requests` had no reply yet.
+    private func servesPeers(_ node: String, type: String, whileWaitingFor requests: [Message])
+        -> Bool
+    {
+        let served = trafficLog.arrivals(at: node).filter {
+            $0.type == type && isNode($0.sender) && $0.answerIndex != nil
+        }
+        func replyPosition(of request: Message) -> Int {
+            trafficLog.answer(to: request)?.sendOrder ?? .max
+        }
+
+        for request in requests where request.dropReason == nil {
+            let end = replyPosition(of: request)
+            let meanwhile = served.between(request.sendOrder, and: end) { $0.arrivalOrder ?? 0 }
+            if meanwhile.contains(where: { replyPosition(of: $0) < end }) { return true }
+        }
+        return false
+    }
+
+    // MARK: Unreachable nodes
+
+    /// Finds a node that replies to its client only after hearing from another node, which is
     /// unreachable.
+    ///
+    /// The evidence is a request to that peer which the network dropped just after the client had
+    /// asked. A reply to a client that did not wait for the peer rules it out.
+    ///
+    ///     n0 waits for n1's copy_ok, which cannot come because the link was cut, and answers its
+    ///     client only after that
     private func blockedByPartition(_ timedOut: Message) -> Mistake? {
         guard trafficLog.isComplete, !workload.hasKeys else { return nil }
         let node = timedOut.destination
+
         let requests = peerMessages.filter { $0.sender == node && $0.inReplyTo == nil }
-        let following = requests.between(timedOut.sendOrder, and: .max, by: \.sendOrder)
-        guard
-            let request = following.prefix(nodeNames.count).first(where: { $0.dropReason != nil }),
-            let loss = request.dropReason, request.id != nil,
-            request.sentAt - timedOut.sentAt < .seconds(1)
+        let nextRequests = requests.between(timedOut.sendOrder, and: .max, by: \.sendOrder)
+            .prefix(nodeNames.count)
+        guard let dropped = nextRequests.first(where: { $0.dropReason != nil }),
+            let dropReason = dropped.dropReason
         else { return nil }
-        // Each earlier reply to a client followed a reply from that node.
-        let replies = trafficLog.arrivals(at: node).filter {
-            $0.source == request.destination && $0.requestIndex != nil
-        }
-        let calls = completedCalls(timedOut.type, by: node)
-        let waitsEachTime = calls.allSatisfy { call in
-            !replies.between(call.start, and: call.end, by: { $0.arrivalOrder ?? 0 }).isEmpty
-        }
-        guard waitsEachTime, !calls.isEmpty else { return nil }
-        let reason = loss.clause(about: "the message", to: request.destination)
+        let expectsReply = dropped.id != nil
+        guard expectsReply, dropped.sentAt - timedOut.sentAt < .seconds(1) else { return nil }
+
+        let peer = dropped.destination
+        guard alwaysWaits(node, for: peer, beforeAnswering: timedOut.type) else { return nil }
+
+        let reason = dropReason.clause(about: "the message", to: peer)
         return Mistake(
-            .blocked, of: node, at: request.sentAt,
-            "waits for \(request.destination)'s \(request.type)_ok, which cannot come because "
+            .blocked, of: node, at: dropped.sentAt,
+            "waits for \(peer)'s \(dropped.type)_ok, which cannot come because "
                 + "\(reason), and answers its client only after that",
-            evidence: [timedOut.line, request.line],
+            evidence: [timedOut.line, dropped.line],
             advice: "Answer the client first, and retry in the background.")
     }
 
-    // MARK: Services
+    /// Returns true if a node has answered client requests of `type`, and a reply from `peer`
+    /// arrived during each of them.
+    private func alwaysWaits(_ node: String, for peer: String, beforeAnswering type: String) -> Bool
+    {
+        let peerReplies = trafficLog.arrivals(at: node).filter {
+            $0.source == peer && $0.requestIndex != nil
+        }
+        let calls = completedCalls(type, by: node)
+        guard !calls.isEmpty else { return false }
+
+        return calls.allSatisfy { call in
+            !peerReplies.between(call.start, and: call.end, by: { $0.arrivalOrder ?? 0 }).isEmpty
+        }
+    }
+
+    // MARK: Futile requests
 
     /// The number of identical requests at which retrying is futile.
     private static let futileRetryThreshold = 20
 
-    /// A request that a service refuses each time, to the end of the run.
+    /// Finds a change that a key-value service refuses each time, to the end of the run.
+    ///
+    /// The evidence is that most of the node's refused changes are one request with one reply. Any
+    /// change by the node that a service accepted since the first attempt rules it out.
+    ///
+    ///     n0 has asked lin-kv 250 times for the same, in vain
     private func futileRequest(_ timedOut: Message) -> Mistake? {
         guard timedOut.answerIndex == nil else { return nil }
-        let own = storeAccesses.filter { $0.node == timedOut.destination }
-        let refused = own.filter { $0.request.type != "read" && !$0.isAcceptedChange }
+        let accesses = storeAccesses.filter { $0.node == timedOut.destination }
+
+        let refused = accesses.filter { !$0.isRead && !$0.isAcceptedChange }
         guard let last = refused.last else { return nil }
-        let same = refused.filter { [words = last.summary] in $0.summary == words }
-        guard let first = same.first, same.count >= Self.futileRetryThreshold,
-            2 * same.count > refused.count,
-            !own.contains(where: {
-                $0.isAcceptedChange && $0.request.sendOrder > first.request.sendOrder
-            })
+        let summary = last.summary
+        let attempts = refused.filter { $0.summary == summary }
+        let isMajority = 2 * attempts.count > refused.count
+        guard let first = attempts.first, attempts.count >= Self.futileRetryThreshold, isMajority
         else { return nil }
-        let readsAgain = own.contains {
-            $0.request.type == "read" && $0.request.sendOrder > first.request.sendOrder
-        }
-        let advice =
-            switch last.replyBody["code"]?.integer {
-            case 20:
-                "The key does not exist. Write it first, or send 'create_if_not_exists': true "
-                    + "with cas."
-            case 22 where !readsAgain: "Read the value again before each attempt."
-            case 22: "'from' must be exactly the value that the service has now."
-            default: "The same request will get the same error."
-            }
+
+        let later = accesses.filter { $0.request.sendOrder > first.request.sendOrder }
+        if later.contains(where: \.isAcceptedChange) { return nil }
+
         return Mistake(
             .futileRequest, of: timedOut.destination, at: first.request.sentAt,
-            "has asked \(last.store) \(same.count) times for the same, in vain",
-            evidence: [last.summary], advice: advice)
+            "has asked \(last.store) \(attempts.count) times for the same, in vain",
+            evidence: [summary],
+            advice: Self.advice(onRefusalOf: last, readsAgain: later.contains(where: \.isRead)))
     }
 
-    /// Requests that a node drops while it waits for the reply to its own request.
+    private static func advice(onRefusalOf access: StoreAccess, readsAgain: Bool) -> String {
+        let keyDoesNotExist = 20
+        let preconditionFailed = 22
+
+        switch access.replyBody["code"]?.integer {
+        case keyDoesNotExist:
+            return "The key does not exist. Write it first, or send 'create_if_not_exists': true "
+                + "with cas."
+        case preconditionFailed where !readsAgain:
+            return "Read the value again before each attempt."
+        case preconditionFailed:
+            return "'from' must be exactly the value that the service has now."
+        default:
+            return "The same request will get the same error."
+        }
+    }
+
+    // MARK: Dropped requests
+
+    /// A period in which a node waited for another node or a service on behalf of a client.
+    private struct ReplyWait {
+        /// The position at which the client's request arrived.
+        let start: Int
+        /// The position at which the awaited reply arrived.
+        let end: Int
+        /// The node or the service that was asked.
+        let responder: String
+
+        func surrounds(_ position: Int) -> Bool { start < position && position < end }
+    }
+
+    /// Finds a node that drops requests while it waits for the reply to its own request.
+    ///
+    /// The evidence is that the unanswered requests are exactly those that arrived during a wait. A
+    /// single exception before the end of the last wait rules it out.
+    ///
+    ///     n0 drops each request that comes while it waits for lin-kv: 12 of 40 never got an answer
     private func droppedRequests(_ timedOut: Message) -> Mistake? {
         let node = timedOut.destination
-        let calls = trafficLog.requests(to: node).map { ($0, trafficLog.answer(to: $0)) }
-        /// The intervals in which the node waited for others on behalf of a client.
-        var waits: [(range: Range<Int>, whom: String)] = []
-        let asked = nonClientMessages.filter { $0.sender == node && $0.answerIndex != nil }
-        for (request, answer) in calls {
-            guard let start = request.arrivalOrder, let answer else { continue }
-            let last = asked.between(start, and: answer.sendOrder, by: \.sendOrder).last
-            guard let last, let end = trafficLog.answer(to: last)?.arrivalOrder, end > start
-            else { continue }
-            waits.append((start..<end, last.destination))
+        let requests = trafficLog.requests(to: node)
+        let waits = replyWaits(of: node, serving: requests)
+        guard let firstWait = waits.first, let lastWait = waits.last else { return nil }
+
+        var droppedCount = 0
+        var answeredCount = 0
+        for request in requests {
+            guard let position = request.arrivalOrder, position < lastWait.end else { continue }
+            let isDuringWait = waits.contains { $0.surrounds(position) }
+            let isDropped = request.answerIndex == nil
+            guard isDropped == isDuringWait else { return nil }
+
+            if isDropped { droppedCount += 1 } else { answeredCount += 1 }
         }
-        guard let whom = waits.first?.whom, let latest = waits.last?.range.upperBound else {
-            return nil
-        }
-        var (droppedCount, otherCount) = (0, 0)
-        for (request, answer) in calls {
-            guard let position = request.arrivalOrder, position < latest else { continue }
-            let isDuringWait = waits.contains {
-                $0.range.contains(position) && $0.range.lowerBound != position
-            }
-            if isDuringWait != (answer == nil) { return nil }
-            if isDuringWait { droppedCount += 1 } else { otherCount += 1 }
-        }
-        guard droppedCount >= 2, otherCount >= 2 else { return nil }
+        guard droppedCount >= 2, answeredCount >= 2 else { return nil }
+
         return Mistake(
             .droppedRequests, of: node, at: timedOut.sentAt,
-            "drops each request that comes while it waits for \(whom): \(droppedCount) of "
-                + "\(droppedCount + otherCount) never got an answer",
+            "drops each request that comes while it waits for \(firstWait.responder): "
+                + "\(droppedCount) of \(droppedCount + answeredCount) never got an answer",
             evidence: [timedOut.line],
             advice: "Keep other messages while you wait for a reply, and handle them after it.")
+    }
+
+    /// Returns a wait for each answered client request during which the node asked somebody else.
+    /// The wait lasts until the reply to the last of the node's own requests arrives.
+    private func replyWaits(of node: String, serving clientRequests: [Message]) -> [ReplyWait] {
+        let ownRequests = nonClientMessages.filter { $0.sender == node && $0.answerIndex != nil }
+
+        var waits: [ReplyWait] = []
+        for request in clientRequests {
+            guard let start = request.arrivalOrder, let answer = trafficLog.answer(to: request)
+            else { continue }
+
+            let asked = ownRequests.between(start, and: answer.sendOrder, by: \.sendOrder)
+            guard let last = asked.last, let end = trafficLog.answer(to: last)?.arrivalOrder,
+                end > start
+            else { continue }
+            waits.append(ReplyWait(start: start, end: end, responder: last.destination))
+        }
+        return waits
     }
 }

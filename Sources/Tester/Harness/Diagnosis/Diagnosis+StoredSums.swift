@@ -3,160 +3,286 @@ import Engine
 import Maelstrom
 import Text
 
-/// Observations on a wrong counter that nodes keep in a service.
+/// Observations on a wrong counter that nodes keep in a key-value service, such as `lin-kv`.
+///
+/// An *add* is a client's request to add a *delta* to the counter. A *change* is a node's `write`
+/// or `cas` in the service. If the stored values are wrong, these observations look for the change
+/// that went wrong. If they are right, the node's reads from the service show what it saw.
 extension Diagnosis {
-    /// Returns the first wrong change; nil if the final values are right.
-    func observationOfWrongChange(in stored: StoredCounter, _ sum: CounterFailure) -> Observation? {
-        guard sum.deviation(of: stored.total) != 0 else { return nil }
-        return observationOfLostData() ?? unusualChange(stored, sum) ?? unusualAdd(stored, sum)
-            ?? firstMismatch(stored, sum)
-    }
+    // MARK: The stored values
 
-    func observationOfStoredValues(_ stored: StoredCounter, _ sum: CounterFailure) -> Observation {
-        let changes = Dictionary(
-            grouping: stored.accesses.filter(\.isAcceptedChange), by: \.storeKey)
-        let lines = stored.cells.prefix(5).map { cell in
-            let writers = Set((changes[cell] ?? []).map(\.node))
-            let only = writers.count == 1 && stored.cells.count > 1 ? writers.first : nil
-            return "\(cell.key.abridged) is \(stored.values[cell] ?? 0)"
-                + (only.map { ", written only by \($0), whose clients added \(sum.total(at: $0))" }
-                    ?? "")
-        }
+    /// Compares the values that the service has at the end with the expected sum.
+    ///
+    ///     the last value written to "n" in lin-kv is 40, which is 2 too low as the sum
+    func observationOfStoredValues(_ stored: StoredCounter, _ failure: CounterFailure)
+        -> Observation
+    {
+        let hasOneKey = stored.cells.count == 1
         let stores = Set(stored.cells.map(\.store)).sorted().joined(separator: " and ")
         let subject =
-            stored.cells.count == 1
+            hasOneKey
             ? "the last value written to \(stored.cells[0].key.abridged) in \(stores) is"
             : "the last values written to \(stored.cells.count) keys in \(stores) add up to"
+        let deviation = failure.describeDeviation(of: stored.total)
+
         return Observation(
             .wrongResult, at: stored.accesses.last?.request.time ?? .zero,
-            "\(subject) \(stored.total), which is \(sum.describeDeviation(of: stored.total)) as the sum",
-            evidence: stored.cells.count == 1 ? [] : lines)
+            "\(subject) \(stored.total), which is \(deviation) as the sum",
+            evidence: hasOneKey ? [] : linesOfKeys(in: stored, failure))
     }
 
-    /// The node's last answered read of each key before a wrong read, and its reads since that
-    /// request that the reply did not wait for.
+    /// Returns a line for each of the first five keys, such as
+    /// `"n1" is 12, written only by n1, whose clients added 14`.
+    private func linesOfKeys(in stored: StoredCounter, _ failure: CounterFailure) -> [String] {
+        let changesByKey = Dictionary(
+            grouping: stored.accesses.filter(\.isAcceptedChange), by: \.storeKey)
+
+        return stored.cells.prefix(5).map { cell in
+            var line = "\(cell.key.abridged) is \(stored.values[cell] ?? 0)"
+            let writers = Set((changesByKey[cell] ?? []).map(\.node))
+            if writers.count == 1, let writer = writers.first {
+                let added = failure.total(at: writer)
+                line += ", written only by \(writer), whose clients added \(added)"
+            }
+            return line
+        }
+    }
+
+    // MARK: The reads behind a wrong answer
+
+    private static let maxShownReads = 10
+
+    /// Shows the node's last answered read of each key before a client's wrong read, and its reads
+    /// since that request that the reply did not wait for.
+    ///
+    ///     n1 answered 12 at 4.000 s, and had never read "n1". Its last reads from the service were
+    ///     these
     func observationOfStoreReads(for read: CounterFailure.Read, _ stored: StoredCounter)
         -> Observation
     {
         let call = read.call
-        let reads = stored.reads(for: call).compactMap(\.last)
-        let open = nonClientMessages.filter {
-            $0.sender == read.node && $0.type == "read" && !isNode($0.destination)
-                && $0.sendOrder > call.start
-                && trafficLog.answer(to: $0)?.arrivalOrder ?? .max > call.end
-        }
-        let unread = stored.cells.first { cell in
-            !reads.contains { $0.storeKey == cell } && !open.contains { $0.body["key"] == cell.key }
-        }
+        let answeredReads = stored.reads(for: call).compactMap(\.last)
+        let unawaitedReads = unawaitedStoreReads(of: call)
         let lines =
-            reads.map(\.line)
-            + open.map { request in
-                "\(request.sentAt.secondsText)  \(read.node) asks \(request.destination): "
-                    + "\(request.body.bodySummary) "
-                    + (request.sendOrder < call.end
-                        ? "→ no reply yet when \(read.node) answered"
-                        : "(after \(read.node) had answered)")
-            }
-        let subject = lines.count > Self.maxReads ? "Some of its" : "Its"
+            answeredReads.map(\.line) + unawaitedReads.map { line(ofUnawaitedRead: $0, of: call) }
+
+        let unreadCell = stored.cells.first { cell in
+            !answeredReads.contains { $0.storeKey == cell }
+                && !unawaitedReads.contains { $0.body["key"] == cell.key }
+        }
+
+        var text = "\(read.node) answered \(read.value) at \(call.answer.sentAt.secondsText)"
+        if let unreadCell { text += ", and had never read \(unreadCell.key.abridged)" }
+        if !lines.isEmpty {
+            let subject = lines.count > Self.maxShownReads ? "Some of its" : "Its"
+            text += ". \(subject) last reads from the service were these"
+        }
         return Observation(
-            .wrongResult, at: call.answer.sentAt,
-            "\(read.node) answered \(read.value) at \(call.answer.sentAt.secondsText)"
-                + (unread.map { ", and had never read \($0.key.abridged)" } ?? "")
-                + (lines.isEmpty ? "" : ". \(subject) last reads from the service were these"),
-            evidence: lines.suffix(Self.maxReads))
+            .wrongResult, at: call.answer.sentAt, text, evidence: lines.suffix(Self.maxShownReads))
     }
 
-    private static let maxReads = 10
+    /// Returns the reads that a node sent to services after a client's request, and whose replies
+    /// had not arrived when it answered the client.
+    private func unawaitedStoreReads(of call: CompletedCall) -> [Message] {
+        nonClientMessages.filter { message in
+            guard message.sender == call.node, message.type == "read", !isNode(message.destination)
+            else { return false }
 
-    /// The first acknowledged add without exactly one accepted change, if most have one.
-    private func unusualAdd(_ stored: StoredCounter, _ sum: CounterFailure) -> Observation? {
-        let counted = sum.allAdds.filter { $0.isAcknowledged && $0.delta != 0 }.compactMap { add in
-            let rivals = (sum.adds[add.node] ?? []).between(-1, and: add.end, by: \.start)
-                .suffix(200).count { $0.delta == add.delta && $0.end > add.start }
-            let count = nodeStoreAccesses(during: add).count {
-                $0.isAcceptedChange && $0.difference == add.delta
-            }
-            return rivals > 1 && count > 0 ? nil : (add: add, count: count)
+            let replyArrival = trafficLog.answer(to: message)?.arrivalOrder ?? .max
+            return message.sendOrder > call.start && replyArrival > call.end
         }
-        let usualCount = counted.count { $0.count == 1 }
-        guard 2 * usualCount > counted.count,
-            let (add, count) = counted.first(where: { $0.count != 1 }), let answer = add.answer
-        else { return nil }
-        return observation(
-            "While \(add.node) handled an add of \(add.delta), the service accepted "
-                + "\(count.withNoun("change")) by \(add.delta) from it; for \(usualCount) other adds it "
-                + "accepted exactly one", of: [CompletedCall(request: add.request, answer: answer)])
     }
 
-    /// A change that decreases a grow-only counter, or that matches no delta although nearly all
-    /// other changes do.
-    private func unusualChange(_ stored: StoredCounter, _ sum: CounterFailure) -> Observation? {
+    /// Returns a line such as `4.000 s  n0 asks lin-kv: read "n1" → no reply yet when n0 answered`.
+    private func line(ofUnawaitedRead request: Message, of call: CompletedCall) -> String {
+        let outcome =
+            request.sendOrder < call.end
+            ? "→ no reply yet when \(call.node) answered" : "(after \(call.node) had answered)"
+        return "\(request.sentAt.secondsText)  \(call.node) asks \(request.destination): "
+            + "\(request.body.bodySummary) \(outcome)"
+    }
+
+    // MARK: The change that went wrong
+
+    /// Returns the first wrong change; nil if the final values are right.
+    func observationOfWrongChange(in stored: StoredCounter, _ failure: CounterFailure)
+        -> Observation?
+    {
+        guard failure.deviation(of: stored.total) != 0 else { return nil }
+        return observationOfLostData()
+            ?? unusualChange(stored, failure)
+            ?? unusualAdd(failure)
+            ?? firstMismatch(stored, failure)
+    }
+
+    /// Finds a change that matches no delta although nearly all other changes do, or else a change
+    /// that decreases a grow-only counter.
+    ///
+    ///     n0 changed "n" by -57, which was not the delta of any of its open adds
+    private func unusualChange(_ stored: StoredCounter, _ failure: CounterFailure) -> Observation? {
         let changes = stored.changes
-        var odd = changes.filter { change in
-            !sum.openAdds(of: change.node, at: change.request.sendOrder)
-                .contains { $0.delta == change.difference }
+        let unusual = unusualChanges(among: changes, failure)
+
+        // Prefer the last change of a key: a later write may have repaired an earlier one.
+        let unrepaired = unusual.last { change in
+            let lastOfKey = changes.last { $0.storeKey == change.storeKey }
+            return lastOfKey?.request.sendOrder == change.request.sendOrder
         }
-        if odd.count * 5 > changes.count {
-            odd = sum.isGrowOnly ? changes.filter { $0.difference ?? 0 < 0 } : []
+        guard let change = unrepaired ?? unusual.first, let difference = change.difference else {
+            return nil
         }
-        // A later write may have repaired an earlier one.
-        let last = odd.last { change in
-            changes.last { $0.storeKey == change.storeKey }?.request.sendOrder
-                == change.request.sendOrder
-        }
-        guard let change = last ?? odd.first, let difference = change.difference else { return nil }
-        let before = changes.last {
-            $0.storeKey == change.storeKey
-                && $0.request.arrivalOrder ?? 0 < change.request.arrivalOrder ?? 0
+
+        let arrival = change.request.arrivalOrder ?? 0
+        let previous = changes.last {
+            $0.storeKey == change.storeKey && ($0.request.arrivalOrder ?? 0) < arrival
         }
         return Observation(
             .wrongResult, at: change.request.time,
             "\(change.node) changed \(change.key.abridged) by \(difference), which was not the "
                 + "delta of any of its open adds",
-            evidence: [before, change].compactMap { $0?.line })
+            evidence: [previous, change].compactMap { $0?.line })
     }
 
-    /// The first change by which a node departs from the sum of its clients' adds. A node may batch
-    /// several adds into one change.
-    private func firstMismatch(_ stored: StoredCounter, _ sum: CounterFailure) -> Observation? {
-        let byNode = Dictionary(grouping: stored.changes, by: \.node)
+    private func unusualChanges(among changes: [StoreAccess], _ failure: CounterFailure)
+        -> [StoreAccess]
+    {
+        let unmatched = changes.filter { change in
+            let openAdds = failure.openAdds(of: change.node, at: change.request.sendOrder)
+            return !openAdds.contains { $0.delta == change.difference }
+        }
+        let isAtMostAFifth = unmatched.count * 5 <= changes.count
+        if isAtMostAFifth { return unmatched }
+
+        guard failure.isGrowOnly else { return [] }
+        return changes.filter { ($0.difference ?? 0) < 0 }
+    }
+
+    /// An add, with the number of accepted changes by its delta that its node made meanwhile.
+    private struct CountedAdd {
+        let add: CounterFailure.Add
+        let changeCount: Int
+    }
+
+    /// Finds the first acknowledged add without exactly one accepted change, if most have one.
+    ///
+    ///     While n0 handled an add of 3, the service accepted 2 changes by 3 from it; for 80 other
+    ///     adds it accepted exactly one
+    private func unusualAdd(_ failure: CounterFailure) -> Observation? {
+        let counted = failure.allAdds.filter { $0.isAcknowledged && $0.delta != 0 }
+            .compactMap { countChanges(during: $0, failure) }
+        let usualCount = counted.count { $0.changeCount == 1 }
+        guard 2 * usualCount > counted.count,
+            let unusual = counted.first(where: { $0.changeCount != 1 }),
+            let answer = unusual.add.answer
+        else { return nil }
+
+        let add = unusual.add
+        return observation(
+            "While \(add.node) handled an add of \(add.delta), the service accepted "
+                + "\(unusual.changeCount.withNoun("change")) by \(add.delta) from it; "
+                + "for \(usualCount) other adds it accepted exactly one",
+            of: [CompletedCall(request: add.request, answer: answer)])
+    }
+
+    /// Returns nil if the changes may belong to a concurrent add of the same delta at that node.
+    private func countChanges(during add: CounterFailure.Add, _ failure: CounterFailure)
+        -> CountedAdd?
+    {
+        let changeCount = nodeStoreAccesses(during: add).count {
+            $0.isAcceptedChange && $0.difference == add.delta
+        }
+
+        // The count includes the add itself.
+        let recentAdds = (failure.adds[add.node] ?? []).between(-1, and: add.end, by: \.start)
+            .suffix(200)
+        let concurrentCount = recentAdds.count { $0.delta == add.delta && $0.end > add.start }
+        if concurrentCount > 1 && changeCount > 0 { return nil }
+
+        return CountedAdd(add: add, changeCount: changeCount)
+    }
+
+    /// Finds the first change by which a node departs from the sum of its clients' adds.
+    ///
+    ///     The changes that n0 made there add up to 40, and its clients added 45. The first that
+    ///     does not match is by 4, when 3 adds with a sum of 9 had not been stored
+    private func firstMismatch(_ stored: StoredCounter, _ failure: CounterFailure) -> Observation? {
+        let changesByNode = Dictionary(grouping: stored.changes, by: \.node)
         for node in nodeNames {
-            let changes = byNode[node] ?? []
-            let total = changes.reduce(0) { $0 &+ ($1.difference ?? 0) }
-            guard total != sum.total(at: node) else { continue }
-            var rest = (sum.adds[node] ?? []).filter { $0.delta != 0 }[...]
-            var (matched, odd) = (StoreAccess?.none, StoreAccess?.none)
-            for change in changes {
-                var (count, collected) = (Int?.none, 0)
-                for (index, add) in rest.prefix(while: { $0.start < change.request.sendOrder })
-                    .enumerated()
-                {
-                    collected += add.delta
-                    if collected == change.difference { count = index + 1 }
-                }
-                guard let count else {
-                    odd = change
-                    break
-                }
-                (rest, matched) = (rest.dropFirst(count), change)
-            }
-            let adds = rest.prefix { $0.start < odd?.request.sendOrder ?? .max }
-            let steps =
-                [matched, odd].compactMap { $0.map { ($0.request.arrivalOrder ?? 0, $0.line) } }
-                + adds.prefix(6).map {
-                    ($0.start, "\($0.request.time.secondsText)  \($0.request.line)")
-                }
-            let pending = adds.reduce(0) { $0 + $1.delta }
+            let changes = changesByNode[node] ?? []
+            let storedTotal = changes.reduce(0) { $0 &+ ($1.difference ?? 0) }
+            let addedTotal = failure.total(at: node)
+            guard storedTotal != addedTotal else { continue }
+
+            let matching = ChangeMatching(of: changes, to: failure.adds[node] ?? [])
             return Observation(
-                .wrongResult, at: odd?.request.time ?? .zero,
-                "The changes that \(node) made there add up to \(total), and its clients added "
-                    + "\(sum.total(at: node)). "
-                    + (odd.map {
-                        "The first that does not match is by \($0.difference ?? 0), when "
-                            + "\(adds.count.withNoun("add")) with a sum of \(pending) had not been stored"
-                    } ?? "No change followed its last \(adds.count.withNoun("add"))"),
-                evidence: steps.sorted { $0.0 < $1.0 }.map(\.1))
+                .wrongResult, at: matching.firstMismatch?.request.time ?? .zero,
+                "The changes that \(node) made there add up to \(storedTotal), and its clients "
+                    + "added \(addedTotal). \(matching.sentence)",
+                evidence: matching.timeline)
         }
         return nil
+    }
+}
+
+/// A node's changes, matched in order with its clients' adds until a change does not fit.
+///
+/// A node may batch several adds into one change: the adds 1, 2, 4 match the changes 3, 4.
+private struct ChangeMatching {
+    private var lastMatch: StoreAccess?
+    /// The first change that does not fit; nil if all do.
+    private(set) var firstMismatch: StoreAccess?
+    /// The adds before the mismatch, if there is one, that no change has stored.
+    private var unstoredAdds: ArraySlice<CounterFailure.Add>
+
+    init(of changes: [StoreAccess], to adds: [CounterFailure.Add]) {
+        unstoredAdds = adds.filter { $0.delta != 0 }[...]
+        for change in changes {
+            let earlierAdds = unstoredAdds.prefix { $0.start < change.request.sendOrder }
+            guard let count = Self.batchSize(of: change, among: earlierAdds) else {
+                firstMismatch = change
+                unstoredAdds = earlierAdds
+                return
+            }
+            unstoredAdds = unstoredAdds.dropFirst(count)
+            lastMatch = change
+        }
+    }
+
+    /// Returns the length of the longest prefix of `adds` whose sum is the change's difference; nil
+    /// if there is none.
+    private static func batchSize(
+        of change: StoreAccess, among adds: ArraySlice<CounterFailure.Add>
+    )
+        -> Int?
+    {
+        var size: Int?
+        var sum = 0
+        for (offset, add) in adds.enumerated() {
+            sum += add.delta
+            if sum == change.difference { size = offset + 1 }
+        }
+        return size
+    }
+
+    /// The outcome, such as `No change followed its last 2 adds`.
+    var sentence: String {
+        let adds = unstoredAdds.count.withNoun("add")
+        let unstoredSum = unstoredAdds.reduce(0) { $0 + $1.delta }
+        guard let firstMismatch else { return "No change followed its last \(adds)" }
+        return "The first that does not match is by \(firstMismatch.difference ?? 0), when "
+            + "\(adds) with a sum of \(unstoredSum) had not been stored"
+    }
+
+    /// The last match, the mismatch and the first six unstored adds, one per line, in the order of
+    /// their arrival.
+    var timeline: [String] {
+        var steps: [(position: Int, line: String)] = []
+        for change in [lastMatch, firstMismatch].compactMap(\.self) {
+            steps.append((change.request.arrivalOrder ?? 0, change.line))
+        }
+        for add in unstoredAdds.prefix(6) {
+            steps.append((add.start, "\(add.request.time.secondsText)  \(add.request.line)"))
+        }
+        return steps.sorted { $0.position < $1.position }.map(\.line)
     }
 }

@@ -3,171 +3,291 @@ import Engine
 import Maelstrom
 import Text
 
-/// Mistakes of nodes that send each other their sums or deltas.
+/// Rules that explain a wrong counter whose nodes send each other their sums or deltas.
 ///
-/// Each rule needs a `CounterModel` that reproduces every read of every node with a wrong final
-/// read.
+/// A *delta* is the number in one client's `add`. A node's *sum* is the total of its own clients'
+/// deltas, which it may send as `{"type":"sum","sum":7}`. That node is the sum's *owner*.
+///
+/// The code of a node is unknown, so each rule first needs a `CounterModel`: a guess at how the
+/// node merges such numbers, which reproduces every read of every node with a wrong final read.
 extension Diagnosis {
-    /// Deltas that were sent once, and lost.
-    func findLostDeltas() -> Mistake? {
-        guard let sum = counterFailure, let model = fitCounterModel(.adding) else { return nil }
-        var first: (node: String, lost: [CounterModel.Update], amount: Int)?
-        for read in sum.wrongReads {
-            let all = counterUpdates[read.node] ?? []
-            let total = { (updates: [CounterModel.Update]) in
-                updates.flatMap(model.entries).reduce(0) { $0 &+ $1.number }
-            }
-            let lost = all.filter { $0.message.dropReason != nil && !model.entries(of: $0).isEmpty }
-            // With a retry, the messages would carry more than clients have added.
-            let others = nodeNames.filter { $0 != read.node }.map(sum.total).reduce(0, +)
-            guard total(all) == others, sum.deviation(of: read.value &+ total(lost)) == 0 else {
-                return nil
-            }
-            first = first ?? (read.node, lost, total(lost))
-        }
-        guard let (node, lost, amount) = first, let message = lost.first?.message else {
-            return nil
-        }
-        return Mistake(
-            .noRetry, of: Mistake.allNodes, at: message.sentAt,
-            "send each delta only once: \(lost.count.withNoun("message")) to \(node) got lost, whose "
-                + "deltas make up the \(amount) that its final read lacks",
-            evidence: [traceLine(of: message)],
-            advice: "Send each node's whole sum periodically. Or retry each delta until it is "
-                + "acknowledged, with an identifier by which the receiver drops duplicates.")
-    }
-
-    /// An older sum that arrived after the newest one.
-    func findReorderedSums() -> Mistake? {
-        guard let model = fitCounterModel(.replacing),
-            let (node, old, right) = displacedTotal(model),
-            old.message.sendOrder < right.message.sendOrder
-        else { return nil }
-        return Mistake(
-            .miscount, of: node, at: old.message.time,
-            "took an old sum of \(old.owner) for the newest, because it came after a newer one",
-            evidence: [right.message, old.message].map(traceLine),
-            advice: "Give each sum a version number, and ignore those that are older than the "
-                + "one that is there.")
-    }
-
-    /// Nodes that merge sums by taking the maximum, although sums can decrease.
-    func findMergeByMaximum() -> Mistake? {
-        guard let sum = counterFailure, let node = sum.wrongReads.first?.node,
-            sum.wrongReads.allSatisfy({ sum.deviation(of: $0.value) > 0 }),
-            let model = fitCounterModel(.maximum)
-        else { return nil }
-        let own = (counterUpdates[node] ?? []).filter { $0.message.arrivalOrder != nil }.flatMap {
-            update in
-            model.entries(of: update).filter { $0.owner == update.message.source }
-                .map { Total(message: update.message, owner: $0.owner, number: $0.number) }
-        }
-        // The field must not be a sum of positive deltas: it decreases, or undoes the node's own
-        // adds.
-        let falls = nodeNames.lazy.compactMap { owner in
-            let totals = own.filter { $0.owner == owner }
-            return zip(totals, totals.dropFirst()).first { $1.number < $0.number }
-        }
-        let shown = falls.first.map { [$0, $1] } ?? (model.mergesOwnEntry ? own.suffix(1) : [])
-        guard !sum.isGrowOnly, let last = shown.last else { return nil }
-        return Mistake(
-            .miscount, of: node, at: last.message.time,
-            "keeps the largest sum that it has heard of each node, so that negative numbers are "
-                + "missing", evidence: shown.map(\.message).map(traceLine),
-            advice: "Keep two sums for each node, of positive and of negative deltas: the size of "
-                + "each only grows.")
-    }
-
-    /// Running totals that are added up as if they were deltas.
-    func findDoubleCounting() -> Mistake? {
-        guard let sum = counterFailure, let model = fitCounterModel(.adding),
-            let read = sum.wrongReads.first,
-            !sum.isGrowOnly || sum.wrongReads.allSatisfy({ sum.deviation(of: $0.value) > 0 }),
-            let totals = runningTotals(at: read.node, model), let last = totals.last,
-            // A retried delta is not a total.
-            totals.contains(where: { total in
-                total.number != 0
-                    && sum.adds[total.owner]?.allSatisfy { $0.delta != total.number } == true
-            })
-        else { return nil }
-        let count = totals.count { $0.owner == last.owner }
-        return Mistake(
-            .miscount, of: read.node, at: last.message.time,
-            "adds the sum of \(last.owner) again each time that it comes, \(count.times) in all",
-            evidence: [traceLine(of: last.message)],
-            advice: "Keep the latest sum of each node, and add these up only to answer.")
-    }
-
     /// A node's sum in a message that has arrived.
-    private struct Total {
+    private struct ReceivedSum {
         let message: Message
         let owner: String
         let number: Int
     }
 
-    /// Returns the model with this merge rule that reproduces all reads of the nodes whose final
-    /// read is wrong.
-    func fitCounterModel(_ mergeRule: CounterModel.MergeRule) -> CounterModel? {
-        guard let sum = counterFailure, storeAccesses.isEmpty else { return nil }
-        let nodes = Set(sum.wrongReads.map(\.node))
-        let fields = Set(counterUpdates.values.joined().flatMap { $0.entries.map(\.field) })
-        let ways = [(false, true), (true, true), (false, false), (true, false)]
-        let models = fields.sorted().prefix(8).flatMap { field in
-            ways.prefix(mergeRule == .maximum ? 4 : 1).map {
-                CounterModel(
-                    mergeRule: mergeRule, field: field, mergesOwnEntry: $0, startsAtZero: $1)
+    // MARK: Lost deltas
+
+    /// Finds deltas that were sent once, and lost.
+    ///
+    /// The evidence is that the lost messages carry what each wrong final read lacks. A retry rules
+    /// it out.
+    ///
+    ///     The nodes send each delta only once: 4 messages to n1 got lost, whose deltas make up the
+    ///     9 that its final read lacks
+    func findLostDeltas() -> Mistake? {
+        guard let failure = counterFailure, let model = fitCounterModel(.adding) else { return nil }
+
+        func total(of updates: [CounterModel.Update]) -> Int {
+            updates.flatMap(model.entries).reduce(0) { $0 &+ $1.number }
+        }
+        func lostUpdates(to node: String) -> [CounterModel.Update] {
+            (counterUpdates[node] ?? []).filter {
+                $0.message.dropReason != nil && !model.entries(of: $0).isEmpty
             }
         }
-        return models.first { model in
-            nodes.allSatisfy { model.explainsReads(of: $0, in: sum, counterUpdates[$0] ?? []) }
+
+        for read in failure.wrongReads {
+            let corrected = read.value &+ total(of: lostUpdates(to: read.node))
+            let isExplainedByLosses = failure.deviation(of: corrected) == 0
+
+            // With a retry, the messages would carry more than clients have added.
+            let addedElsewhere = nodeNames.filter { $0 != read.node }.map(failure.total).reduce(
+                0, +)
+            let isEachSentOnce = total(of: counterUpdates[read.node] ?? []) == addedElsewhere
+            guard isExplainedByLosses, isEachSentOnce else { return nil }
         }
+
+        guard let node = failure.wrongReads.first?.node else { return nil }
+        let lost = lostUpdates(to: node)
+        guard let message = lost.first?.message else { return nil }
+        return Mistake(
+            .noRetry, of: Mistake.allNodes, at: message.sentAt,
+            "send each delta only once: \(lost.count.withNoun("message")) to \(node) got lost, "
+                + "whose deltas make up the \(total(of: lost)) that its final read lacks",
+            evidence: [traceLine(of: message)],
+            advice: "Send each node's whole sum periodically. Or retry each delta until it is "
+                + "acknowledged, with an identifier by which the receiver drops duplicates.")
     }
 
-    /// Returns the numbers that have reached a node, in order; nil unless each was the sum of its
-    /// owner's adds at some time.
-    private func runningTotals(at node: String, _ model: CounterModel) -> [Total]? {
-        let sums = (counterFailure?.adds ?? [:]).mapValues { adds in
-            Set(adds.reduce(into: [0]) { $0.append($0[$0.count - 1] + $1.delta) })
-        }
-        let totals = (counterUpdates[node] ?? []).filter { $0.message.arrivalOrder != nil }
-            .sorted { $0.message.arrivalOrder ?? 0 < $1.message.arrivalOrder ?? 0 }.flatMap {
-                update in
-                model.entries(of: update).map {
-                    Total(message: update.message, owner: $0.owner, number: $0.number)
-                }
-            }
-        return totals.allSatisfy { (sums[$0.owner] ?? [0]).contains($0.number) } ? totals : nil
+    // MARK: Reordered sums
+
+    /// A stale sum that a node has kept, although its owner's final sum had arrived too.
+    private struct DisplacedSum {
+        let node: String
+        let kept: ReceivedSum
+        let newest: ReceivedSum
     }
 
-    /// Returns a stale sum that a node has kept although its owner's final sum had arrived too. Nil
-    /// unless such sums account for every wrong final read.
-    private func displacedTotal(_ model: CounterModel) -> (node: String, old: Total, right: Total)?
+    /// Finds an older sum that arrived after the newest one, and replaced it.
+    ///
+    /// The evidence is that each wrong final read would be right with the owners' final sums. A
+    /// final sum that had not arrived rules it out.
+    ///
+    ///     n1 took an old sum of n0 for the newest, because it came after a newer one
+    func findReorderedSums() -> Mistake? {
+        guard let failure = counterFailure, let model = fitCounterModel(.replacing),
+            let displaced = firstDisplacedSum(failure, model)
+        else { return nil }
+
+        let kept = displaced.kept
+        guard kept.message.sendOrder < displaced.newest.message.sendOrder else { return nil }
+        return Mistake(
+            .miscount, of: displaced.node, at: kept.message.time,
+            "took an old sum of \(kept.owner) for the newest, because it came after a newer one",
+            evidence: [displaced.newest.message, kept.message].map(traceLine),
+            advice: "Give each sum a version number, and ignore those that are older than the "
+                + "one that is there.")
+    }
+
+    /// Returns nil unless displaced sums account for every wrong final read.
+    private func firstDisplacedSum(_ failure: CounterFailure, _ model: CounterModel)
+        -> DisplacedSum?
     {
-        guard let sum = counterFailure else { return nil }
-        var first: (node: String, old: Total, right: Total)?
-        for read in sum.wrongReads {
-            guard let totals = runningTotals(at: read.node, model) else { return nil }
+        var first: DisplacedSum?
+        for read in failure.wrongReads {
+            guard let sums = runningSums(at: read.node, failure, model) else { return nil }
+            let beforeRead = sums.filter { ($0.message.arrivalOrder ?? 0) < read.call.start }
+
             var corrected = read.value
             for owner in nodeNames where owner != read.node {
-                let heard = totals.filter {
-                    $0.owner == owner && $0.message.arrivalOrder ?? 0 < read.call.start
-                }
-                let kept = heard.last?.number ?? 0
-                guard kept != sum.total(at: owner) else { continue }
+                let received = beforeRead.filter { $0.owner == owner }
+                let ownerTotal = failure.total(at: owner)
+                if (received.last?.number ?? 0) == ownerTotal { continue }
+
                 // An equal sum from before the last add is not the final one.
-                let lastAdd = sum.adds[owner]?.last { $0.delta != 0 }?.start ?? 0
-                guard
-                    let right = heard.last(where: {
-                        $0.number == sum.total(at: owner) && $0.message.sendOrder > lastAdd
-                    })
-                else { return nil }
-                corrected &+= right.number &- kept
-                if first == nil, let old = heard.last(where: { $0.number == kept }) {
-                    first = (read.node, old, right)
+                let lastAddPosition = failure.adds[owner]?.last { $0.delta != 0 }?.start ?? 0
+                let newest = received.last {
+                    $0.number == ownerTotal && $0.message.sendOrder > lastAddPosition
+                }
+                guard let newest, let kept = received.last else { return nil }
+
+                corrected &+= newest.number &- kept.number
+                if first == nil {
+                    first = DisplacedSum(node: read.node, kept: kept, newest: newest)
                 }
             }
-            guard sum.deviation(of: corrected) == 0 else { return nil }
+            guard failure.deviation(of: corrected) == 0 else { return nil }
         }
         return first
+    }
+
+    // MARK: Merging by the maximum
+
+    /// Finds nodes that merge sums by taking the maximum, although sums can decrease.
+    ///
+    /// Every wrong final read is too high. The evidence is a received sum that decreases, or that
+    /// the maximum undoes the node's own adds. A counter that only grows rules it out.
+    ///
+    ///     n0 keeps the largest sum that it has heard of each node, so that negative numbers are
+    ///     missing
+    func findMergeByMaximum() -> Mistake? {
+        guard let failure = counterFailure, let node = failure.wrongReads.first?.node,
+            failure.areWrongReadsAllTooHigh, let model = fitCounterModel(.maximum)
+        else { return nil }
+
+        // The field must not be a sum of positive deltas, whose maximum is right.
+        let fromOwners = receivedSums(in: arrivedUpdates(at: node), model).filter {
+            $0.owner == $0.message.source
+        }
+        let shown: [ReceivedSum]
+        if let decrease = firstDecrease(in: fromOwners) {
+            shown = decrease
+        } else if model.mergesOwnEntry {
+            shown = fromOwners.suffix(1)
+        } else {
+            return nil
+        }
+        guard let last = shown.last, !failure.isGrowOnly else { return nil }
+
+        return Mistake(
+            .miscount, of: node, at: last.message.time,
+            "keeps the largest sum that it has heard of each node, so that negative numbers are "
+                + "missing",
+            evidence: shown.map(\.message).map(traceLine),
+            advice: "Keep two sums for each node, of positive and of negative deltas: the size of "
+                + "each only grows.")
+    }
+
+    /// Returns two successive sums of one owner, the second of which is smaller; nil if there are
+    /// none.
+    private func firstDecrease(in sums: [ReceivedSum]) -> [ReceivedSum]? {
+        for owner in nodeNames {
+            let ofOwner = sums.filter { $0.owner == owner }
+            for (earlier, later) in zip(ofOwner, ofOwner.dropFirst()) {
+                if later.number < earlier.number { return [earlier, later] }
+            }
+        }
+        return nil
+    }
+
+    // MARK: Double counting
+
+    /// Finds running sums that are added up as if they were deltas.
+    ///
+    /// In a counter that only grows, every wrong final read is too high. The evidence is that each
+    /// received number was its owner's sum at some time. It is ruled out if all of them could be
+    /// deltas too.
+    ///
+    ///     n0 adds the sum of n1 again each time that it comes, 20 times in all
+    func findDoubleCounting() -> Mistake? {
+        guard let failure = counterFailure, let model = fitCounterModel(.adding),
+            let node = failure.wrongReads.first?.node
+        else { return nil }
+        if failure.isGrowOnly && !failure.areWrongReadsAllTooHigh { return nil }
+
+        guard let sums = runningSums(at: node, failure, model), let last = sums.last else {
+            return nil
+        }
+
+        // A retried delta is not a sum.
+        func cannotBeDelta(_ sum: ReceivedSum) -> Bool {
+            guard sum.number != 0, let adds = failure.adds[sum.owner] else { return false }
+            return !adds.contains { $0.delta == sum.number }
+        }
+        guard sums.contains(where: cannotBeDelta) else { return nil }
+
+        let count = sums.count { $0.owner == last.owner }
+        return Mistake(
+            .miscount, of: node, at: last.message.time,
+            "adds the sum of \(last.owner) again each time that it comes, \(count.times) in all",
+            evidence: [traceLine(of: last.message)],
+            advice: "Keep the latest sum of each node, and add these up only to answer.")
+    }
+
+    // MARK: Models
+
+    /// Returns the model with this merge rule that reproduces all reads of the nodes whose final
+    /// read is wrong; nil if there is none, or if the nodes use a key-value service.
+    func fitCounterModel(_ mergeRule: CounterModel.MergeRule) -> CounterModel? {
+        guard let failure = counterFailure, storeAccesses.isEmpty else { return nil }
+
+        let wrongNodes = Set(failure.wrongReads.map(\.node))
+        return candidateModels(mergeRule).first { model in
+            wrongNodes.allSatisfy { node in
+                model.explainsReads(of: node, in: failure, counterUpdates[node] ?? [])
+            }
+        }
+    }
+
+    /// Returns the models to try, for the first eight numeric fields in alphabetical order.
+    private func candidateModels(_ mergeRule: CounterModel.MergeRule) -> [CounterModel] {
+        let entries = counterUpdates.values.joined().flatMap(\.entries)
+        let fields = Set(entries.map(\.field)).sorted().prefix(8)
+
+        let hasVariants = mergeRule == .maximum
+        var models: [CounterModel] = []
+        for field in fields {
+            for startsAtZero in hasVariants ? [true, false] : [true] {
+                for mergesOwnEntry in hasVariants ? [false, true] : [false] {
+                    models.append(
+                        CounterModel(
+                            mergeRule: mergeRule, field: field, mergesOwnEntry: mergesOwnEntry,
+                            startsAtZero: startsAtZero))
+                }
+            }
+        }
+        return models
+    }
+
+    // MARK: The sums that a node has received
+
+    /// Returns the messages of other nodes that have reached a node, in the order of sending.
+    private func arrivedUpdates(at node: String) -> [CounterModel.Update] {
+        (counterUpdates[node] ?? []).filter { $0.message.arrivalOrder != nil }
+    }
+
+    private func receivedSums(in updates: [CounterModel.Update], _ model: CounterModel)
+        -> [ReceivedSum]
+    {
+        updates.flatMap { update in
+            model.entries(of: update).map { entry in
+                ReceivedSum(message: update.message, owner: entry.owner, number: entry.number)
+            }
+        }
+    }
+
+    /// Returns the numbers that have reached a node, in the order of their arrival; nil unless each
+    /// was the sum of its owner's adds at some time.
+    private func runningSums(at node: String, _ failure: CounterFailure, _ model: CounterModel)
+        -> [ReceivedSum]?
+    {
+        let updates = arrivedUpdates(at: node).sorted {
+            ($0.message.arrivalOrder ?? 0) < ($1.message.arrivalOrder ?? 0)
+        }
+        let sums = receivedSums(in: updates, model)
+
+        let possibleSums = failure.adds.mapValues(Self.prefixSums)
+        let areAllPossible = sums.allSatisfy { (possibleSums[$0.owner] ?? [0]).contains($0.number) }
+        return areAllPossible ? sums : nil
+    }
+
+    /// Returns every value that a sum takes: 0, 2 and 5 for the deltas 2 and 3.
+    private static func prefixSums(of adds: [CounterFailure.Add]) -> Set<Int> {
+        var sums: Set = [0]
+        var sum = 0
+        for add in adds {
+            sum += add.delta
+            sums.insert(sum)
+        }
+        return sums
+    }
+}
+
+extension CounterFailure {
+    fileprivate var areWrongReadsAllTooHigh: Bool {
+        wrongReads.allSatisfy { deviation(of: $0.value) > 0 }
     }
 }

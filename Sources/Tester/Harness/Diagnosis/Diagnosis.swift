@@ -3,10 +3,16 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// The search for a mistake that the record of a run proves, with its finding and advice.
+/// Explains what went wrong in a run of the user's node programs, from the messages that they sent.
 ///
-/// Each rule is a method that returns the clearest instance, or nil without a proof. Rules are
-/// tried in table order. `ProcessRun+Mistakes` has the mistakes that a single line proves.
+/// It gives two kinds of result. An `Observation` states a fact: "n0 has sent nothing since …". A
+/// `Mistake` names a cause, with advice: "n0 waits for n1's copy_ok, and n1 for n0's copy_ok: a
+/// deadlock".
+///
+/// A *rule* is a method that looks for one mistake. It returns the clearest instance, or nil
+/// without a proof. The rules are in the extensions; this file has the record that they share, and
+/// `findCause`, which tries them in order, except those of `causeOfTimeouts`. `ProcessRun+Mistakes`
+/// has the mistakes that a single line proves.
 ///
 /// People act on a cause, so a rule names it only if the relevant messages can be decoded, and none
 /// of them contradicts it. The cause must also explain the direction of the error. For example,
@@ -14,16 +20,21 @@ import Workloads
 final class Diagnosis {
     typealias Message = TrafficLog.Message
 
+    // MARK: The record of the run
+
     let nodeNames: [String]
     let workload: any MaelstromWorkload
     let trafficLog: TrafficLog
     /// The indices of each node's neighbours; nil if the nodes received no topology.
     let neighbors: [[NodeID]]?
+    /// The checker's verdict on the clients' history.
     let findings: Findings
     /// The number of clients; nil for one at each node.
     let clientCount: Int?
 
-    /// The messages that nodes have sent to other nodes.
+    // MARK: Views of the record, computed on first use
+
+    /// The messages that nodes have sent to other nodes, under their own names.
     private(set) lazy var peerMessages = trafficLog.messages.filter {
         isNode($0.sender) && isNode($0.destination) && $0.sender == $0.source
     }
@@ -34,7 +45,8 @@ final class Diagnosis {
     /// The types of requests between nodes that received a reply.
     private(set) lazy var answeredTypes = Set(
         peerMessages.filter { $0.answerIndex != nil }.map(\.type))
-    /// The requests to services, in their order.
+
+    /// The requests to key-value services, in the order of their arrival.
     private(set) lazy var storeAccesses = StoreAccess.all(in: trafficLog)
     /// The requests of each node to services, in the order in which it sent them.
     private(set) lazy var storeAccessesByNode = Dictionary(
@@ -42,14 +54,17 @@ final class Diagnosis {
     /// The requests of clients to each node, in order.
     private(set) lazy var requestsByNode = Dictionary(
         grouping: nodeNames.flatMap { trafficLog.requests(to: $0) }, by: \.destination)
+
+    /// The adds and reads of a counter; nil unless the run is a counter's with a wrong final read.
     private(set) lazy var counterFailure = CounterFailure(self)
+    /// The service keys in which the nodes keep that counter.
     private(set) lazy var storedCounter = counterFailure.map {
         StoredCounter(storeAccesses, for: $0)
     }
-    /// The messages of other nodes to each node, with their numbers.
-    private(set) lazy var counterUpdates = Dictionary(
-        grouping: peerMessages.map { [all = Set(nodeNames)] in CounterModel.parseUpdate($0, all) },
-        by: \.message.destination)
+    /// The messages of other nodes to each node, with the numbers that they contain.
+    private(set) lazy var counterUpdates = parseCounterUpdates()
+
+    // Each of these keeps the result of a method in an extension, which describes it.
     private(set) lazy var identifiers = allIdentifiers()
     private(set) lazy var valueFlow = traceValueFlow()
     private(set) lazy var incompleteReads = findIncompleteReads()
@@ -64,28 +79,36 @@ final class Diagnosis {
         neighbors: [[NodeID]]? = nil, findings: Findings = Findings(.unknown, reason: ""),
         clientCount: Int? = nil
     ) {
-        (self.nodeNames, self.workload, self.trafficLog) = (names, workload, trafficLog)
-        (self.neighbors, self.findings, self.clientCount) = (neighbors, findings, clientCount)
+        self.nodeNames = names
+        self.workload = workload
+        self.trafficLog = trafficLog
+        self.neighbors = neighbors
+        self.findings = findings
+        self.clientCount = clientCount
     }
 
-    // MARK: The tables of rules
+    // MARK: The order of the rules
 
-    /// Returns the first mistake that is proven, unless one of its kind is `known`.
+    /// Returns the first proven mistake whose kind is not among the `known` mistakes. `isValid` is
+    /// true if the checker has accepted the run.
     func findCause(isValid: Bool, excluding known: [Mistake]) -> Mistake? {
         // The rules that explain a wrong result, with causes before their consequences.
-        let rules =
+        var rules =
             isValid
             ? [causeOfWrongResult, findMissingReplication]
             : [findMissingReplication, causeOfWrongResult]
-        for rule in rules + setRules + [findErrorLoop] {
-            if let found = rule(), !known.contains(where: { $0.kind == found.kind }) {
-                return found
-            }
+        rules += setRules
+        rules.append(findErrorLoop)
+
+        for rule in rules {
+            guard let mistake = rule() else { continue }
+            let isKnown = known.contains { $0.kind == mistake.kind }
+            if !isKnown { return mistake }
         }
         return nil
     }
 
-    // MARK: The record
+    // MARK: Queries
 
     /// Returns true if `name` is the name of a node.
     func isNode(_ name: String) -> Bool { nodeNames.contains(name) }
@@ -98,10 +121,22 @@ final class Diagnosis {
 
     /// Returns the calls of `types` that got a reply; without a `node`, the calls of all nodes.
     func completedCalls(_ types: String..., by node: String? = nil) -> [CompletedCall] {
-        (node.map { [$0] } ?? nodeNames).flatMap { calls(to: $0, types) }.compactMap {
-            request, answer in
-            answer.map { CompletedCall(request: request, answer: $0) }
+        let nodes = node.map { [$0] } ?? nodeNames
+
+        var completed: [CompletedCall] = []
+        for node in nodes {
+            for (request, answer) in calls(to: node, types) {
+                guard let answer else { continue }
+                completed.append(CompletedCall(request: request, answer: answer))
+            }
         }
+        return completed
+    }
+
+    private func parseCounterUpdates() -> [String: [CounterModel.Update]] {
+        let names = Set(nodeNames)
+        let updates = peerMessages.map { CounterModel.parseUpdate($0, names) }
+        return Dictionary(grouping: updates, by: \.message.destination)
     }
 }
 

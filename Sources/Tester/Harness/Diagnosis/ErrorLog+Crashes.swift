@@ -1,36 +1,69 @@
-/// The error with which a program has ended.
+/// Finds the error with which a program has ended, so that a report can say
+/// `n0 ended with KeyError: 'echo'`.
+///
+/// An *entry* is an error or a warning with its stack trace. The last entry need not be the cause:
+/// a program may catch an error, log it, and exit for another reason.
 extension ErrorLog {
     /// The entry after which the program has printed nothing but logged messages; nil if there is
     /// none. Any earlier entry was not fatal.
     var finalEntry: Entry? {
-        entries.last.flatMap { entry in
-            roles[entry.range.upperBound...].allSatisfy { $0 == .message || $0 == .trace }
-                ? entry : nil
-        }
+        guard let last = entries.last else { return nil }
+        let laterRoles = roles[last.range.upperBound...]
+        return laterRoles.allSatisfy { $0 == .message || $0 == .trace } ? last : nil
     }
 
     /// Returns true if the entry is a runtime's report of an uncaught error, and `end` is how that
     /// runtime exits afterwards. A program may log the same words and keep running.
     func isCrashReport(_ entry: Entry, before end: Termination) -> Bool {
-        let (line, all) = (lines[entry.errorLineIndex], lines[entry.range])
-        if line.contains(" panicked at ") { return [.exited(status: 101), .abort].contains(end) }
-        if line.hasPrefix("terminate called") { return end == .abort }
-        if line.hasPrefix("panic: ") || line.hasPrefix("fatal error: ") {
-            return all.contains { $0.hasPrefix("goroutine ") }
-                && !all.contains { $0.hasPrefix("runtime/debug.Stack") }
+        let errorLine = lines[entry.errorLineIndex]
+        let entryLines = lines[entry.range]
+
+        // Rust: `thread 'main' panicked at src/main.rs:14:30:`
+        if errorLine.contains(" panicked at ") { return end == .rustPanic || end == .abort }
+
+        // C++: `terminate called without an active exception`
+        if errorLine.hasPrefix("terminate called") { return end == .abort }
+
+        // Go: `panic: bad`, and then `goroutine 7 [running]:`
+        if errorLine.hasPrefix("panic: ") || errorLine.hasPrefix("fatal error: ") {
+            let hasStack = entryLines.contains { $0.hasPrefix("goroutine ") }
+            let isPrintedByProgram = entryLines.contains { $0.hasPrefix("runtime/debug.Stack") }
+            return hasStack && !isPrintedByProgram
         }
+
+        // Java, Node.js and Python all exit with status 1.
         guard end == .exited(status: 1) else { return false }
-        if line.hasPrefix("Exception in thread \"main\" ") { return true }
-        if all.last?.hasPrefix("Node.js v") == true { return true }
+
+        // Java: `Exception in thread "main" java.lang.IllegalStateException`
+        if errorLine.hasPrefix("Exception in thread \"main\" ") { return true }
+
+        // Node.js ends its report with `Node.js v20.11.0`.
+        if let lastLine = entryLines.last, lastLine.hasPrefix("Node.js v") { return true }
+
+        return isUncaughtInPythonMainThread(entry)
+    }
+
+    /// Returns true for a traceback that ends the log, and that begins at the top level:
+    ///
+    ///     Traceback (most recent call last):
+    ///       File "/home/me/node.py", line 9, in <module>
+    ///     KeyError: 'echo'
+    private func isUncaughtInPythonMainThread(_ entry: Entry) -> Bool {
+        let entryLines = lines[entry.range]
+        let endsLog = entry.errorLineIndex == lines.count - 1
+        let isTraceback = entryLines.contains { $0.hasPrefix(Self.pythonTracebackHeader) }
+        let isOfThreadOrTask = entryLines.contains(where: \.announcesPythonTrace)
+        guard endsLog, isTraceback, !isOfThreadOrTask else { return false }
+
         // The trace of a caught exception begins with the function that has caught it.
-        let outermost = all.first { $0.hasPrefix("  File \"") }
-        return entry.errorLineIndex == lines.count - 1
-            && all.contains { $0.hasPrefix(Self.pythonTracebackHeader) }
-            && !all.contains(where: \.announcesPythonTrace)
-            && outermost.map { $0.hasSuffix("in <module>") || $0.contains("runpy") } ?? true
+        let outermostFrame = entryLines.first { $0.hasPrefix(Self.pythonFramePrefix) }
+        guard let outermostFrame else { return true }
+        return outermostFrame.hasSuffix("in <module>") || outermostFrame.contains("runpy")
     }
 }
 
 extension Termination {
+    /// The end by `SIGABRT`.
     fileprivate static let abort = Termination.killed(signal: 6)
+    fileprivate static let rustPanic = Termination.exited(status: 101)
 }

@@ -1,11 +1,25 @@
-/// The few lines of a log that a report shows.
+/// Picks the few lines of a program's standard error that a report shows.
+///
+/// An *entry* is an error or a warning with its stack trace. Of a Python traceback, for example,
+/// only the author's innermost frame and the error remain:
+///
+///       File "/home/me/node.py", line 9, in handle
+///     KeyError: 'echo'
+///
+/// Throughout, `shown` is text that the report already has, and that an excerpt does not repeat.
 extension ErrorLog {
     /// The maximum number of lines that continue an error.
     private static let continuationLimit = 3
     /// The maximum number of last lines, besides errors.
     private static let lastLineLimit = 3
+    /// The number of lines at the end of the log among which the last lines are chosen.
+    private static let lastLineReach = 1_000
+    /// The number of lines on each side of an error in which the author's frame is looked for.
+    private static let frameReach = 60
 
-    /// The first entry with each pattern, errors before warnings.
+    // MARK: Entries
+
+    /// The first entry with each `deduplicationKey`, errors before warnings.
     var distinctEntries: [Entry] {
         var seen: Set<[UInt8]> = []
         let distinct = entries.filter { seen.insert(deduplicationKey(of: $0)).inserted }
@@ -18,54 +32,102 @@ extension ErrorLog {
     }
 
     /// Returns the indices of the lines that summarize an entry: the error, its continuation, and
-    /// the innermost frame in the author's code. `shown` is text that the report already has.
+    /// the innermost frame in the author's code.
     func excerptIndices(of entry: Entry, excluding shown: String) -> [Int] {
-        let later = entry.errorLineIndex + 1..<entry.range.upperBound
-        let message = later.prefix(Self.continuationLimit).prefix { !isFrame($0) }
-        let cause = later.last { lines[$0].hasPrefix("Caused by: ") }
-        let continuation = (message + [cause].compactMap(\.self)).filter { !isIn(shown, lines[$0]) }
+        let continuation = continuationIndices(of: entry).filter { !isQuoted(lines[$0], in: shown) }
         let error = error(of: entry)
-        if isIn(shown, error.message.prefix(100)) { return continuation }
-        let candidates = (entry.range.lowerBound..<entry.errorLineIndex).suffix(60).reversed()
-        let frame = (candidates + [entry.errorLineIndex] + later.prefix(60)).first { index in
-            error.location != nil && ProgramError.location(in: lines[index]) == error.location
+        if isQuoted(error.message.prefix(100), in: shown) { return continuation }
+
+        var indices = Set(continuation)
+        indices.insert(entry.errorLineIndex)
+        if let location = error.location, let frame = indexOfFrame(at: location, in: entry) {
+            indices.insert(frame)
         }
-        return Set([entry.errorLineIndex] + continuation + [frame].compactMap(\.self)).sorted()
+        return indices.sorted()
     }
+
+    /// Returns the lines that continue the text of an error, and the last line that begins with
+    /// `Caused by: `.
+    private func continuationIndices(of entry: Entry) -> [Int] {
+        let later = entry.indicesAfterError
+        var indices = Array(later.prefix(Self.continuationLimit).prefix { !isFrame($0) })
+        if let cause = later.last(where: { lines[$0].hasPrefix("Caused by: ") }) {
+            indices.append(cause)
+        }
+        return indices
+    }
+
+    /// Returns true for a line of a stack trace, such as `    at f (/home/me/node.js:20:7)`, and
+    /// false for an indented part of an error's text, such as `  expected: number?`.
+    private func isFrame(_ index: Int) -> Bool {
+        guard roles[index] == .trace else { return false }
+        let line = lines[index]
+        return !line.hasPrefix("  ") || line.drop { $0 == " " }.hasPrefix("at ")
+    }
+
+    /// Returns the line that names `location`: the nearest before the error, or else the first from
+    /// the error on.
+    private func indexOfFrame(at location: String, in entry: Entry) -> Int? {
+        func namesLocation(_ index: Int) -> Bool {
+            ProgramError.location(in: lines[index]) == location
+        }
+
+        let earlier = (entry.range.lowerBound..<entry.errorLineIndex).suffix(Self.frameReach)
+        if let index = earlier.last(where: namesLocation) { return index }
+        if namesLocation(entry.errorLineIndex) { return entry.errorLineIndex }
+        return entry.indicesAfterError.prefix(Self.frameReach).first(where: namesLocation)
+    }
+
+    // MARK: The end of the log
 
     /// Returns the indices of the last lines that add information, and of the first and the last
     /// error, which may be much earlier.
     func lastLineIndices(excluding shown: String) -> [Int] {
-        var told = Array(distinctEntries.prefix(1))
-        if let last = entries.last {
-            told = told.filter { deduplicationKey(of: $0) != deduplicationKey(of: last) } + [last]
-        }
+        let ofEntries = firstAndLastEntries.flatMap { excerptIndices(of: $0, excluding: shown) }
+        let plain = lastPlainIndices.filter { !isQuoted(lines[$0], in: shown) }
+        return Set(ofEntries + plain).sorted()
+    }
+
+    /// The first error, or else the first warning, and the last entry; only the last entry if the
+    /// two are alike.
+    private var firstAndLastEntries: [Entry] {
+        guard let first = distinctEntries.first, let last = entries.last else { return [] }
+        return deduplicationKey(of: first) == deduplicationKey(of: last) ? [last] : [first, last]
+    }
+
+    /// The last few distinct lines that belong to no entry, the latest first.
+    private var lastPlainIndices: [Int] {
         let inEntries = Set(entries.flatMap(\.range))
+
         var seen: Set<[UInt8]> = []
-        // The last logged message shows how far the program got.
-        let plain = lines.indices.suffix(1_000).reversed().filter { index in
-            !inEntries.contains(index) && (roles[index] == .other || index == lines.count - 1)
-                && seen.insert(Self.deduplicationKey(of: lines[index])).inserted
+        var indices: [Int] = []
+        for index in lines.indices.suffix(Self.lastLineReach).reversed() {
+            // Even a logged message counts as the very last line: it shows how far the program got.
+            let isInformative = roles[index] == .other || index == lines.count - 1
+            guard isInformative, !inEntries.contains(index) else { continue }
+
+            let isNew = seen.insert(Self.deduplicationKey(of: lines[index])).inserted
+            if isNew { indices.append(index) }
+            if indices.count == Self.lastLineLimit { break }
         }
-        let last = plain.prefix(Self.lastLineLimit).filter { !isIn(shown, lines[$0]) }
-        return Set(told.flatMap { excerptIndices(of: $0, excluding: shown) } + last).sorted()
+        return indices
     }
 
-    /// Returns lines for a report, without colours.
+    // MARK: Text
+
+    /// Returns lines for a report, without colours and tabs.
     func text(of indices: [Int]) -> [String] {
-        indices.map { String(lines[$0]).replacing(/\u{1B}\[[0-9;]*m/, with: "") }
-            .map { $0.replacing("\t", with: "  ") }
+        // ESC and `[1;31m`, for example.
+        let colourCode = /\u{1B}\[[0-9;]*m/
+        return indices.map { index in
+            String(lines[index]).replacing(colourCode, with: "").replacing("\t", with: "  ")
+        }
     }
 
-    /// True for a line of a stack trace, as opposed to an indented part of an error's text.
-    private func isFrame(_ index: Int) -> Bool {
-        roles[index] == .trace
-            && (!lines[index].hasPrefix("  ") || lines[index].drop { $0 == " " }.hasPrefix("at "))
-    }
-
-    /// True if `text` has the line, whatever its numbers are.
-    private func isIn(_ text: String, _ line: Substring) -> Bool {
-        let bare = line.drop(while: \.isWhitespace).filter { !$0.isNumber }
-        return bare.count > 8 && text.filter { !$0.isNumber }.contains(bare)
+    /// Returns true if `shown` contains the line, whatever its numbers are. A very short line never
+    /// counts as quoted.
+    private func isQuoted(_ line: Substring, in shown: String) -> Bool {
+        let withoutNumbers = line.drop(while: \.isWhitespace).filter { !$0.isNumber }
+        return withoutNumbers.count > 8 && shown.filter { !$0.isNumber }.contains(withoutNumbers)
     }
 }

@@ -1,5 +1,13 @@
 /// A program's standard error, classified into errors with their stack traces, logged messages, and
 /// other lines. One parser serves all languages.
+///
+/// First each line gets a `Role`. Then each error or warning is grouped with the lines that belong
+/// to it into an `Entry`:
+///
+///     Received {"type":"echo"}                  message
+///     Traceback (most recent call last):        trace   ┐
+///       File "node.py", line 9, in handle       trace   │ one entry
+///     KeyError: 'echo'                          error   ┘
 struct ErrorLog {
     /// The role of a line.
     enum Role {
@@ -22,77 +30,197 @@ struct ErrorLog {
         let range: Range<Int>
         /// False for a warning.
         let isError: Bool
+
+        /// The indices of its lines after the line that names the error.
+        var indicesAfterError: Range<Int> { errorLineIndex + 1..<range.upperBound }
     }
 
     let lines: [Substring]
+    /// The role of each of the `lines`.
     private(set) var roles: [Role] = []
+    /// The errors and warnings, in order. They do not overlap.
     private(set) var entries: [Entry] = []
 
     init(_ lines: [Substring]) {
         self.lines = lines
         roles = lines.indices.map(role(at:))
-        var next = 0
-        for index in lines.indices where index >= next {
+
+        var previousEnd = 0
+        for index in lines.indices where index >= previousEnd {
             guard roles[index] == .error || roles[index] == .warning else { continue }
-            entries.append(entry(at: index, notBefore: next))
-            next = entries.last?.range.upperBound ?? next
+            let range = startOfEntry(at: index, notBefore: previousEnd)..<endOfEntry(at: index)
+            entries.append(
+                Entry(errorLineIndex: index, range: range, isError: roles[index] == .error))
+            previousEnd = range.upperBound
         }
     }
 
     /// Returns the error of an entry, with its location in the author's code.
     func error(of entry: Entry) -> ProgramError {
+        var errorLines = Array(lines[entry.range.lowerBound...entry.errorLineIndex])
+
         // The line after an error may be an unrelated one, which names a location of its own.
-        let isPanic = lines[entry.errorLineIndex].contains(" panicked at ")
-        let later = (entry.errorLineIndex + 1..<entry.range.upperBound).filter {
-            roles[$0] == .trace || isPanic
+        let isRustPanic = lines[entry.errorLineIndex].contains(" panicked at ")
+        for index in entry.indicesAfterError where roles[index] == .trace || isRustPanic {
+            errorLines.append(lines[index])
         }
-        let trace = lines[entry.range.lowerBound...entry.errorLineIndex] + later.map { lines[$0] }
-        return ProgramError(
-            at: entry.errorLineIndex - entry.range.lowerBound, in: Array(trace)[...])
+        return ProgramError(at: entry.errorLineIndex - entry.range.lowerBound, in: errorLines[...])
     }
 
-    /// Returns a key that is equal for lines that differ only in numbers or in a quoted message.
+    /// Returns a key that is equal for lines that differ only in numbers or in a quoted message:
+    /// the letters before the first `{`, within the first 200 bytes.
     static func deduplicationKey(of line: Substring) -> [UInt8] {
         line.utf8.prefix(200).prefix { $0 != UInt8(ascii: "{") }.filter(\.isLetter)
     }
 
     // MARK: Entries
 
-    private func entry(at index: Int, notBefore limit: Int) -> Entry {
-        // Python prints the stack trace before the error.
+    /// The start of a stack trace in Python.
+    static let pythonTracebackHeader = "Traceback (most recent call last)"
+    /// The start of a stack frame in Python, such as `  File "node.py", line 9, in handle`.
+    static let pythonFramePrefix = "  File \""
+
+    /// Returns the first line of the entry whose error is at `index`. That is the error itself,
+    /// except in Python, which prints the stack trace before the error.
+    private func startOfEntry(at index: Int, notBefore limit: Int) -> Int {
         var start = index
         while start > limit, roles[start - 1] == .trace { start -= 1 }
-        let isPython = lines[start..<index].contains { $0.contains(" File \"") }
-        var end = index + 1
-        // The error may continue in a second line, which is the message of a panic in Rust.
-        if end < lines.count {
-            let isPanic = lines[index].hasSuffix(":") && lines[index].contains(" panicked at ")
-            if isPanic || roles[end] == .other { end += 1 }
+
+        let isPython = (start..<index).contains {
+            lines[$0].contains(" File \"") || startsPythonTrace($0)
         }
+        return isPython ? start : index
+    }
+
+    /// Returns the index after the last line of the entry whose error is at `index`.
+    private func endOfEntry(at index: Int) -> Int {
+        var end = index + 1
+
+        // The error may continue in a second line. In Rust, that is the message which follows
+        // `thread 'main' panicked at src/main.rs:14:30:`.
+        if end < lines.count {
+            let isRustPanic = lines[index].hasSuffix(":") && lines[index].contains(" panicked at ")
+            if isRustPanic || roles[end] == .other { end += 1 }
+        }
+
+        // A Python trace belongs to the next error.
         while end < lines.count, roles[end] == .trace, !startsPythonTrace(end) { end += 1 }
-        let first = isPython || (start..<index).contains(where: startsPythonTrace) ? start : index
-        return Entry(errorLineIndex: index, range: first..<end, isError: roles[index] == .error)
+        return end
     }
 
     private func startsPythonTrace(_ index: Int) -> Bool {
         let text = lines[index].utf8
         return text.starts(with: Self.pythonTracebackHeader.utf8)
-            || text.starts(with: "  File \"".utf8)
+            || text.starts(with: Self.pythonFramePrefix.utf8)
     }
 
     // MARK: Roles
 
-    /// The start of a stack trace in Python.
-    static let pythonTracebackHeader = "Traceback (most recent call last)"
+    /// Returns the role of a line, by the first rule that applies:
+    ///
+    /// 1. A member of a Python exception group is an error, although it is indented.
+    /// 2. The shape of the line, or of its neighbours, shows a stack trace.
+    /// 3. Its words show an error, or it ends a Python trace.
+    /// 4. Its words show a warning.
+    /// 5. It quotes a message, and says nothing else.
+    private func role(at index: Int) -> Role {
+        let text = Array(lines[index].utf8)
+        if Self.isErrorInExceptionGroup(text) { return .error }
+        if isTrace(index, text: text) { return .trace }
+
+        // The words in a quoted message do not count: a message may be of the type "error".
+        let messageStart = Self.startOfMessage(in: text)
+        let words = Self.words(in: text, outsideMessageAt: messageStart)
+        if Self.namesError(words) || endsPythonTrace(index) { return .error }
+        if Self.namesWarning(words) { return .warning }
+
+        let quotesMessage = messageStart != nil
+        return quotesMessage && words.allSatisfy(Self.isLoggingWord) ? .message : .other
+    }
+
+    // MARK: Stack traces
 
     /// The starts of the lines that runtimes print around stack traces.
     private static let traceStarts = [
-        "\t", "  ", pythonTracebackHeader, "During handling of the above",
-        "The above exception was",
-        "future: <", "RuntimeWarning: Enable tracemalloc", "Caused by:", "stack backtrace:",
-        "note: run with `RUST_", "note: Some details are omitted", "runtime stack:", "[signal SIG",
-        "exit status ", "Node.js v", "}", "Aborted",
+        "\t", "  ",
+        // Python
+        pythonTracebackHeader, "During handling of the above", "The above exception was",
+        "future: <", "RuntimeWarning: Enable tracemalloc",
+        // Java
+        "Caused by:",
+        // Rust
+        "stack backtrace:", "note: run with `RUST_", "note: Some details are omitted",
+        // Go
+        "runtime stack:", "[signal SIG", "exit status ",
+        // Node.js
+        "Node.js v", "}",
+        // Shells
+        "Aborted",
     ].map { Array($0.utf8) }
+
+    private func isTrace(_ index: Int, text: [UInt8]) -> Bool {
+        Self.traceStarts.contains { text.starts(with: $0) }
+            || isGoTrace(index)
+            || lines[index].announcesPythonTrace
+            || isQuotedSource(index)
+    }
+
+    /// Returns true for the heading of a goroutine, and for a function, which its file follows:
+    ///
+    ///     goroutine 1 [running]:
+    ///     main.main()
+    ///     <tab>/home/me/node.go:12 +0x1d
+    private func isGoTrace(_ index: Int) -> Bool {
+        let line = lines[index]
+        if line.utf8.starts(with: "goroutine ".utf8), line.hasSuffix("]:") { return true }
+
+        guard index + 1 < lines.count else { return false }
+        let next = lines[index + 1]
+        guard next.utf8.first == UInt8(ascii: "\t") else { return false }
+
+        let precedesJavaFrame = next.hasPrefix("\tat ")
+        return (line.hasSuffix(")") && !precedesJavaFrame) || line.hasPrefix("created by ")
+    }
+
+    /// Returns true for the three lines before a Node.js error: a location, its code, and a caret.
+    ///
+    ///     /home/me/node.js:20
+    ///         default: throw new Error('unknown message');
+    ///                  ^
+    private func isQuotedSource(_ index: Int) -> Bool {
+        // The caret is in this line, or in one of the next two.
+        for caretIndex in index..<min(index + 3, lines.count) where caretIndex >= 2 {
+            let text = lines[caretIndex].utf8
+            let isCaret = text.last == UInt8(ascii: "^") && !text.contains(where: \.isLetter)
+            guard isCaret else { continue }
+
+            let location = lines[caretIndex - 2]
+            if let last = location.last, last.isNumber { return true }
+        }
+        return false
+    }
+
+    /// Returns true if the line follows a Python stack frame, and so names an exception such as
+    /// `queue.Empty`.
+    private func endsPythonTrace(_ index: Int) -> Bool {
+        let followsIndentedLine = index > 0 && lines[index - 1].utf8.first == UInt8(ascii: " ")
+        guard followsIndentedLine else { return false }
+        return lines[..<index].suffix(3).contains {
+            $0.utf8.starts(with: Self.pythonFramePrefix.utf8)
+        }
+    }
+
+    /// Returns true for an error that Python indents as a member of an exception group:
+    /// `    | KeyError: 'echo'`.
+    private static func isErrorInExceptionGroup(_ text: [UInt8]) -> Bool {
+        let unindented = text.drop { $0 == UInt8(ascii: " ") }
+        guard unindented.starts(with: "| ".utf8), let initial = unindented.dropFirst(2).first,
+            initial.isLetter, let name = words(in: unindented).first
+        else { return false }
+        return name.hasSuffix("error")
+    }
+
+    // MARK: Words
 
     private static let errorEndings = ["error", "exception"]
     private static let errorWords: Set = [
@@ -103,98 +231,80 @@ struct ErrorLog {
     ]
     private static let warningPhrases = [["no", "handler"], ["not", "found"], ["no", "such"]]
 
-    /// The words with which libraries log messages. Single letters are left over from node names
-    /// and timestamps.
+    /// The words with which libraries log messages.
     private static let messageWords: Set = [
         "received", "receive", "receiving", "recv", "got", "read", "in", "incoming", "input",
         "sent", "send", "sending", "out", "outgoing", "output", "reply", "replying", "response",
         "request", "message", "msg", "handling", "from", "to", "node", "info", "debug", "trace",
     ]
 
-    private func role(at index: Int) -> Role {
-        let text = Array(lines[index].utf8)
-        // Python indents the members of an exception group.
-        let bare = text.drop { $0 == UInt8(ascii: " ") }
-        if bare.starts(with: "| ".utf8), bare.dropFirst(2).first?.isLetter == true {
-            let name = Self.words(in: bare).first ?? ""
-            if name.hasSuffix("error") { return .error }
+    /// Returns true for the words of `KeyError: 'echo'`, or of a shell's `jqq: command not found`.
+    private static func namesError(_ words: [String]) -> Bool {
+        let hasErrorWord = words.contains { word in
+            errorWords.contains(word) || errorEndings.contains(where: word.hasSuffix)
         }
-        if Self.traceStarts.contains(where: { text.starts(with: $0) }) || isGoTrace(index) {
-            return .trace
-        }
-        if lines[index].announcesPythonTrace || isQuotedSource(index) { return .trace }
-        // A message may be of the type "error".
-        let messageStart = Self.startOfMessage(in: text)
-        let rest = text.lastIndex { $0 == UInt8(ascii: "}") || $0 == UInt8(ascii: "]") }
-        let words =
-            Self.words(in: text[..<(messageStart ?? text.count)])
-            + (messageStart == nil ? [] : Self.words(in: text[(rest ?? text.count)...]))
-        let isError = words.contains { word in
-            Self.errorWords.contains(word) || Self.errorEndings.contains(where: word.hasSuffix)
-        }
-        let isOfShell = words.suffix(3) == ["command", "not", "found"]
-        if isError || isOfShell || index > 0 && endsPythonTrace(index) { return .error }
-        let isWarning =
-            words.contains { Self.warningWords.contains($0) || $0.hasSuffix("warning") }
-            || zip(words, words.dropFirst()).contains { Self.warningPhrases.contains([$0, $1]) }
-        if isWarning { return .warning }
-        let isMessage = words.allSatisfy { $0.utf8.count == 1 || Self.messageWords.contains($0) }
-        return messageStart != nil && isMessage ? .message : .other
+        return hasErrorWord || words.suffix(3) == ["command", "not", "found"]
     }
 
-    /// True if the line follows a Python stack frame, and so names an exception such as
-    /// `queue.Empty`.
-    private func endsPythonTrace(_ index: Int) -> Bool {
-        lines[index - 1].utf8.first == UInt8(ascii: " ")
-            && lines[..<index].suffix(3).contains { $0.utf8.starts(with: "  File \"".utf8) }
-    }
-
-    /// True for the three lines before a Node.js error: a location, its code, and a caret.
-    private func isQuotedSource(_ index: Int) -> Bool {
-        (max(index, 2)..<max(2, min(index + 3, lines.count))).contains { caret in
-            let text = lines[caret].utf8
-            return text.last == UInt8(ascii: "^") && !text.contains(where: \.isLetter)
-                && lines[caret - 2].last?.isNumber == true
+    /// Returns true for the words of `send failed`, or of `No handler for gossip_ok`.
+    private static func namesWarning(_ words: [String]) -> Bool {
+        if words.contains(where: { warningWords.contains($0) || $0.hasSuffix("warning") }) {
+            return true
         }
+        return zip(words, words.dropFirst()).contains { warningPhrases.contains([$0, $1]) }
     }
 
-    /// True for the heading of a goroutine, and for a function, which its file follows.
-    private func isGoTrace(_ index: Int) -> Bool {
-        let line = lines[index]
-        if line.utf8.starts(with: "goroutine ".utf8), line.hasSuffix("]:") { return true }
-        guard index + 1 < lines.count, lines[index + 1].utf8.first == UInt8(ascii: "\t") else {
-            return false
-        }
-        return line.hasSuffix(")") && !lines[index + 1].hasPrefix("\tat ")
-            || line.hasPrefix("created by ")
+    /// Returns true for each word of `n0 received from c1`. Single letters are left over from node
+    /// names and timestamps.
+    private static func isLoggingWord(_ word: String) -> Bool {
+        word.utf8.count == 1 || messageWords.contains(word)
     }
 
-    /// Returns the index at which a line begins to quote an object, or a Go map.
+    /// Returns the index at which a line begins to quote an object, as in `Sent {"type":"read"}`,
+    /// or a Go map, as in `got map[type:read]`.
     private static func startOfMessage(in text: [UInt8]) -> Int? {
         text.indices.first { index in
-            text[index] == UInt8(ascii: "{")
-                || text[index] == UInt8(ascii: "[") && text[..<index].suffix(3) == Self.map
+            if text[index] == UInt8(ascii: "{") { return true }
+            return text[index] == UInt8(ascii: "[") && text[..<index].suffix(3) == goMapKeyword
         }
     }
 
-    private static let map = Array("map".utf8)[...]
+    private static let goMapKeyword = Array("map".utf8)[...]
+
+    /// Returns the words before a quoted message and after the last closing bracket; all words if
+    /// the line quotes no message.
+    private static func words(in text: [UInt8], outsideMessageAt messageStart: Int?) -> [String] {
+        guard let messageStart else { return words(in: text[...]) }
+
+        let lastBracket = text.lastIndex { $0 == UInt8(ascii: "}") || $0 == UInt8(ascii: "]") }
+        let messageEnd = lastBracket ?? text.count
+        return words(in: text[..<messageStart]) + words(in: text[messageEnd...])
+    }
 
     /// Returns the runs of letters, in lower case.
     private static func words(in text: ArraySlice<UInt8>) -> [String] {
-        text.split { !$0.isLetter }.map { String(decoding: $0.map { $0 | 0x20 }, as: UTF8.self) }
+        text.split { !$0.isLetter }.map { letters in
+            String(decoding: letters.map { $0.lowercasedLetter }, as: UTF8.self)
+        }
     }
 }
 
 extension Substring {
-    /// True for the line with which Python begins the report on a thread or a task that has failed.
+    /// True for the line with which Python begins the report on a thread or a task that has failed,
+    /// such as `Exception in thread Thread-1 (work):`.
     var announcesPythonTrace: Bool {
-        hasPrefix("Exception in thread ") && hasSuffix(":") && !contains("\"")
+        // Java begins with the same words, but puts the thread's name in quotation marks.
+        let namesThread = hasPrefix("Exception in thread ") && hasSuffix(":") && !contains("\"")
+        return namesThread
             || hasPrefix("Exception ignored in thread started by")
             || hasSuffix("Task exception was never retrieved")
     }
 }
 
 extension UInt8 {
-    /// True for an ASCII letter.
-    fileprivate var isLetter: Bool { (self | 0x20) &- UInt8(ascii: "a") < 26 }
+    /// The lower case of an ASCII letter, which differs from the upper case in one bit.
+    fileprivate var lowercasedLetter: UInt8 { self | 0x20 }
+
+    /// True for an ASCII letter. A byte below `a` wraps around to a large number.
+    fileprivate var isLetter: Bool { lowercasedLetter &- UInt8(ascii: "a") < 26 }
 }

@@ -2,38 +2,48 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// Short summaries of messages, without `msg_id` and `in_reply_to`.
+/// Short summaries of message bodies for reports, without `msg_id` and `in_reply_to`.
+///
+/// The body `{"type":"write","msg_id":7,"key":"n","value":3}` becomes `write "n" 3`.
 extension JSONObject {
-    /// The type with the other fields, such as `write "n" 3`.
+    /// The number of characters after which the text of a field is cut off.
+    private static var maxFieldLength: Int { 60 }
+
+    /// The type with the values of the other fields, such as `write "n" 3` or
+    /// `cas "n" from 3 to 5`.
     var bodySummary: String {
         let type = self["type"]?.string ?? "a message"
         if type == "cas", let key = self["key"], let old = self["from"], let new = self["to"] {
             return "cas \(key) from \(old) to \(new)"
         }
-        return ([type] + fields).joined(separator: " ")
+        return ([type] + fieldTexts).joined(separator: " ")
     }
 
-    /// The content of a reply, or `ok`.
+    /// The content of a reply, such as `3` or `error 20`; `ok` if it has none.
     var replySummary: String {
         if self["type"] == "error" { return bodySummary }
-        return fields.isEmpty ? "ok" : fields.joined(separator: " ")
+        return fieldTexts.isEmpty ? "ok" : fieldTexts.joined(separator: " ")
     }
 
-    private var fields: [String] {
-        members.filter { !["type", "msg_id", "in_reply_to"].contains($0.key) }.map {
-            let text = Self.text(of: $0.value)
-            return text.count > 60 ? text.prefix(60) + "…" : text
+    /// The values of the fields that make up the content, as text.
+    private var fieldTexts: [String] {
+        let content = members.filter { !["type", "msg_id", "in_reply_to"].contains($0.key) }
+        return content.map { field in
+            let text = Self.text(of: field.value)
+            return text.count > Self.maxFieldLength ? text.prefix(Self.maxFieldLength) + "…" : text
         }
     }
 
-    /// Returns a value as text: the steps of a transaction as `r 9 1, w 8 2`, and others as JSON.
+    /// Returns a value as JSON, except for the steps of a transaction: `[["r",9,1],["w",8,2]]`
+    /// becomes `r 9 1, w 8 2`.
     private static func text(of value: JSONValue) -> String {
         let steps = value.arrayOrEmpty
-        guard !steps.isEmpty, steps.allSatisfy({ $0.arrayOrEmpty.first?.string != nil }) else {
-            return "\(value)"
-        }
-        return steps.map { $0.arrayOrEmpty.map(\.plainText).joined(separator: " ") }.joined(
-            separator: ", ")
+        let looksLikeTransaction =
+            !steps.isEmpty && steps.allSatisfy { $0.arrayOrEmpty.first?.string != nil }
+        guard looksLikeTransaction else { return "\(value)" }
+
+        let stepTexts = steps.map { $0.arrayOrEmpty.map(\.plainText).joined(separator: " ") }
+        return stepTexts.joined(separator: ", ")
     }
 }
 
@@ -57,7 +67,8 @@ extension TimeSpan {
 }
 
 extension DropReason {
-    /// Returns the reason as a clause about a `message` to the node with this name.
+    /// Returns the reason as a clause about a `message` to the node with this name, such as
+    /// `n1 was down`.
     func clause(about message: String, to destination: String) -> String {
         switch self {
         case .cut: "the link was cut"

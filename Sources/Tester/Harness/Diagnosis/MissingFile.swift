@@ -1,40 +1,62 @@
-/// A file that the system or a runtime could not find, according to a line of standard error.
+/// A file that the system or a runtime could not find, according to a line of standard error:
+///
+///     FileNotFoundError: [Errno 2] No such file or directory: 'logs/node'
+///
+/// Nodes run in `LocalMachine.workingFolder`. If the path may be relative, the report on a node
+/// that ended during its start points that out.
 struct MissingFile {
-    /// The phrases of runtimes that make a path absolute before they print it.
+    /// The phrases of runtimes that make a path absolute before they print it, as in
+    /// `python3: can't open file '/tmp/node.py': [Errno 2] No such file or directory`.
     private static let resolvingPhrases = [
         "can't open file", "Cannot find module", "could not find `Cargo.toml`",
     ]
+    /// The phrases of other messages, such as `open node.log: no such file or directory`.
     private static let otherPhrases = [
         "No such file or directory", "no such file or directory", "o such file",
         "Could not find or load main class", "Unable to access jarfile", "go.mod file not found",
     ]
 
-    /// The word that most likely is the path; empty if the line has none.
-    private var path: Substring = ""
-    private var isResolved = false
+    /// The characters that may surround a path.
+    private static let wordSeparators = " '\"`:,()"
+
+    /// The word that most likely is the path; empty if it is not known.
+    private let path: Substring
+    /// True if the runtime has made the path absolute.
+    private let isResolved: Bool
 
     /// Reads a line; nil unless it is about a missing file.
     init?(_ line: Substring) {
-        if line.contains(" ./") && line.hasSuffix("not found") { return }
-        guard
-            let phrase = (Self.resolvingPhrases + Self.otherPhrases).first(where: {
-                line.contains($0)
-            }),
-            let range = line.firstRange(of: phrase)
+        // A shell that misses a relative program: `./start.sh: 2: ./node: not found`
+        if line.contains(" ./") && line.hasSuffix("not found") {
+            path = ""
+            isResolved = false
+            return
+        }
+
+        let phrases = Self.resolvingPhrases + Self.otherPhrases
+        guard let phrase = phrases.first(where: { line.contains($0) }),
+            let phraseRange = line.firstRange(of: phrase)
         else { return nil }
 
         // Python, Ruby and Node print the path after the phrase; Go, Java and shells before it.
-        let words = { (text: Substring) in text.split { " '\"`:,()".contains($0) } }
-        let later = words(line[range.upperBound...]).first { $0.contains("/") || $0.contains(".") }
-        path = later ?? words(line[..<range.lowerBound]).last ?? ""
+        let wordsBefore = Self.words(in: line[..<phraseRange.lowerBound])
+        let wordsAfter = Self.words(in: line[phraseRange.upperBound...])
+        let pathAfter = wordsAfter.first { $0.contains("/") || $0.contains(".") }
+        path = pathAfter ?? wordsBefore.last ?? ""
         isResolved = Self.resolvingPhrases.contains(phrase)
+    }
+
+    private static func words(in text: Substring) -> [Substring] {
+        text.split { wordSeparators.contains($0) }
     }
 
     /// Returns false if the program, or one of its `arguments`, has asked for an absolute path.
     func mayBeRelative(among arguments: [String]) -> Bool {
         guard path.hasPrefix("/") else { return true }
-        // On macOS, the working folder is a link to a longer path.
-        return isResolved && path.contains(LocalMachine.workingFolder)
-            && !arguments.contains(String(path))
+
+        // On macOS, the working folder is a link to a longer path, so it need not be a prefix.
+        let isInWorkingFolder = path.contains(LocalMachine.workingFolder)
+        let isArgument = arguments.contains(String(path))
+        return isResolved && isInWorkingFolder && !isArgument
     }
 }

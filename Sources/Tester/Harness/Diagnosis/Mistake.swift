@@ -1,10 +1,15 @@
 package import Engine
 import Text
 
-/// A mistake of a node, with the line that shows it and the advice.
+/// A mistake of a node, as a report prints it: the *finding*, the *evidence* that shows it, and the
+/// *advice*.
+///
+///     n0 printed a line that has not ended for a second:
+///         {"src":"n0","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}
+///     End each message with a newline, and flush the output after it.
 package struct Mistake: Hashable, Sendable {
     /// The kind of mistake, the worst first. A node's first mistake of each kind is reported in
-    /// full.
+    /// full. The raw values are stored with the results of a run.
     package enum Kind: String, CaseIterable, Sendable {
         /// The program has exited on its own.
         case ended
@@ -12,11 +17,13 @@ package struct Mistake: Hashable, Sendable {
         case threadEnded = "thread-ended"
         /// A line that is not a message.
         case notAMessage = "not-a-message"
+        /// A line whose newline has not come for a second.
         case unfinishedLine = "unfinished-line"
         /// Two threads print at the same time.
         case mixedLines = "mixed-lines"
         /// A reply that did not go to the client that waits for it.
         case misdirectedReply = "misdirected-reply"
+        /// No reply to `init`.
         case notInitialized = "not-initialized"
         /// Nodes that wait for each other.
         case deadlock
@@ -28,7 +35,9 @@ package struct Mistake: Hashable, Sendable {
         case futileRequest = "vain-request"
         /// The node does not read its input.
         case notReading = "not-reading"
+        /// A message to a name that does not exist.
         case unknownReceiver = "unknown-receiver"
+        /// A message that a node signs with a name other than its own.
         case unknownSender = "unknown-sender"
         /// A reply that belongs to another request.
         case foreignReply = "foreign-reply"
@@ -99,6 +108,7 @@ package struct Mistake: Hashable, Sendable {
         case forwardingLoop = "forwarding-loop"
         /// Nodes that answer each other's errors with errors.
         case errorLoop = "error-loop"
+        /// The node prints too many lines a second.
         case flood
         /// Values cost more messages than a challenge allows.
         case tooCostly = "too-costly"
@@ -108,25 +118,11 @@ package struct Mistake: Hashable, Sendable {
         case errorFlood = "error-flood"
     }
 
-    /// The mistake without its evidence and its advice, in one line.
-    package var sentence: String {
-        // The names of nodes are not capitalized.
-        "\(node == Self.allNodes ? "The nodes" : node) \(finding)."
-    }
-
-    /// The mistake as a clause, without its full stop.
-    package var clause: String { "\(node) \(finding)" }
-
     /// The placeholder for a node's name if a mistake concerns all nodes.
     static let allNodes = "the nodes"
 
-    /// The sentence that withdraws the mistake if it proves false.
-    package var withdrawalSentence: String {
-        "\(node) \(kind.withdrawalPredicate ?? "is cleared by the rest of the run")."
-    }
-
     package let kind: Kind
-    /// The node's name.
+    /// The node's name, or `allNodes`.
     package let node: String
     package let at: Instant
     /// The mistake, as the rest of a sentence that begins with the node's name.
@@ -153,28 +149,25 @@ package struct Mistake: Hashable, Sendable {
     }
 }
 
+/// The weight of each kind in a verdict.
 extension Mistake.Kind {
     /// The kinds that explain a wrong result regardless of other mistakes.
     private static let decisive: Set = [
         ended, threadEnded, notAMessage, unfinishedLine, mixedLines, misdirectedReply,
         notInitialized, deadlock, futileRequest, malformedReply, foreignReply, noReplication,
-        forgetting,
-        noRelay, noRetry, noTimer, backlog, miscount, overwriting, okAfterFailure, doubleChange,
-        staleRead, divergentReplicas,
-        mixedSteps, staleCopy, missingKey, wrongPoll, wrongOffset, refusedCommit,
-        repeatedIdentifier,
-        wrongReply, changedValue, ignoredComparison,
+        forgetting, noRelay, noRetry, noTimer, backlog, miscount, overwriting, okAfterFailure,
+        doubleChange, staleRead, divergentReplicas, mixedSteps, staleCopy, missingKey, wrongPoll,
+        wrongOffset, refusedCommit, repeatedIdentifier, wrongReply, changedValue, ignoredComparison,
     ]
 
     /// The kinds that a rule infers from many messages. Every other kind is evident from a single
     /// line.
     private static let hypotheses: Set = [
         deadlock, blocked, droppedRequests, futileRequest, noReplication, forgetting, noRelay,
-        noRetry, noTimer, backlog,
-        miscount, overwriting, okAfterFailure, doubleChange, staleRead, divergentReplicas,
-        mixedSteps, staleCopy,
-        repeatedIdentifier, changedValue, ignoredComparison, missingKey, wrongPoll, wrongOffset,
-        endlessRetransmission, forwardingLoop, errorLoop, tooCostly, tooSlow,
+        noRetry, noTimer, backlog, miscount, overwriting, okAfterFailure, doubleChange, staleRead,
+        divergentReplicas, mixedSteps, staleCopy, repeatedIdentifier, changedValue,
+        ignoredComparison, missingKey, wrongPoll, wrongOffset, endlessRetransmission,
+        forwardingLoop, errorLoop, tooCostly, tooSlow,
     ]
 
     /// The kinds that may be a mere consequence of a decisive mistake.
@@ -213,11 +206,27 @@ extension Mistake.Kind {
     }
 }
 
+/// The mistake as text.
 extension Mistake: CustomStringConvertible {
-    /// The first lines that show the mistake.
+    /// The mistake without its evidence and its advice, in one line.
+    package var sentence: String {
+        // The names of nodes are not capitalized.
+        "\(node == Self.allNodes ? "The nodes" : node) \(finding)."
+    }
+
+    /// The mistake as a clause, without its full stop.
+    package var clause: String { "\(node) \(finding)" }
+
+    /// The sentence that withdraws the mistake if it proves false, such as
+    /// `n0 has ended its line after all, so it was only late.`
+    package var withdrawalSentence: String {
+        "\(node) \(kind.withdrawalPredicate ?? "is cleared by the rest of the run")."
+    }
+
+    /// The first three lines that show the mistake.
     package var shownEvidence: [String] {
-        evidence.flatMap { $0.split(whereSeparator: \.isNewline) }.prefix(3)
-            .map { String($0).replacing("\t", with: "  ") }
+        let lines = evidence.flatMap { $0.split(whereSeparator: \.isNewline) }
+        return lines.prefix(3).map { String($0).replacing("\t", with: "  ") }
     }
 
     /// The evidence and the advice, each in a single line.
@@ -226,8 +235,12 @@ extension Mistake: CustomStringConvertible {
 
     /// The mistake in at most five lines: the finding, the evidence, and the advice.
     package var description: String {
-        let lines = shownEvidence.map { "    \($0)" }
-        return ([sentence.dropLast() + (lines.isEmpty ? "." : ":")] + lines + [advice])
-            .joined(separator: "\n")
+        let indentedEvidence = shownEvidence.map { "    \($0)" }
+        let punctuation = indentedEvidence.isEmpty ? "." : ":"
+
+        var lines = ["\(sentence.dropLast())\(punctuation)"]
+        lines += indentedEvidence
+        lines.append(advice)
+        return lines.joined(separator: "\n")
     }
 }
