@@ -3,11 +3,22 @@ import Maelstrom
 
 /// Finds the numbers in the body of a message that might be values: plain numbers, digits in
 /// strings, and the keys of objects.
+///
+/// It groups the numbers by their *place* in the body. A message of the type `gossip` may have:
+///
+/// ```
+/// member                   place                numbers
+/// "seen": 3                gossip.seen          3
+/// "items": [3, 4]          gossip.items.[]      3, 4
+/// "items": "3, 4"          gossip.items.[]      3, 4
+/// "items": {"3": true}     gossip.items.{}.[]   3
+/// "items": {"n1": [3, 4]}  gossip.items.*.[]    3, 4
+/// ```
 struct NumberFinder: Sendable {
     /// The numbers at one place in a body.
     struct Place {
         /// The type of the message, and the keys that lead to the numbers. `[]` stands for a list,
-        /// and `*` for a key that varies.
+        /// `{}` for the keys of an object, and `*` for a key that varies.
         let path: [String]
         /// An element is nil if the number is not whole.
         let numbers: [Int?]
@@ -16,12 +27,13 @@ struct NumberFinder: Sendable {
         var field: String { path.joined(separator: ".") }
     }
 
-    /// The names of the nodes.
     let nodeNames: Set<String>
 
+    /// Returns the places that contain numbers. A path repeats if, for example, several objects in
+    /// a list have the same key.
     func places(in body: JSONObject) -> [Place] {
         var places: [Place] = []
-        for member in body.members where !["type", "msg_id", "in_reply_to"].contains(member.key) {
+        for member in body.members where !Self.isReserved(member.key) {
             collect(member.value, at: [body.type, member.key], into: &places)
         }
         return places.filter { !$0.numbers.isEmpty }
@@ -29,34 +41,47 @@ struct NumberFinder: Sendable {
 
     private func collect(_ value: JSONValue, at path: [String], into places: inout [Place]) {
         switch value {
-        case .number(let number): places.append(Place(path: path, numbers: [number.integer]))
+        case .number(let number):
+            places.append(Place(path: path, numbers: [number.integer]))
 
         case .string(let text):
-            let parts = text.utf8.split { "[], ".utf8.contains($0) }
-            let numbers = parts.map { Int(String(decoding: $0, as: UTF8.self)) }
+            // A string counts as a list if it contains only whole numbers: "3", "3 4" or "[3, 4]".
+            let words = text.utf8.split(whereSeparator: Self.isListPunctuation)
+            let numbers = words.map { Int(String(decoding: $0, as: UTF8.self)) }
             if !numbers.contains(nil) {
                 places.append(Place(path: path + ["[]"], numbers: numbers))
             }
 
         case .array(let elements):
-            let path = path + ["[]"]
+            let elementPath = path + ["[]"]
             let numbers: [Int] = elements.compactMap(\.integer)
-            places.append(Place(path: path, numbers: numbers))
+            places.append(Place(path: elementPath, numbers: numbers))
             for element in elements where element.integer == nil {
-                collect(element, at: path, into: &places)
+                collect(element, at: elementPath, into: &places)
             }
 
         case .object(let object):
             // A set is often a map whose keys are the values.
-            let keys: [Int] = object.members.compactMap { Int($0.key) }
-            places.append(Place(path: path + ["{}", "[]"], numbers: keys))
+            let numericKeys: [Int] = object.members.compactMap { Int($0.key) }
+            places.append(Place(path: path + ["{}", "[]"], numbers: numericKeys))
             for member in object.members {
-                let isVariable =
-                    nodeNames.contains(member.key) || member.key.contains(where: \.isNumber)
-                collect(member.value, at: path + [isVariable ? "*" : member.key], into: &places)
+                let component = isVariable(member.key) ? "*" : member.key
+                collect(member.value, at: path + [component], into: &places)
             }
 
         case .null, .bool: break
         }
     }
+
+    /// Returns true for a key that looks like data rather than a field's name: `n1` or `batch-7`.
+    private func isVariable(_ key: String) -> Bool {
+        nodeNames.contains(key) || key.contains(where: \.isNumber)
+    }
+
+    /// Returns true for a key that Maelstrom's protocol defines for all bodies.
+    private static func isReserved(_ key: String) -> Bool {
+        key == "type" || key == "msg_id" || key == "in_reply_to"
+    }
+
+    private static func isListPunctuation(_ byte: UInt8) -> Bool { "[], ".utf8.contains(byte) }
 }

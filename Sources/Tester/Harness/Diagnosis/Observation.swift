@@ -1,7 +1,7 @@
 package import Engine
 
-/// A fact that the record of a run shows, whatever the bug is. It names no cause and gives no
-/// advice.
+/// A fact that the record of a run shows, whatever the bug is, such as `in n0, 3 goroutines wait
+/// for the mutex at main.go:31`. Unlike a `Mistake`, it names no cause and gives no advice.
 package struct Observation: Hashable, Sendable {
     /// The subject of an observation, in the order of a report.
     package enum Kind: String, CaseIterable, Sendable {
@@ -32,12 +32,20 @@ package struct Observation: Hashable, Sendable {
     /// True if a node with this behaviour does not pass, even if Maelstrom finds the run valid.
     package let isDefect: Bool
 
+    private static let maxTextBytes = 1_000
+    private static let maxEvidenceLineBytes = 300
+
+    /// Creates an observation. A long text or line of evidence is cut off.
     init(
         _ kind: Kind, at instant: Instant, _ text: String, evidence: [String] = [],
         isDefect: Bool = false
     ) {
-        (self.kind, at, self.isDefect) = (kind, instant, isDefect)
-        self.text = Array(text.utf8)[...].excerpt(length: 1_000)
-        self.evidence = evidence.map { Array($0.utf8)[...].excerpt(length: 300) }
+        self.kind = kind
+        self.at = instant
+        self.text = ArraySlice(text.utf8).excerpt(length: Self.maxTextBytes)
+        self.evidence = evidence.map { line in
+            ArraySlice(line.utf8).excerpt(length: Self.maxEvidenceLineBytes)
+        }
+        self.isDefect = isDefect
     }
 }

@@ -1,11 +1,18 @@
-/// An error that a program has printed to standard error.
+/// An error that a program has printed to standard error, reduced to one line for a report:
+/// `KeyError: 'echo' (line 9 of node.py)`.
+///
+/// `ErrorLog` finds the lines that belong to an error. This type extracts the message and the
+/// location from them, in any programming language.
 struct ProgramError: Hashable, Sendable, CustomStringConvertible {
     /// The error in the program's own words, such as `KeyError: 'echo'`.
     let message: String
     /// The location in the author's code, such as `line 9 of node.py`; nil if it is not known.
     let location: String?
 
-    var description: String { message + (location.map { " (\($0))" } ?? "") }
+    var description: String {
+        guard let location else { return message }
+        return "\(message) (\(location))"
+    }
 
     /// The maximum number of characters shown of an error.
     private static let maxCharacters = 160
@@ -19,89 +26,154 @@ struct ProgramError: Hashable, Sendable, CustomStringConvertible {
 
     /// Reads the error that the line at `index` names. The other lines are its stack trace.
     init(at index: Int, in lines: ArraySlice<Substring>) {
-        var words = lines[index]
-        if let thread = words.firstMatch(of: #/^Exception in thread "[^"]*" /#) {
-            words = words[thread.range.upperBound...]
-        }
-        if words.contains(" panicked at "), index + 1 < lines.endIndex, words.hasSuffix(":") {
-            words = "panic: " + lines[index + 1]
-        }
-        // Python indents the members of an exception group.
-        words = words.trimmingPrefix(#/\s+\| /#)
-        let text = Self.withoutLocation(words).trimmingPrefix(while: \.isWhitespace)
-        self.message =
-            text.count > Self.maxCharacters
-            ? text.prefix(Self.maxCharacters) + " …" : String(text)
+        let text = Self.message(at: index, in: lines)
+        let isTooLong = text.count > Self.maxCharacters
+        message = isTooLong ? text.prefix(Self.maxCharacters) + " …" : String(text)
         location = Self.location(in: lines, around: index)
     }
 
-    /// Returns the line without the location with which some languages begin it.
-    private static func withoutLocation(_ line: Substring) -> Substring {
-        guard let match = match(in: line), line[match.end...].hasPrefix(":") else { return line }
-        // Only the program's name may precede such a location.
-        guard line[..<match.file.startIndex].count(where: \.isWhitespace) < 2 else { return line }
-        let rest = line[match.end...].trimmingPrefix(/[:\d\s]+/)
-            .trimmingPrefix(#/in [`'].*?': /#)
-        return rest.isEmpty ? line : rest
+    // MARK: The message
+
+    /// Returns the error at `index` without the thread or the location that a runtime adds to it.
+    private static func message(at index: Int, in lines: ArraySlice<Substring>) -> Substring {
+        var text = lines[index]
+
+        // Java: Exception in thread "main" java.lang.NullPointerException: no message
+        if let thread = text.firstMatch(of: #/^Exception in thread "[^"]*" /#) {
+            text = text[thread.range.upperBound...]
+        }
+
+        // Rust prints the message in the line after: thread 'main' panicked at src/main.rs:14:30:
+        let announcesPanic = text.contains(" panicked at ") && text.hasSuffix(":")
+        if announcesPanic, index + 1 < lines.endIndex {
+            text = "panic: " + lines[index + 1]
+        }
+
+        // Python indents the members of an exception group: "    | KeyError: 'echo'"
+        text = text.trimmingPrefix(#/\s+\| /#)
+
+        return withoutLeadingLocation(text).trimmingPrefix(while: \.isWhitespace)
+    }
+
+    /// Returns the line without the location with which some languages begin it:
+    /// `main.swift:8: Fatal error: Index out of range` becomes `Fatal error: Index out of range`.
+    private static func withoutLeadingLocation(_ line: Substring) -> Substring {
+        guard let match = LocationMatch(firstIn: line) else { return line }
+        let afterLocation = line[match.end...]
+        guard afterLocation.hasPrefix(":") else { return line }
+
+        // Only the program's name may precede such a location: node: node.c:12: main: Assertion …
+        let beforeLocation = line[..<match.path.startIndex]
+        guard beforeLocation.count(where: \.isWhitespace) < 2 else { return line }
+
+        // A column may follow the line number: node.c:12:5: error
+        let afterColumn = afterLocation.trimmingPrefix(/[:\d\s]+/)
+        // Ruby adds the method: node.rb:9:in `block in <main>': undefined method
+        let message = afterColumn.trimmingPrefix(#/in [`'].*?': /#)
+        return message.isEmpty ? line : message
     }
 
     // MARK: The location
 
     /// Parts of the paths of code that the author did not write.
-    private static let libraries = [
+    private static let libraryPathParts = [
         "/usr/lib", "/lib/python", "site-packages", "node_modules", "(node:", " node:", "<frozen",
         "/rustc/", ".cargo/", "/go/src/", "/libexec/src/", "/pkg/mod/", "/src/runtime/",
         "java.base", "/nix/store", "internal/",
     ]
 
     /// The number of lines on each side of an error in which its location is looked for.
-    private static let reach = 200
+    private static let searchDistance = 200
 
     /// Returns the innermost location in the author's own code.
     private static func location(in lines: ArraySlice<Substring>, around index: Int) -> String? {
-        // Python lists the innermost call last, and others first.
-        if lines[..<index].suffix(reach).contains(where: { $0.contains(" File \"") }) {
-            return lines[...index].suffix(reach).reversed().lazy.compactMap(location(in:)).first
+        // Python lists the calls before the error, the innermost last. Other languages list the
+        // innermost call first.
+        let linesBefore = lines[..<index].suffix(searchDistance)
+        let isPythonTrace = linesBefore.contains { $0.contains(" File \"") }
+        if isPythonTrace {
+            return firstLocation(among: lines[...index].suffix(searchDistance).reversed())
         }
-        return lines[index...].prefix(reach).lazy.compactMap(location(in:)).first
+        return firstLocation(among: lines[index...].prefix(searchDistance))
+    }
+
+    private static func firstLocation(among lines: some Sequence<Substring>) -> String? {
+        for line in lines {
+            if let location = location(in: line) { return location }
+        }
+        return nil
     }
 
     /// Returns the location that a line names; nil if there is none, or if it is in a library.
+    /// `at Node.main(Node.java:18)` gives `line 18 of Node.java`.
     static func location(in line: Substring) -> String? {
-        if libraries.contains(where: { line.contains($0) }) { return nil }
-        return match(in: line).map { match in
-            "line \(match.number) of \(match.file.split(separator: "/").last ?? match.file)"
+        let isInLibrary = libraryPathParts.contains { line.contains($0) }
+        guard !isInLibrary, let match = LocationMatch(firstIn: line) else { return nil }
+
+        let fileName = match.path.split(separator: "/").last ?? match.path
+        return "line \(match.lineNumber) of \(fileName)"
+    }
+}
+
+/// A path with a line number, such as `src/main.rs:14`, within a line of standard error.
+private struct LocationMatch {
+    let path: Substring
+    let lineNumber: Substring
+    /// The index after the line number.
+    let end: Substring.Index
+
+    /// Finds a location in the first format that matches; nil if none does.
+    init?(firstIn line: Substring) {
+        // Most lines have no line number, so skip them before compiling the regular expressions.
+        guard Self.mayContainLineNumber(line), let match = Self.firstMatch(in: line) else {
+            return nil
+        }
+        (_, path, lineNumber) = match.output
+        end = match.range.upperBound
+    }
+
+    /// Returns true if a digit follows a colon or a space somewhere in the line.
+    private static func mayContainLineNumber(_ line: Substring) -> Bool {
+        zip(line.utf8, line.utf8.dropFirst()).contains { previous, byte in
+            let followsSeparator = previous == UInt8(ascii: ":") || previous == UInt8(ascii: " ")
+            return followsSeparator && (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
         }
     }
 
-    private static func match(
+    /// Returns a match that captures the path and the line number.
+    ///
+    /// An unquoted path begins at the start of the line or after a delimiter: white space, a quote,
+    /// a bracket or a colon. Trying every character would take quadratic time.
+    private static func firstMatch(
         in line: Substring
-    ) -> (file: Substring, number: Substring, end: Substring.Index)? {
-        // Most lines have no line number, so skip them before compiling the regular expressions.
-        let hasNumber = zip(line.utf8, line.utf8.dropFirst()).contains { before, byte in
-            (before == UInt8(ascii: ":") || before == UInt8(ascii: " "))
-                && (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
-        }
-        guard hasNumber else { return nil }
-        // A path begins after a delimiter. Trying every character would take quadratic time.
-        let match =
-            line.firstMatch(of: /File "([^"]+)", line (\d+)/)
-            ?? line.firstMatch(
-                of: /(?:^|[\s"'()\[\]:])([^\s"'()\[\]:]+\.[A-Za-z]+):(?:line )?(\d+)/)
-            ?? line.firstMatch(of: /(?:^|[\s"'()\[\]:])([^\s"'()\[\]:]+\.[A-Za-z]+),? line (\d+)/)
-            ?? line.firstMatch(of: /(?:^|[\s"'()\[\]:])([^\s"'()\[\]:]+): line (\d+)/)
-        return match.map { ($0.1, $0.2, $0.range.upperBound) }
+    ) -> Regex<(Substring, Substring, Substring)>.Match? {
+        // Python: File "/home/me/node.py", line 7, in <module>
+        let python = /File "([^"]+)", line (\d+)/
+        if let match = line.firstMatch(of: python) { return match }
+
+        // Most languages: /home/me/node.go:12 +0x1d
+        // C#: at Program.Main() in /home/me/Program.cs:line 12
+        let common = /(?:^|[\s"'()\[\]:])([^\s"'()\[\]:]+\.[A-Za-z]+):(?:line )?(\d+)/
+        if let match = line.firstMatch(of: common) { return match }
+
+        // Perl: Died: no key at node.pl line 12, <STDIN> line 3.
+        let perl = /(?:^|[\s"'()\[\]:])([^\s"'()\[\]:]+\.[A-Za-z]+),? line (\d+)/
+        if let match = line.firstMatch(of: perl) { return match }
+
+        // A shell: ./node.sh: line 4: jqq: command not found
+        let shell = /(?:^|[\s"'()\[\]:])([^\s"'()\[\]:]+): line (\d+)/
+        return line.firstMatch(of: shell)
     }
 }
 
 extension NodeLogs {
-    /// Returns the error that a node has printed last or, if there is none, its last lines, at most
-    /// `count` of them.
+    /// Returns the error that a node has printed last. If there is none, or if `prefersError` is
+    /// false, returns the node's last lines, at most `count` of them.
     package static func errorOrLastLines(
-        _ count: Int, of node: String, in store: String, prefersError isBrief: Bool = true
+        _ count: Int, of node: String, in store: String, prefersError: Bool = true
     ) -> [String] {
-        let end = StderrLines(endOf: path(of: node, in: folder(in: store)))
-        if isBrief, let error = ProgramError(endingIn: end) { return [error.description] }
-        return end.lines.suffix(count).map { String($0) }
+        let output = StderrLines(endOf: path(of: node, in: folder(in: store)))
+        if prefersError, let error = ProgramError(endingIn: output) { return [error.description] }
+        return output.lines.suffix(count).map { String($0) }
     }
 }

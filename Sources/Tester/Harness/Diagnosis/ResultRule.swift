@@ -3,8 +3,9 @@ import Checkers
 /// The rules that name the cause of a wrong sum, identifier, offset, register or transaction, in
 /// the order in which they are tried.
 ///
-/// A rule is silent unless the whole run has no counterexample. `ResultRuleTests` has a node with
-/// the bug and a near miss for each.
+/// Each case stands for a method of `Diagnosis`: `.lostUpdate` for `findLostUpdate()`. A rule is
+/// silent unless the whole run has no counterexample. `ResultRuleTests` has a node with the bug and
+/// a near miss for each.
 enum ResultRule: CaseIterable {
     case sameIdentifiers, restartedIdentifiers, roundedIdentifiers, timeIdentifiers
     case lostDeltas, reorderedSums, doubleCounting, maxMerge
@@ -14,6 +15,17 @@ enum ResultRule: CaseIterable {
     case changedValue, prependedElements, sharedRegister, ignoredComparison, nonAtomicCAS
     case divergentReplicas, staleCopy
     case echoedTransaction, missingValue, spuriousCASFailure
+
+    /// Returns true if the rule is tried on a run with this verdict of the checker.
+    fileprivate func isTried(isRunValid: Bool) -> Bool {
+        switch self {
+        case .echoedTransaction: true
+        // These rules are about refused requests. A checker ignores refused requests, so they do
+        // not explain why it has rejected a run.
+        case .missingValue, .spuriousCASFailure: isRunValid
+        default: !isRunValid
+        }
+    }
 }
 
 extension Diagnosis {
@@ -27,14 +39,11 @@ extension Diagnosis {
 
     /// Returns the mistake that a rule finds; nil if it finds none.
     func mistake(by rule: ResultRule) -> Mistake? {
+        // A counterexample may be among the messages that were discarded.
         guard trafficLog.isComplete else { return nil }
-        // A checker ignores refused requests, so they do not explain its verdict.
-        let isWrong = findings.validity != .valid
+        guard rule.isTried(isRunValid: findings.validity == .valid) else { return nil }
+
         switch rule {
-        case .echoedTransaction: return findEchoedTransaction()
-        case .missingValue: return isWrong ? nil : findKeyReportedMissing()
-        case .spuriousCASFailure: return isWrong ? nil : findSpuriousCASFailure()
-        case _ where !isWrong: return nil
         case .sameIdentifiers: return findSameIDSequences()
         case .restartedIdentifiers: return findIDsReusedAfterRestart()
         case .roundedIdentifiers: return findRoundedIDs()
@@ -61,6 +70,9 @@ extension Diagnosis {
         case .nonAtomicCAS: return findNonAtomicCAS()
         case .divergentReplicas: return findDivergentReplicas()
         case .staleCopy: return findStaleLocalRead()
+        case .echoedTransaction: return findEchoedTransaction()
+        case .missingValue: return findKeyReportedMissing()
+        case .spuriousCASFailure: return findSpuriousCASFailure()
         }
     }
 }

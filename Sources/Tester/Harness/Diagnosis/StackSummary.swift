@@ -1,72 +1,135 @@
 import Engine
 import Text
 
-/// Similar stacks of several nodes, grouped by the first frame in the author's code.
+/// The stacks of one or more nodes, condensed into a few lines that show where the nodes are stuck:
+///
+/// ```
+/// in each of n1, n2, 2 to 5 goroutines wait for the mutex at main.go:31, called from main.go:48
+/// 1 goroutine waits for input at main.go:57
+/// ```
+///
+/// Each line describes a *group*: the stacks with the same activity at the same innermost frame in
+/// the author's code, whatever its callers are. Nodes that have the same groups share a summary.
 struct StackSummary {
-    /// The maximum number of groups that are shown, and of callers in each.
-    private static let limits = (groups: 5, callers: 2)
+    /// The stacks of a group. Element i has those of `nodes[i]`.
+    private typealias StacksByNode = [[ThreadStack]]
+
+    /// The text about one group. Lines sort with the most informative activity first, and then with
+    /// the largest group first.
+    private struct Line: Comparable {
+        let rank: Int
+        let stackCount: Int
+        let text: String
+
+        static func < (left: Line, right: Line) -> Bool {
+            if left.rank != right.rank { return left.rank < right.rank }
+            if left.stackCount != right.stackCount { return left.stackCount > right.stackCount }
+            return left.text < right.text
+        }
+    }
+
+    private static let maxShownNodes = 8
+    private static let maxShownGroups = 5
+    private static let maxShownCallers = 2
 
     private var nodes: [String] = []
-    /// The stacks of each node in each group. The key is a stack with only its first location.
-    private var groups: [ThreadStack: [[ThreadStack]]] = [:]
+    /// The groups. The key is a stack with only its first location.
+    private var groups: [ThreadStack: StacksByNode] = [:]
     /// False if there may be more threads than were counted.
     private var isComplete = true
+
+    // MARK: Grouping
 
     /// Returns the summaries of the dumps of nodes, the most informative first.
     static func all(of dumps: [(node: String, dump: StackDump)]) -> [StackSummary] {
         var summaries: [StackSummary] = []
         for (node, dump) in dumps {
-            let groups = Dictionary(grouping: ThreadStack.all(in: dump)) { stack in
-                var key = stack
-                key.locations = Array(stack.locations.prefix(1))
-                return key
-            }
+            let groups = Dictionary(grouping: ThreadStack.all(in: dump), by: groupKey(of:))
             if groups.isEmpty { continue }
-            let same = summaries.firstIndex { Set($0.groups.keys) == Set(groups.keys) }
-            if same == nil { summaries.append(StackSummary()) }
-            let index = same ?? summaries.count - 1
-            summaries[index].nodes.append(node)
-            summaries[index].groups.merge(groups.mapValues { [$0] }, uniquingKeysWith: +)
-            if !dump.isComplete && !dump.text.isEmpty { summaries[index].isComplete = false }
+
+            let keys = Set(groups.keys)
+            let index = summaries.firstIndex { Set($0.groups.keys) == keys } ?? summaries.count
+            if index == summaries.count { summaries.append(StackSummary()) }
+
+            let isTextCutOff = !dump.isComplete && !dump.text.isEmpty
+            summaries[index].add(groups, of: node, isCutOff: isTextCutOff)
         }
         return summaries.sorted { $0.rank < $1.rank }
     }
 
+    private static func groupKey(of stack: ThreadStack) -> ThreadStack {
+        var key = stack
+        key.locations = Array(stack.locations.prefix(1))
+        return key
+    }
+
+    private mutating func add(
+        _ nodeGroups: [ThreadStack: [ThreadStack]], of node: String, isCutOff: Bool
+    ) {
+        nodes.append(node)
+        for (key, stacks) in nodeGroups { groups[key, default: []].append(stacks) }
+        if isCutOff { isComplete = false }
+    }
+
+    /// The rank of the most informative activity.
     private var rank: Int { groups.keys.map(\.activity.rank).min() ?? 0 }
+
+    // MARK: Text
 
     /// Returns the most informative group as a sentence, with the others as its evidence.
     func observation(at instant: Instant) -> Observation {
         let lines = groups.map { key, stacks in
-            (key.activity.rank, -stacks.joined().count, line(about: key, stacks))
+            Line(
+                rank: key.activity.rank, stackCount: stacks.joined().count,
+                text: text(ofGroup: key, stacks))
         }
-        .sorted(by: <).map(\.2)
-        let rest = lines.count - Self.limits.groups
-        let more = rest > 0 ? ["and \(rest) more in the node's log"] : []
-        let who = (nodes.count > 1 ? "each of " : "") + nodes.listed(atMost: 8, separator: ", ")
+        let shown = lines.sorted().prefix(Self.maxShownGroups).map(\.text)
+
+        var evidence = Array(shown.dropFirst())
+        let omittedCount = lines.count - shown.count
+        if omittedCount > 0 { evidence.append("and \(omittedCount) more in the node's log") }
+
+        let names = nodes.listed(atMost: Self.maxShownNodes, separator: ", ")
+        let place = nodes.count > 1 ? "in each of \(names)" : "in \(names)"
         return Observation(
-            .stacks, at: instant, "in \(who), \(lines.first ?? "")",
-            evidence: lines.prefix(Self.limits.groups).dropFirst() + more)
+            .stacks, at: instant, "\(place), \(shown.first ?? "")", evidence: evidence)
     }
 
     /// Returns a line such as `3 goroutines wait for the mutex at main.go:31`.
-    private func line(about group: ThreadStack, _ stacks: [[ThreadStack]]) -> String {
-        let (least, most) = (stacks.map(\.count).min() ?? 0, stacks.map(\.count).max() ?? 0)
-        let isOne = isComplete ? most == 1 : least == 1
-        let count =
-            !isComplete ? "at least \(least)" : least < most ? "\(least) to \(most)" : "\(most)"
-        var words = ["\(count) \(group.threadNoun)\(isOne ? "" : "s")"]
-        if let name = group.name { words.append("(\(name))") }
-        words.append(isOne ? group.activity.singular : group.activity.rawValue)
-        if let location = group.locations.first { words.append("at \(location)") }
-        if let detail = group.detail { words.append("(\(detail))") }
-        // Only the callers that all stacks have in common.
-        let chains = stacks.joined().map {
-            Array($0.locations.dropFirst().prefix(Self.limits.callers))
+    private func text(ofGroup key: ThreadStack, _ stacks: StacksByNode) -> String {
+        let (count, isSingular) = threadsPerNode(in: stacks)
+        let noun = isSingular ? key.threadNoun : "\(key.threadNoun)s"
+
+        var words = [count, noun]
+        if let name = key.name { words.append("(\(name))") }
+        words.append(isSingular ? key.activity.singular : key.activity.rawValue)
+        if let location = key.locations.first { words.append("at \(location)") }
+        if let detail = key.detail { words.append("(\(detail))") }
+        let text = words.joined(separator: " ")
+
+        let callers = Self.commonCallers(of: stacks)
+        if callers.isEmpty { return text }
+        return "\(text), called from \(callers.joined(separator: ", from "))"
+    }
+
+    /// Returns the size of a group in each node: `3`, `2 to 5` or `at least 2`.
+    private func threadsPerNode(in stacks: StacksByNode) -> (text: String, isSingular: Bool) {
+        let counts = stacks.map(\.count)
+        let least = counts.min() ?? 0
+        let most = counts.max() ?? 0
+
+        if !isComplete { return ("at least \(least)", isSingular: least == 1) }
+        return (least < most ? "\(least) to \(most)" : "\(most)", isSingular: most == 1)
+    }
+
+    /// Returns the nearest callers of a group's location, as far as all its stacks agree on them.
+    private static func commonCallers(of stacks: StacksByNode) -> [String] {
+        let callerLists = stacks.joined().map { $0.locations.dropFirst().prefix(maxShownCallers) }
+        guard var common = callerLists.first else { return [] }
+
+        for callers in callerLists {
+            while !callers.starts(with: common) { common.removeLast() }
         }
-        let callers = chains.dropFirst().reduce(chains.first ?? []) { common, chain in
-            zip(common, chain).prefix { $0 == $1 }.map(\.0)
-        }
-        let origin = callers.isEmpty ? "" : ", called from " + callers.joined(separator: ", from ")
-        return words.joined(separator: " ") + origin
+        return Array(common)
     }
 }

@@ -1,18 +1,20 @@
 import Maelstrom
 
-/// The last non-empty lines of a program's standard error.
+/// The last non-empty lines of a program's standard error, in which the diagnosis looks for errors.
 ///
-/// The middle of long lines is removed, so that search time does not depend on line length.
+/// The middle of long lines is replaced by ` … `, so that search time does not depend on line
+/// length.
 struct StderrLines {
-    /// The bytes that are kept of each end of a long line. An error begins with its name, and may
-    /// end with its location.
-    private static let kept = (start: 400, end: 200)
+    /// The bytes that are kept of the start of a long line. An error begins with its name.
+    private static var keptStartBytes: Int { 400 }
+    /// The bytes that are kept of the end of a long line. An error may end with its location.
+    private static var keptEndBytes: Int { 200 }
     /// The maximum number of bytes that are read to skip long lines.
-    private static let maxScanLength: Int64 = 16 << 20
+    private static let maxWindowBytes: Int64 = 16 << 20
 
     private(set) var lines: [Substring] = []
 
-    /// Splits a text into lines.
+    /// Splits a text into lines, and shortens the long ones.
     init(_ bytes: [UInt8]) {
         var start = 0
         while start < bytes.count {
@@ -26,49 +28,71 @@ struct StderrLines {
     /// the offset `start`, and no stacks; none if the file cannot be read.
     init(endOf path: String, from start: Int64 = 0, length: Int64 = 1 << 16) {
         let end = NodeLogs.lengthWithoutStacks(of: path)
-        // A file that was too long has been truncated.
+        // If `start` is beyond the end, the file was too long and has been truncated.
         let start = start > end ? 0 : start
-        var (limit, offset) = (length, end)
-        while offset > start, limit <= Self.maxScanLength, byteCount < length / 16 {
-            offset = max(start, end - limit)
-            self = StderrLines(FilePart(of: path, atMost: end - offset) { _ in offset }.bytes)
-            limit *= 4
+
+        // Read a window at the end of the file. If it has long lines, little text remains once
+        // they are shortened, so try again with a larger window.
+        let enoughBytes = length / 16
+        var windowBytes = length
+        var windowStart = end
+        while windowStart > start, windowBytes <= Self.maxWindowBytes, byteCount < enoughBytes {
+            windowStart = max(start, end - windowBytes)
+            let window = FilePart(of: path, atMost: end - windowStart) { _ in windowStart }
+            self = StderrLines(window.bytes)
+            windowBytes *= 4
         }
-        // The first line may lack its start.
-        if offset > start, lines.count > 1 { lines.removeFirst() }
-        var size = 0
-        let last = lines.lastIndex { line in
-            size += line.utf8.count + 1
-            return size > length + 1
-        }
-        lines.removeFirst(last.map { $0 + 1 } ?? 0)
+
+        // The window may begin in the middle of a line.
+        if windowStart > start, lines.count > 1 { lines.removeFirst() }
+
+        keepLastLines(fitting: length)
     }
 
+    /// The length of all lines, with a line break after each.
     private var byteCount: Int { lines.reduce(0) { $0 + $1.utf8.count + 1 } }
 
-    private static func shortened(_ line: ArraySlice<UInt8>) -> String {
-        guard line.count > kept.start + kept.end else {
-            return String(decoding: line, as: UTF8.self)
-        }
-        let start = String(decoding: line.prefix(kept.start), as: UTF8.self)
-        return "\(start) … \(String(decoding: line.suffix(kept.end), as: UTF8.self))"
-    }
-
-    /// Returns the indices of the lines that contain one of `marks`, which are not empty.
-    ///
-    /// It compares bytes, which is many times as fast as comparing characters.
-    func indices(ofLinesWithAnyOf marks: [String]) -> [Int] {
-        let marks = marks.map { Array($0.utf8) }
-        return lines.indices.filter { index in
-            let line = Array(lines[index].utf8)
-            return marks.contains { mark in
-                var start = 0
-                while let found = line.firstIndex(of: mark[0], from: start) {
-                    if line[found...].starts(with: mark) { return true }
-                    start = found + 1
-                }
-                return false
+    /// Removes the first lines until the rest, joined by line breaks, fits into `maxBytes`.
+    private mutating func keepLastLines(fitting maxBytes: Int64) {
+        var bytesWithBreaks = 0
+        for index in lines.indices.reversed() {
+            bytesWithBreaks += lines[index].utf8.count + 1
+            // The last line needs no line break.
+            if bytesWithBreaks > maxBytes + 1 {
+                lines.removeFirst(index + 1)
+                return
             }
         }
+    }
+
+    private static func shortened(_ line: ArraySlice<UInt8>) -> String {
+        guard line.count > keptStartBytes + keptEndBytes else {
+            return String(decoding: line, as: UTF8.self)
+        }
+        let start = String(decoding: line.prefix(keptStartBytes), as: UTF8.self)
+        let end = String(decoding: line.suffix(keptEndBytes), as: UTF8.self)
+        return "\(start) … \(end)"
+    }
+
+    // MARK: Searching
+
+    /// Returns the indices of the lines that contain one of `keywords`, which are not empty.
+    ///
+    /// It compares bytes, which is many times as fast as comparing characters.
+    func indices(ofLinesWithAnyOf keywords: [String]) -> [Int] {
+        let keywords = keywords.map { Array($0.utf8) }
+        return lines.indices.filter { index in
+            let line = Array(lines[index].utf8)
+            return keywords.contains { Self.occurs($0, in: line) }
+        }
+    }
+
+    private static func occurs(_ keyword: [UInt8], in line: [UInt8]) -> Bool {
+        var searchStart = 0
+        while let candidate = line.firstIndex(of: keyword[0], from: searchStart) {
+            if line[candidate...].starts(with: keyword) { return true }
+            searchStart = candidate + 1
+        }
+        return false
     }
 }

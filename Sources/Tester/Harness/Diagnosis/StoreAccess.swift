@@ -2,7 +2,11 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// A request to a key-value service, with the reply.
+/// A node's request to a key-value service (a *store*), with the reply, such as
+/// `cas "sum" from 3 to 5 → ok`. The request is a `read`, a `write` or a `cas` (compare-and-set).
+///
+/// `all(in:)` replays the requests of a run, so each access also knows the newest value of its key.
+/// That shows whether a read was stale, or how much a write has added.
 struct StoreAccess {
     /// A key of one service.
     struct StoreKey: Hashable {
@@ -10,10 +14,15 @@ struct StoreAccess {
         let key: JSONValue
     }
 
+    private static let storeNames = ["lin-kv", "seq-kv", "lww-kv"]
+    /// Maelstrom's error code for a key that does not exist.
+    private static let missingKeyCode: JSONValue = 20
+
     let request: TrafficLog.Message
     /// The message with the reply; nil if there is none.
     let answer: TrafficLog.Message?
     let requestBody: JSONObject
+    /// The body of the reply; empty if there is none.
     let replyBody: JSONObject
     /// The newest value of the key when the service got the request; nil if there was none.
     let latestStoredValue: JSONValue?
@@ -28,9 +37,14 @@ struct StoreAccess {
     /// from the newest value.
     var isAcceptedChange: Bool {
         guard attemptedValue != nil, replyBody["type"] != "error" else { return false }
-        guard answer == nil, request.type == "cas" else { return true }
-        return latestStoredValue.map { $0 == requestBody["from"] }
-            ?? (requestBody["create_if_not_exists"] == true)
+        let isUnansweredCAS = answer == nil && request.type == "cas"
+        return isUnansweredCAS ? casMatchesLatestValue : true
+    }
+
+    /// True if a `cas` expects the newest value or, if there is none, may create the key.
+    private var casMatchesLatestValue: Bool {
+        if let latestStoredValue { return latestStoredValue == requestBody["from"] }
+        return requestBody["create_if_not_exists"] == .bool(true)
     }
 
     /// The value that the request tries to store; nil for a read.
@@ -53,43 +67,64 @@ struct StoreAccess {
     /// True if a read has returned something other than the newest value.
     var isStale: Bool { isRead && answer != nil && replyBody["value"] != latestStoredValue }
 
+    // MARK: Text
+
     /// The request with its reply, such as `cas "sum" from 3 to 5 → ok`.
     var summary: String { "\(requestBody.bodySummary) → \(replyBody.replySummary)" }
 
-    /// The access as one line, with the time at which the service carried it out.
+    /// The access as one line, with the time at which the service carried it out:
+    /// `0.229 s  n1 asks seq-kv: read "sum" → 3 (the last write was 5)`.
     var line: String {
-        let values =
-            request.type == "cas"
-            ? " from \((requestBody["from"] ?? .null).abridged) to \((attemptedValue ?? .null).abridged)"
-            : attemptedValue.map { " \($0.abridged)" } ?? ""
-        let outcome =
-            answer == nil
-            ? "no reply"
-            : replyBody["value"]?.abridged ?? replyBody["code"].map {
-                "error \($0)\($0 == 20 ? " (no such key)" : "")"
-            } ?? "ok"
-        return "\(request.time.secondsText)  \(node) asks \(store): \(request.type) \(key.abridged)"
-            + "\(values) → \(outcome)"
-            + (isStale ? " (the last write was \(latestStoredValue?.abridged ?? "none"))" : "")
-            + (answer?.dropReason == nil ? "" : " (the reply was lost)")
+        var text = "\(request.time.secondsText)  \(node) asks \(store): "
+        text += "\(requestText) → \(outcomeText)"
+        if isStale { text += " (the last write was \(latestStoredValue?.abridged ?? "none"))" }
+        if answer?.dropReason != nil { text += " (the reply was lost)" }
+        return text
     }
+
+    /// The request, such as `read "sum"`, `write "sum" 5` or `cas "sum" from 3 to 5`.
+    private var requestText: String {
+        let typeAndKey = "\(request.type) \(key.abridged)"
+        if request.type == "cas" {
+            let old = requestBody["from"] ?? .null
+            let new = attemptedValue ?? .null
+            return "\(typeAndKey) from \(old.abridged) to \(new.abridged)"
+        }
+        guard let attemptedValue else { return typeAndKey }
+        return "\(typeAndKey) \(attemptedValue.abridged)"
+    }
+
+    /// The outcome, such as `3`, `ok`, `error 22` or `no reply`.
+    private var outcomeText: String {
+        guard answer != nil else { return "no reply" }
+        if let value = replyBody["value"] { return value.abridged }
+        guard let code = replyBody["code"] else { return "ok" }
+        return code == Self.missingKeyCode ? "error \(code) (no such key)" : "error \(code)"
+    }
+
+    // MARK: Replay
 
     /// Returns all requests in the order in which the services got them.
     static func all(in trafficLog: TrafficLog) -> [StoreAccess] {
-        var newest: [StoreKey: JSONValue] = [:]
-        let requests = trafficLog.messages.filter {
-            ["lin-kv", "seq-kv", "lww-kv"].contains($0.destination) && $0.arrivalOrder != nil
-        }
-        return requests.sorted { $0.arrivalOrder ?? 0 < $1.arrivalOrder ?? 0 }.map { request in
+        let requests = trafficLog.messages
+            .filter { storeNames.contains($0.destination) && $0.arrivalOrder != nil }
+            .sorted { ($0.arrivalOrder ?? 0) < ($1.arrivalOrder ?? 0) }
+
+        var latestValues: [StoreKey: JSONValue] = [:]
+        return requests.map { request in
             let answer = trafficLog.answer(to: request)
-            let (body, result) = (request.body, answer?.body ?? [:])
-            let cell = StoreKey(store: request.destination, key: body["key"] ?? .null)
-            // The write before it may be older than the part of the run that is kept.
-            let first = trafficLog.isComplete ? nil : result["value"]
+            let requestBody = request.body
+            let replyBody = answer?.body ?? [:]
+            let storeKey = StoreKey(store: request.destination, key: requestBody["key"] ?? .null)
+
+            // The key's last write may be older than the part of the run that is kept. Then the
+            // value in the reply is taken as the newest.
+            let presumedValue = trafficLog.isComplete ? nil : replyBody["value"]
             let access = StoreAccess(
-                request: request, answer: answer, requestBody: body, replyBody: result,
-                latestStoredValue: newest[cell] ?? first)
-            if access.isAcceptedChange { newest[cell] = access.attemptedValue }
+                request: request, answer: answer, requestBody: requestBody, replyBody: replyBody,
+                latestStoredValue: latestValues[storeKey] ?? presumedValue)
+
+            if access.isAcceptedChange { latestValues[storeKey] = access.attemptedValue }
             return access
         }
     }

@@ -1,6 +1,16 @@
 import Engine
 
 /// The uncaught errors and panics that a runtime has reported while its program keeps running.
+///
+/// A *report* is the text that a runtime prints to standard error about one such error:
+///
+/// ```
+/// Exception in thread Thread-1 (work):
+/// Traceback (most recent call last):
+///   File "/usr/lib/python3.11/threading.py", line 1038, in _bootstrap_inner
+///   File "node.py", line 9, in work
+/// KeyError: 'echo'
+/// ```
 struct ThreadErrors: Sendable {
     /// The effect of such an error, as far as the runtime's report proves it.
     private enum Effect {
@@ -9,67 +19,120 @@ struct ThreadErrors: Sendable {
         case panic
     }
 
+    private struct Report {
+        let firstLineIndex: Int
+        let effect: Effect
+    }
+
+    /// The error of the first report.
     let first: ProgramError
     /// The number of reports in the lines that were read.
     let count: Int
+    /// The effect of the first error.
     private let effect: Effect
 
     /// Keywords of which the first line of a report contains at least one.
-    private static let marks = [
+    private static let keywords = [
         " in thread ", " panicked at ", "Task exception was never", "(report_on_exception is true)",
     ]
 
+    /// The maximum number of lines of a report that are read.
+    private static let maxReportLines = 200
+
     /// Finds the errors in a program's output; nil if there are none.
     init?(in output: StderrLines) {
-        let lines = output.lines
-        let reports = output.indices(ofLinesWithAnyOf: Self.marks).compactMap { start in
-            Self.effect(of: lines[start...].prefix(3)).map { (start: start, effect: $0) }
-        }
-        guard let (start, effect) = reports.first else { return nil }
+        let reports = Self.reports(in: output)
+        guard let firstReport = reports.first else { return nil }
+
         // Ruby names the error only in the second line.
-        let offset = lines[start].contains("report_on_exception") ? 1 : 0
-        let log = ErrorLog(Array(lines[(start + offset)...].prefix(200)))
+        let isRuby = output.lines[firstReport.firstLineIndex].contains("report_on_exception")
+        let start = firstReport.firstLineIndex + (isRuby ? 1 : 0)
+        let log = ErrorLog(Array(output.lines[start...].prefix(Self.maxReportLines)))
         guard let entry = log.entries.first else { return nil }
-        (first, count, self.effect) = (log.error(of: entry), reports.count, effect)
+
+        first = log.error(of: entry)
+        count = reports.count
+        effect = firstReport.effect
+    }
+
+    // MARK: Recognizing reports
+
+    private static func reports(in output: StderrLines) -> [Report] {
+        output.indices(ofLinesWithAnyOf: keywords).compactMap { index in
+            guard let effect = effect(of: output.lines[index...]) else { return nil }
+            return Report(firstLineIndex: index, effect: effect)
+        }
     }
 
     /// Returns the effect of the error whose report begins with `lines`; nil if the wording is not
     /// that of a known runtime. Programs log errors that they have caught in similar words.
     private static func effect(of lines: ArraySlice<Substring>) -> Effect? {
         guard let line = lines.first else { return nil }
+
+        // Rust: thread 'main' panicked at src/main.rs:14:30:
         if line.hasPrefix("thread '"), line.contains(" panicked at ") { return .panic }
+
+        // Python's asyncio: Task exception was never retrieved
         if line.hasSuffix("Task exception was never retrieved") { return .endedTask }
-        if line.hasPrefix("Exception in thread \"") || line.hasPrefix("Exception ignored in thread")
-            || line.hasSuffix("(report_on_exception is true):")
-        {
-            return .endedThread
-        }
-        guard line.announcesPythonTrace,
-            lines.dropFirst().first?.hasPrefix(ErrorLog.pythonTracebackHeader) == true
-        else { return nil }
-        // The trace of a caught exception begins with the function that has caught it.
-        let outermost = lines.first { $0.hasPrefix("  File \"") }
-        return outermost?.contains("_bootstrap") ?? true ? .endedThread : nil
+
+        // Java: Exception in thread "Thread-0" java.lang.NullPointerException
+        if line.hasPrefix("Exception in thread \"") { return .endedThread }
+
+        // Python's _thread: Exception ignored in thread started by: <function work at 0x7f3a>
+        if line.hasPrefix("Exception ignored in thread") { return .endedThread }
+
+        // Ruby: #<Thread:0x7f3a run> terminated with exception (report_on_exception is true):
+        if line.hasSuffix("(report_on_exception is true):") { return .endedThread }
+
+        // Python's threading: Exception in thread Thread-1 (work):
+        if line.announcesPythonTrace, isUncaughtTraceback(lines.dropFirst()) { return .endedThread }
+
+        return nil
     }
+
+    /// Returns true if `lines` begin with the Python traceback of an exception that a thread has
+    /// not caught.
+    private static func isUncaughtTraceback(_ lines: ArraySlice<Substring>) -> Bool {
+        guard let header = lines.first, header.hasPrefix(ErrorLog.pythonTracebackHeader) else {
+            return false
+        }
+        guard let outermostCall = lines.dropFirst().first, outermostCall.hasPrefix("  File \"")
+        else { return true }
+
+        // A traceback begins with the function that has caught the exception. If the thread's own
+        // code has not caught it, that is `_bootstrap_inner` of the module `threading`.
+        return outermostCall.contains("_bootstrap")
+    }
+
+    // MARK: The mistake
+
+    private var hasManyErrors: Bool { count > 2 }
 
     /// The kind of mistake. Many errors suggest one thread per message, so other threads are
     /// unaffected.
-    var kind: Mistake.Kind { count > 2 ? .uncaughtError : .threadEnded }
+    var kind: Mistake.Kind { hasManyErrors ? .uncaughtError : .threadEnded }
 
     /// Returns the errors as a mistake of the node with this name.
     func mistake(_ kind: Mistake.Kind, of node: String, at instant: Instant) -> Mistake {
-        let finding =
-            switch effect {
-            case .panic where count > 2: "runs on after at least \(count) panics, such as \(first)"
-            case _ where count > 2:
-                "runs on after at least \(count) uncaught errors, such as \(first)"
-            case .panic:
-                "runs on after a \(first.message.hasPrefix("panic") ? "" : "panic: ")\(first)"
-            case .endedThread: "runs on without a thread, which ended with \(first)"
-            case .endedTask: "runs on without a task, which ended with \(first)"
-            }
-        return Mistake(
+        Mistake(
             kind, of: node, at: instant, finding,
             advice: "The code after the error did not run. The node's log has the whole report.")
+    }
+
+    /// The words after the node's name, such as
+    /// `runs on without a thread, which ended with KeyError: 'echo' (line 9 of node.py)`.
+    private var finding: String {
+        if hasManyErrors {
+            let errors = effect == .panic ? "panics" : "uncaught errors"
+            return "runs on after at least \(count) \(errors), such as \(first)"
+        }
+
+        switch effect {
+        case .panic:
+            let label = first.message.hasPrefix("panic") ? "" : "panic: "
+            return "runs on after a \(label)\(first)"
+        case .endedThread: return "runs on without a thread, which ended with \(first)"
+        case .endedTask: return "runs on without a task, which ended with \(first)"
+        }
     }
 }

@@ -1,6 +1,11 @@
-/// The location and the activity of one thread, goroutine or task of a node.
+/// The location and the activity of one thread, goroutine or task of a node, such as a goroutine
+/// that waits for the mutex at `main.go:31`. It shows where a silent node is stuck.
+///
+/// Stacks are read from a `StackDump`, with one parser each for Go, Java and Python. For other
+/// programs, only the kernel's view of the threads is known, which has no locations.
 struct ThreadStack: Hashable, Sendable {
-    /// A thread's activity. The most informative for a stuck node come first.
+    /// A thread's activity. The most informative for a stuck node come first. The raw value
+    /// continues a sentence that begins with a plural, such as `3 threads`.
     enum Activity: String, CaseIterable, Sendable {
         case mutex = "wait for the mutex"
         case lock = "wait for the lock"
@@ -26,11 +31,15 @@ struct ThreadStack: Hashable, Sendable {
         /// The position in a report.
         var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
 
-        /// The words after a subject in the singular.
+        /// The words after a subject in the singular, such as `waits for the mutex`.
         var singular: String {
             let verb = rawValue.prefix { $0 != " " }
-            let form = verb == "are" ? "is" : verb == "have" ? "has" : verb + "s"
-            return form + rawValue.dropFirst(verb.count)
+            let rest = rawValue.dropFirst(verb.count)
+            switch verb {
+            case "are": return "is\(rest)"
+            case "have": return "has\(rest)"
+            default: return "\(verb)s\(rest)"
+            }
         }
     }
 
@@ -45,14 +54,22 @@ struct ThreadStack: Hashable, Sendable {
     /// The thread's name, if there are no locations; nil if it has none.
     var name: String?
 
+    /// The number of bytes that are read of each line of a dump.
+    private static let maxLineBytes = 1_000
+
     /// Returns the stacks in a dump, without the threads of the runtime.
     static func all(in dump: StackDump) -> [ThreadStack] {
         // The last line of an incomplete dump may lack digits of a line number.
-        let lines = dump.text.split(separator: UInt8(ascii: "\n")).dropLast(dump.isComplete ? 0 : 1)
-            .map { Substring(decoding: $0.prefix(1_000), as: UTF8.self) }
-        let printed =
-            goroutines(in: lines) + javaThreads(in: lines) + pythonStacks(in: lines, dump.threads)
-        guard printed.isEmpty else { return printed }
+        let wholeLines = dump.text.split(separator: UInt8(ascii: "\n"))
+            .dropLast(dump.isComplete ? 0 : 1)
+        let lines = wholeLines.map { Substring(decoding: $0.prefix(maxLineBytes), as: UTF8.self) }
+
+        // Each parser finds only the stacks in its own format.
+        var printed = goroutines(in: lines)
+        printed += javaThreads(in: lines)
+        printed += pythonStacks(in: lines, kernelStates: dump.threads)
+        if !printed.isEmpty { return printed }
+
         return dump.threads.map { ThreadStack(activity: Activity($0.activity), name: $0.name) }
     }
 }

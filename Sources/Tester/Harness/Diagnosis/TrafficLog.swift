@@ -4,9 +4,19 @@ import Maelstrom
 
 /// All messages between nodes, services and clients, in order: the evidence for diagnoses.
 ///
-/// In a long run, only the latest messages are kept.
+/// Every send, arrival and kill gets the next *position* on one counter, so positions tell which of
+/// two events came first even if they have the same time. A request and its reply may have:
+///
+/// ```
+/// index  message              sendOrder  arrivalOrder  link
+/// 0      n0 → n1: gossip      0          1             answerIndex 1
+/// 1      n1 → n0: gossip_ok   2          3             requestIndex 0
+/// ```
+///
+/// In a long run, only the latest messages are kept. Discarding the older ones changes the indices
+/// into `messages`, but not the positions.
 struct TrafficLog: Sendable {
-    /// A message.
+    /// A message, and what became of it.
     struct Message: Sendable {
         /// The program that sent the message. A node may use a client's name as the source.
         let sender: String
@@ -16,11 +26,10 @@ struct TrafficLog: Sendable {
         /// The message's `msg_id`, and its `in_reply_to`; nil if it has none.
         let id: Int?
         let inReplyTo: Int?
-        /// The JSON text of the body. With `listed`, its list has only the first elements.
+        /// The JSON text of the body. With a `longReadList`, its list has only the first elements.
         let bodyBytes: [UInt8]
-        /// The values in a long reply to a read, and the length of their list; nil for other
-        /// messages.
-        fileprivate(set) var longReadList: (values: ValueSet, byteCount: Int)?
+        /// The whole list of a long reply to a read; nil for other messages.
+        fileprivate(set) var longReadList: ReadList?
         let sentAt: Instant
         /// The position of the send in the order of all sends and arrivals.
         let sendOrder: Int
@@ -45,6 +54,7 @@ struct TrafficLog: Sendable {
         /// True for a reply, and for an acknowledgement that does not name its request.
         var isReply: Bool { inReplyTo != nil || isOk || isBareAcknowledgement }
 
+        /// True if the type is that of an acknowledgement, such as `ack` or `gossip_ack`.
         var isBareAcknowledgement: Bool { type.isAcknowledgementType }
 
         /// The message as one line, such as `n0 → n1: {"type":"add","delta":3}`.
@@ -52,6 +62,20 @@ struct TrafficLog: Sendable {
 
         /// The body. O(length).
         var body: JSONObject { (try? JSONValue(parsing: bodyBytes[...]))?.object ?? [:] }
+    }
+
+    /// The list of values in a reply to a read.
+    struct ReadList: Sendable {
+        let values: ValueSet
+        /// The length of the list's JSON text.
+        let byteCount: Int
+    }
+
+    /// The send or the arrival of a message.
+    struct Step {
+        let position: Int
+        let messageIndex: Int
+        let isArrival: Bool
     }
 
     /// The times by which requests are judged.
@@ -66,8 +90,14 @@ struct TrafficLog: Sendable {
         var lastFault: Instant?
     }
 
-    private struct Number: Hashable {
-        let name: String
+    private struct Kill {
+        let node: String
+        let position: Int
+    }
+
+    /// The key by which a reply finds its request.
+    private struct RequestKey: Hashable {
+        let source: String
         let id: Int
         /// The receiver of the request; nil for a client's request, which any node may answer.
         let receiver: String?
@@ -77,8 +107,6 @@ struct TrafficLog: Sendable {
     private static let maxBytes = 64 << 20
 
     private(set) var messages: [Message] = []
-    /// The positions at which nodes were killed.
-    private(set) var kills: [(node: String, position: Int)] = []
     /// False if the oldest messages have been discarded.
     private(set) var isComplete = true
     /// The names of the clients that have sent a request.
@@ -88,14 +116,17 @@ struct TrafficLog: Sendable {
     var additionCount = 0
     /// The latest message of each program, however old it is.
     private(set) var latestMessages: [String: Message] = [:]
-    private var position = 0
-    private var size = 0
-    /// The requests of each program by their numbers.
-    private var requests: [Number: [Int]] = [:]
+
+    private var kills: [Kill] = []
+    private var nextPosition = 0
+    /// The length of the bodies and read lists of all `messages`.
+    private var byteCount = 0
+    /// The indices of the requests with each key. A retransmission may repeat a key.
+    private var requestIndices: [RequestKey: [Int]] = [:]
     /// The indices of the requests of clients to each node.
-    private var clientRequests: [String: [Int]] = [:]
+    private var clientRequestIndices: [String: [Int]] = [:]
     /// The indices of messages in flight, by their numbers in the simulated network.
-    private var inFlight: [Int: Int] = [:]
+    private var inFlightIndices: [Int: Int] = [:]
 
     // MARK: Recording
 
@@ -104,70 +135,62 @@ struct TrafficLog: Sendable {
         _ body: JSONObject, _ text: [UInt8], from sender: String, source: String? = nil,
         to destination: String, number: Int? = nil, at instant: Instant
     ) {
-        if messages.count >= Self.maxMessages || size > Self.maxBytes { forgetOldest() }
+        let isFull = messages.count >= Self.maxMessages || byteCount > Self.maxBytes
+        if isFull { discardOlderHalf() }
+
+        let index = messages.count
         var message = Message(
             sender: sender, source: source ?? sender, destination: destination, type: body.type,
             id: body["msg_id"]?.integer, inReplyTo: body["in_reply_to"]?.integer, bodyBytes: text,
-            sentAt: instant, sendOrder: nextPosition())
-        let index = messages.count
-        if let id = message.inReplyTo {
-            message.requestIndex = answer(id, with: message, at: index)
+            sentAt: instant, sendOrder: takePosition())
+
+        // Link a reply to its request, or file a request so that its reply can find it.
+        if let requestID = message.inReplyTo {
+            let key = requestKey(id: requestID, from: destination, to: message.source)
+            message.requestIndex = markAnswered(key, byReplyAt: index)
+        } else if let id = message.id {
+            let key = requestKey(id: id, from: message.source, to: destination)
+            requestIndices[key, default: []].append(index)
         }
-        if let id = message.id, message.inReplyTo == nil {
-            requests[key(id, of: message.source, to: destination), default: []].append(index)
-        }
+
         if clients.contains(sender) {
-            clientRequests[destination, default: []].append(index)
+            clientRequestIndices[destination, default: []].append(index)
         } else {
             latestMessages[sender] = message
         }
         messages.append(message)
-        size += text.count
-        if let number { inFlight[number] = index } else { arrive(index, at: instant) }
-    }
+        byteCount += text.count
 
-    /// Adds the whole list to the latest message. The list counts with the length of its text,
-    /// because the diagnosis examines each value.
-    mutating func attachReadList(_ values: ValueSet, byteCount: Int) {
-        messages[messages.count - 1].longReadList = (values, byteCount)
-        size += byteCount
-    }
-
-    private func key(_ id: Int, of name: String, to receiver: String) -> Number {
-        Number(name: name, id: id, receiver: clients.contains(name) ? nil : receiver)
-    }
-
-    /// Records the requests that a message answers. Returns the index of the latest one.
-    private mutating func answer(_ id: Int, with reply: Message, at index: Int) -> Int? {
-        let number = key(id, of: reply.destination, to: reply.source)
-        guard let answered = requests[number], let last = answered.last else { return nil }
-        for request in answered where messages[request].answerIndex == nil {
-            messages[request].answerIndex = index
+        if let number {
+            inFlightIndices[number] = index
+        } else {
+            markArrived(index, at: instant)
         }
-        requests[number] = [last]
-        return last
+    }
+
+    /// Adds the whole list to the latest message, a long reply to a read. The list counts towards
+    /// the log's size with the length of its text, because the diagnosis examines each value.
+    mutating func attachReadList(_ values: ValueSet, byteCount: Int) {
+        messages[messages.count - 1].longReadList = ReadList(values: values, byteCount: byteCount)
+        self.byteCount += byteCount
     }
 
     /// Records the arrival of the message with this number.
     mutating func recordArrival(number: Int, at instant: Instant) {
-        if let index = inFlight.removeValue(forKey: number) { arrive(index, at: instant) }
-    }
-
-    private mutating func arrive(_ index: Int, at instant: Instant) {
-        messages[index].arrivalOrder = nextPosition()
-        messages[index].arrivedAt = instant
+        guard let index = inFlightIndices.removeValue(forKey: number) else { return }
+        markArrived(index, at: instant)
     }
 
     /// Records that the message with this number never arrives.
     mutating func recordDrop(number: Int, because reason: DropReason) {
-        guard let index = inFlight.removeValue(forKey: number) else { return }
+        guard let index = inFlightIndices.removeValue(forKey: number) else { return }
         messages[index].dropReason = reason
         timing.lastFault = max(timing.lastFault ?? .zero, messages[index].sentAt)
     }
 
     /// Records that a request timed out. Returns the request; nil if it is not in the log.
     mutating func recordTimeout(_ id: Int, of client: String, at node: String) -> Message? {
-        let index = clientRequests[node]?.last {
+        let index = clientRequestIndices[node]?.last {
             messages[$0].source == client && messages[$0].id == id
         }
         guard let index else { return nil }
@@ -175,28 +198,63 @@ struct TrafficLog: Sendable {
         return messages[index]
     }
 
-    /// Records that a node was killed.
-    mutating func recordKill(_ node: String) { kills.append((node, nextPosition())) }
+    mutating func recordKill(_ node: String) {
+        let position = takePosition()
+        kills.append(Kill(node: node, position: position))
+    }
 
-    private mutating func nextPosition() -> Int {
-        defer { position += 1 }
-        return position
+    // MARK: Bookkeeping
+
+    private mutating func takePosition() -> Int {
+        defer { nextPosition += 1 }
+        return nextPosition
+    }
+
+    private func requestKey(id: Int, from source: String, to receiver: String) -> RequestKey {
+        RequestKey(source: source, id: id, receiver: clients.contains(source) ? nil : receiver)
+    }
+
+    /// Links the unanswered requests with this key to a reply. Returns the index of the latest
+    /// request with the key; nil if there is none.
+    private mutating func markAnswered(_ key: RequestKey, byReplyAt replyIndex: Int) -> Int? {
+        guard let indices = requestIndices[key], let latest = indices.last else { return nil }
+        for index in indices where messages[index].answerIndex == nil {
+            messages[index].answerIndex = replyIndex
+        }
+
+        // Keep the latest request, so that a second reply finds it too.
+        requestIndices[key] = [latest]
+        return latest
+    }
+
+    private mutating func markArrived(_ index: Int, at instant: Instant) {
+        messages[index].arrivalOrder = takePosition()
+        messages[index].arrivedAt = instant
     }
 
     /// Discards the older half of the messages, and adjusts all indices.
-    private mutating func forgetOldest() {
+    private mutating func discardOlderHalf() {
+        let discardedCount = messages.count / 2
+        messages.removeFirst(discardedCount)
         isComplete = false
-        let count = messages.count / 2
-        messages.removeFirst(count)
-        let moved = { (index: Int) in index < count ? nil : index - count }
-        for index in messages.indices {
-            messages[index].requestIndex = messages[index].requestIndex.flatMap(moved)
-            messages[index].answerIndex = messages[index].answerIndex.flatMap(moved)
+
+        /// Returns the new index of a message; nil if it was discarded.
+        func newIndex(_ oldIndex: Int) -> Int? {
+            oldIndex < discardedCount ? nil : oldIndex - discardedCount
         }
-        inFlight = inFlight.compactMapValues(moved)
-        requests = requests.mapValues { $0.compactMap(moved) }.filter { !$0.value.isEmpty }
-        clientRequests = clientRequests.mapValues { $0.compactMap(moved) }
-        size = messages.reduce(0) { $0 + $1.bodyBytes.count + ($1.longReadList?.byteCount ?? 0) }
+
+        for index in messages.indices {
+            messages[index].requestIndex = messages[index].requestIndex.flatMap(newIndex)
+            messages[index].answerIndex = messages[index].answerIndex.flatMap(newIndex)
+        }
+        inFlightIndices = inFlightIndices.compactMapValues(newIndex)
+        clientRequestIndices = clientRequestIndices.mapValues { $0.compactMap(newIndex) }
+        requestIndices = requestIndices.mapValues { $0.compactMap(newIndex) }
+            .filter { !$0.value.isEmpty }
+
+        byteCount = messages.reduce(0) { sum, message in
+            sum + message.bodyBytes.count + (message.longReadList?.byteCount ?? 0)
+        }
     }
 
     // MARK: Queries
@@ -204,21 +262,25 @@ struct TrafficLog: Sendable {
     /// The messages that have reached a program, in the order of their arrival.
     func arrivals(at name: String) -> [Message] {
         messages.filter { $0.destination == name && $0.arrivalOrder != nil }
-            .sorted { $0.arrivalOrder ?? 0 < $1.arrivalOrder ?? 0 }
+            .sorted { ($0.arrivalOrder ?? 0) < ($1.arrivalOrder ?? 0) }
     }
 
-    /// The indices of all messages in the order in which they were sent and have arrived.
-    var sendsAndArrivals: [(index: Int, isArrival: Bool)] {
-        let steps = messages.indices.flatMap { index in
-            [(messages[index].sendOrder, index, false)]
-                + (messages[index].arrivalOrder.map { [($0, index, true)] } ?? [])
+    /// The sends and arrivals of all messages, in the order in which they happened.
+    var sendsAndArrivals: [Step] {
+        var steps: [Step] = []
+        for index in messages.indices {
+            let sendOrder = messages[index].sendOrder
+            steps.append(Step(position: sendOrder, messageIndex: index, isArrival: false))
+            if let arrivalOrder = messages[index].arrivalOrder {
+                steps.append(Step(position: arrivalOrder, messageIndex: index, isArrival: true))
+            }
         }
-        return steps.sorted { $0.0 < $1.0 }.map { ($0.1, $0.2) }
+        return steps.sorted { $0.position < $1.position }
     }
 
     /// The requests of clients to a node, in order; at most the latest `limit`.
     func requests(to node: String, limit: Int = .max) -> [Message] {
-        (clientRequests[node] ?? []).suffix(limit).map { messages[$0] }
+        (clientRequestIndices[node] ?? []).suffix(limit).map { messages[$0] }
     }
 
     /// Returns the first reply to a message; nil if there is none.
@@ -243,19 +305,26 @@ extension TrafficLog.Message {
         return body.bytes
     }
 
-    /// Returns different messages in order, one per line, each with its send time and, if it was
-    /// dropped or slow, its fate.
+    /// Returns one line for each message, in the order of sending, without nils and repetitions:
+    /// `1.250 s  n0 → n1: {"type":"add","delta":3}  (the link was cut)`.
     static func timeline(_ messages: [Self?]) -> [String] {
-        var seen: Set<Int> = []
-        return messages.compactMap(\.self).filter { seen.insert($0.sendOrder).inserted }
-            .sorted { $0.sendOrder < $1.sendOrder }.map { message in
-                let isSlow = message.time - message.sentAt >= .milliseconds(10)
-                let fate =
-                    message.dropReason?.clause(about: "it", to: message.destination)
-                    ?? (isSlow ? "arrived at \(message.time.secondsText)" : nil)
-                return
-                    "\(message.sentAt.secondsText)  \(message.line)\(fate.map { "  (\($0))" } ?? "")"
-            }
+        var seenPositions: Set<Int> = []
+        var distinct: [Self] = []
+        for message in messages.compactMap(\.self) {
+            let isNew = seenPositions.insert(message.sendOrder).inserted
+            if isNew { distinct.append(message) }
+        }
+        return distinct.sorted { $0.sendOrder < $1.sendOrder }.map(\.timelineEntry)
+    }
+
+    /// The message with its send time and, if it was dropped or slow, its fate.
+    private var timelineEntry: String {
+        let entry = "\(sentAt.secondsText)  \(line)"
+        if let dropReason {
+            return "\(entry)  (\(dropReason.clause(about: "it", to: destination)))"
+        }
+        let isSlow = time - sentAt >= .milliseconds(10)
+        return isSlow ? "\(entry)  (arrived at \(time.secondsText))" : entry
     }
 }
 
@@ -263,15 +332,19 @@ extension Array {
     /// Returns the elements whose position is after `start` and before `end`. They must be sorted
     /// by position. O(log count).
     func between(_ start: Int, and end: Int, by position: (Element) -> Int) -> ArraySlice<Element> {
+        /// Finds the first element whose position is late, by binary search; `count` if none is.
         func firstIndex(where isLate: (Int) -> Bool) -> Int {
-            var (low, high) = (0, count)
+            var low = 0
+            var high = count
             while low < high {
                 let middle = (low + high) / 2
                 if isLate(position(self[middle])) { high = middle } else { low = middle + 1 }
             }
             return low
         }
-        let first = firstIndex { $0 > start }
-        return self[first..<Swift.max(first, firstIndex { $0 >= end })]
+
+        let lowerBound = firstIndex { $0 > start }
+        let upperBound = firstIndex { $0 >= end }
+        return self[lowerBound..<Swift.max(lowerBound, upperBound)]
     }
 }

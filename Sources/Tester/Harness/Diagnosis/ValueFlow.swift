@@ -2,11 +2,21 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// The values of a set workload in the messages between nodes and services.
+/// The values of a set workload in the messages between nodes and services. It lets a diagnosis
+/// tell which messages carried a value that a node lacks.
 ///
-/// Programs name their fields as they like, so the fields that carry values are inferred: such a
-/// field never holds a number that its sender had not received before. Values in other encodings,
-/// such as ranges or bitmaps, are not found, and `explainsAllReads` is false then.
+/// A *field* is a place in the bodies of one type of message: `{"type":"gossip","items":[3,4]}` has
+/// the field `gossip.items.[]`. Programs name their fields as they like, so the fields that carry
+/// values are inferred:
+///
+/// 1. The *candidates* are the fields that hold only numbers which clients have added, and that do
+///    not look like constants.
+/// 2. A replay of the run *refutes* each candidate that ever holds a number which its sender had
+///    not received before. Candidates that may be counters take part only as a *fallback*.
+/// 3. The fields that pass the replay carry values. A message with such values is a *carrier*.
+///
+/// Values in other encodings, such as ranges or bitmaps, are not found, and `explainsAllReads` is
+/// false then.
 struct ValueFlow {
     typealias Message = TrafficLog.Message
 
@@ -16,24 +26,42 @@ struct ValueFlow {
         let values: ValueSet
     }
 
-    /// The numbers at one place in the body of a message.
-    private struct Numbers {
-        let field: Int
+    /// The numbers in one field of one message, as far as clients have added them as values.
+    private struct FieldContent {
+        let fieldIndex: Int
         var values = ValueSet()
     }
 
-    /// A place in the bodies of one type of message, such as `gossip.items[]`.
+    /// A place in the bodies of one type of message, and the evidence about it.
     private struct Field {
         let messageType: String
         let isInList: Bool
         /// True if the workload uses this name for values.
-        let isNamed: Bool
-        var isRefuted = false
-        var seen = ValueSet()
+        let hasValueKey: Bool
+        /// The values in this field, over all messages.
+        var seenValues = ValueSet()
+        var isCandidate = true
+        /// True for a doubtful candidate whose type of message has no better candidate.
+        var isFallback = false
+        /// True if the field was chosen for the replay, and is not refuted.
+        var carriesValues = false
 
         /// True for a single number under an unknown name, which may be an index or a counter.
-        var isDoubtful: Bool { !isInList && !isNamed }
+        var isDoubtful: Bool { !isInList && !hasValueKey }
+
+        var isStrongCandidate: Bool { isCandidate && !isDoubtful }
     }
+
+    /// The input of a replay.
+    private struct Recording {
+        let log: TrafficLog
+        let steps: [TrafficLog.Step]
+        /// Element i has the fields of message i; none if a client sent or received it.
+        let contents: [[FieldContent]]
+    }
+
+    /// The number of different values that a candidate needs if its name is unknown.
+    private static let minDistinctValues = 3
 
     /// The requests with which clients added the values.
     private(set) var additions: [ValueID: Message] = [:]
@@ -50,140 +78,203 @@ struct ValueFlow {
     private let finder: NumberFinder
     private let valueKeys: Set<String>
     private var fields: [Field] = []
+    /// The indices into `fields` by name, such as `gossip.items.[]`.
     private var fieldIndices: [String: Int] = [:]
 
-    /// Reads a complete traffic log. `shown` has the values that each node's reads have shown.
+    /// The names of the fields that carry values, as far as the run shows.
+    var valueFields: [String] {
+        fieldIndices.filter { fields[$0.value].carriesValues }.keys.sorted()
+    }
+
+    /// Reads a complete traffic log. `shownValues` has the values that each node's reads have
+    /// shown, and `valueKeys` the names that the workload uses for values.
     init(
-        _ trafficLog: TrafficLog, nodeNames names: [String], valueKeys: Set<String>,
-        shownValues shown: [String: ValueSet]
+        _ trafficLog: TrafficLog, nodeNames: [String], valueKeys: Set<String>,
+        shownValues: [String: ValueSet]
     ) {
-        finder = NumberFinder(nodeNames: Set(names))
+        finder = NumberFinder(nodeNames: Set(nodeNames))
         self.valueKeys = valueKeys
-        let messages = trafficLog.messages
-        // A request that is forwarded in a client's name is a message between nodes, too.
-        for message in messages where trafficLog.clients.contains(message.sender) {
+
+        // A request that is forwarded in a client's name is a message between nodes, too, so it is
+        // the sender that counts, and not the source.
+        for message in trafficLog.messages where trafficLog.clients.contains(message.sender) {
             if let value = message.addedValue { additions[value] = message }
         }
-        let contents = messages.map { message in
-            trafficLog.clients.contains(message.sender)
-                || trafficLog.clients.contains(message.destination) ? [] : numbers(in: message)
+        hasSpread = shownValues.contains { node, values in
+            values.contains { value in additions[value]?.destination != node }
         }
-        // A constant or a flag may look like a value that has spread early.
-        for index in fields.indices where !fields[index].isNamed && fields[index].seen.count < 3 {
-            fields[index].isRefuted = true
-        }
-        hasSpread = shown.contains { node, values in
-            values.contains { additions[$0]?.destination != node }
-        }
+
+        let contents = readContents(of: trafficLog)
+        rateCandidates()
+
         // A sender that knows all values never refutes an index. So a doubtful field counts only if
         // its message has no better field, and the reads cannot be explained without it.
-        let (candidates, order) = (fields, trafficLog.sendsAndArrivals)
-        let explicitTypes = Set(
-            fields.filter { !$0.isDoubtful && !$0.isRefuted }.map(\.messageType))
-        for acceptsDoubtful in [false, true] where !explainsAllReads {
-            fields = candidates
-            for index in fields.indices where fields[index].isDoubtful {
-                if acceptsDoubtful && !explicitTypes.contains(fields[index].messageType) {
-                    continue
-                }
-                fields[index].isRefuted = true
-            }
-            var known: [String: ValueSet]?
-            while known == nil { known = follow(contents, in: trafficLog, order: order) }
-            explainsAllReads =
-                hasSpread && shown.allSatisfy { $1.isSubset(of: known?[$0] ?? ValueSet()) }
+        let recording = Recording(
+            log: trafficLog, steps: trafficLog.sendsAndArrivals, contents: contents)
+        inferFields(from: recording, toExplain: shownValues, usesFallbacks: false)
+        if !explainsAllReads {
+            inferFields(from: recording, toExplain: shownValues, usesFallbacks: true)
         }
-        for (message, content) in zip(messages, contents) {
-            var values = ValueSet()
-            for numbers in content {
-                let field = fields[numbers.field]
-                let isPossible =
-                    !explicitTypes.contains(field.messageType)
-                    && !candidates[numbers.field].isRefuted
-                if !field.isRefuted { values.formUnion(numbers.values) }
-                if field.isInList || isPossible {
-                    possibleValuesByReceiver[message.destination, default: ValueSet()].formUnion(
-                        numbers.values)
-                }
-            }
-            if !values.isEmpty { carriers.append(Carrier(message: message, values: values)) }
+
+        collectCarriers(in: recording)
+    }
+
+    // MARK: 1. Candidates
+
+    /// Returns the contents of each message's fields, and fills `fields` on the way.
+    private mutating func readContents(of log: TrafficLog) -> [[FieldContent]] {
+        log.messages.map { message in
+            let involvesClient =
+                log.clients.contains(message.sender) || log.clients.contains(message.destination)
+            if involvesClient { return [] }
+
+            var contents: [FieldContent] = []
+            for place in finder.places(in: message.body) { add(place, to: &contents) }
+            return contents
         }
     }
 
-    /// Returns the values that each program has received; nil if a field was refuted on the way,
-    /// so that the knowledge which came through it does not count.
-    private mutating func follow(
-        _ contents: [[Numbers]], in trafficLog: TrafficLog,
-        order: [(index: Int, isArrival: Bool)]
-    ) -> [String: ValueSet]? {
-        var known: [String: ValueSet] = [:]
-        var isStable = true
-        for (index, isArrival) in order {
-            let message = trafficLog.messages[index]
-            if isArrival, trafficLog.clients.contains(message.sender),
-                let value = message.addedValue
-            {
-                _ = known[message.destination, default: ValueSet()].insert(value)
-            }
-            for numbers in contents[index] where !fields[numbers.field].isRefuted {
-                if isArrival {
-                    known[message.destination, default: ValueSet()].formUnion(numbers.values)
-                } else if !numbers.values.isSubset(of: known[message.sender] ?? ValueSet()) {
-                    (fields[numbers.field].isRefuted, isStable) = (true, false)
-                }
-            }
-        }
-        return isStable ? known : nil
-    }
+    /// Adds the numbers at a place to the `contents` of its message.
+    private mutating func add(_ place: NumberFinder.Place, to contents: inout [FieldContent]) {
+        let fieldIndex = findOrAddField(at: place)
 
-    // MARK: Fields
+        // Several places in one message may belong to the same field.
+        let contentIndex = contents.lastIndex { $0.fieldIndex == fieldIndex } ?? contents.count
+        if contentIndex == contents.count { contents.append(FieldContent(fieldIndex: fieldIndex)) }
 
-    /// The names of the fields that carry values, as far as the run shows.
-    var valueFields: [String] { fieldIndices.filter { !fields[$1].isRefuted }.keys.sorted() }
-
-    private mutating func numbers(in message: Message) -> [Numbers] {
-        var found: [Numbers] = []
-        for place in finder.places(in: message.body) { add(place, to: &found) }
-        return found
-    }
-
-    private mutating func add(_ place: NumberFinder.Place, to all: inout [Numbers]) {
-        let path = place.path
-        let name = place.field
-        let index = fieldIndices[name] ?? fields.count
-        if index == fields.count {
-            fieldIndices[name] = index
-            let isNamed = path.dropFirst().contains(where: valueKeys.contains)
-            fields.append(
-                Field(messageType: path[0], isInList: path.contains("[]"), isNamed: isNamed))
-        }
-        let slot = all.lastIndex { $0.field == index } ?? all.count
-        if slot == all.count { all.append(Numbers(field: index)) }
         for number in place.numbers {
-            guard let value = number.flatMap(ValueID.init(ofClient:)), additions[value] != nil
-            else {
-                fields[index].isRefuted = true
-                continue
+            if let number, let value = ValueID(ofClient: number), additions[value] != nil {
+                _ = contents[contentIndex].values.insert(value)
+                _ = fields[fieldIndex].seenValues.insert(value)
+            } else {
+                fields[fieldIndex].isCandidate = false
             }
-            _ = all[slot].values.insert(value)
-            _ = fields[index].seen.insert(value)
+        }
+    }
+
+    /// Returns the index of the field to which a place belongs.
+    private mutating func findOrAddField(at place: NumberFinder.Place) -> Int {
+        let name = place.field
+        if let index = fieldIndices[name] { return index }
+
+        let keys = place.path.dropFirst()
+        let field = Field(
+            messageType: place.path[0], isInList: place.path.contains("[]"),
+            hasValueKey: keys.contains(where: valueKeys.contains))
+        let index = fields.count
+        fields.append(field)
+        fieldIndices[name] = index
+        return index
+    }
+
+    /// Rules out the candidates with too few values, and marks the fallbacks.
+    private mutating func rateCandidates() {
+        // A constant or a flag may look like a value that has spread early.
+        for index in fields.indices where !fields[index].hasValueKey {
+            let hasFewValues = fields[index].seenValues.count < Self.minDistinctValues
+            if hasFewValues { fields[index].isCandidate = false }
+        }
+
+        let typesWithStrongCandidate = Set(fields.filter(\.isStrongCandidate).map(\.messageType))
+        for index in fields.indices where fields[index].isCandidate {
+            fields[index].isFallback = !typesWithStrongCandidate.contains(fields[index].messageType)
+        }
+    }
+
+    // MARK: 2. Replay
+
+    /// Decides anew which fields carry values, and sets `explainsAllReads`.
+    private mutating func inferFields(
+        from recording: Recording, toExplain shownValues: [String: ValueSet], usesFallbacks: Bool
+    ) {
+        for index in fields.indices {
+            let field = fields[index]
+            fields[index].carriesValues =
+                field.isStrongCandidate || (usesFallbacks && field.isFallback)
+        }
+
+        // Each replay that fails has refuted a field, so this loop ends.
+        var received: [String: ValueSet]?
+        repeat {
+            received = replay(recording)
+        } while received == nil
+
+        guard hasSpread else { return }
+        explainsAllReads = shownValues.allSatisfy { node, values in
+            values.isSubset(of: received?[node] ?? ValueSet())
+        }
+    }
+
+    /// Follows the values through the run, and refutes each field in which a program sends a value
+    /// that it has not received.
+    ///
+    /// Returns the values that each program has received; nil if a field was refuted on the way,
+    /// because the values that came through that field do not count.
+    private mutating func replay(_ recording: Recording) -> [String: ValueSet]? {
+        var received: [String: ValueSet] = [:]
+        var hasRefutedField = false
+
+        for step in recording.steps {
+            let message = recording.log.messages[step.messageIndex]
+            let isArrivalFromClient =
+                step.isArrival && recording.log.clients.contains(message.sender)
+            if isArrivalFromClient, let value = message.addedValue {
+                _ = received[message.destination, default: ValueSet()].insert(value)
+            }
+
+            for content in recording.contents[step.messageIndex] {
+                guard fields[content.fieldIndex].carriesValues else { continue }
+                if step.isArrival {
+                    received[message.destination, default: ValueSet()].formUnion(content.values)
+                } else if !content.values.isSubset(of: received[message.sender] ?? ValueSet()) {
+                    fields[content.fieldIndex].carriesValues = false
+                    hasRefutedField = true
+                }
+            }
+        }
+        return hasRefutedField ? nil : received
+    }
+
+    // MARK: 3. Carriers
+
+    /// Fills `carriers` and `possibleValuesByReceiver`.
+    private mutating func collectCarriers(in recording: Recording) {
+        for (message, contents) in zip(recording.log.messages, recording.contents) {
+            var carried = ValueSet()
+            for content in contents {
+                let field = fields[content.fieldIndex]
+                if field.carriesValues { carried.formUnion(content.values) }
+
+                // These numbers might be values even if the field is refuted.
+                if field.isInList || field.isFallback {
+                    possibleValuesByReceiver[message.destination, default: ValueSet()]
+                        .formUnion(content.values)
+                }
+            }
+            if !carried.isEmpty { carriers.append(Carrier(message: message, values: carried)) }
         }
     }
 }
 
 extension JSONObject {
-    /// The value that a client's request adds to the set; nil for other messages.
+    /// The value that a client's request adds to the set; nil for other messages. It is 3 for
+    /// `{"type":"broadcast","message":3}` and for `{"type":"add","element":3}`.
     var addedValue: ValueID? {
-        guard type == "broadcast" || type == "add" else { return nil }
-        return self[type == "add" ? "element" : "message"]?.integer
-            .flatMap(ValueID.init(ofClient:))
+        let key: String
+        switch type {
+        case "broadcast": key = "message"
+        case "add": key = "element"
+        default: return nil
+        }
+        guard let number = self[key]?.integer else { return nil }
+        return ValueID(ofClient: number)
     }
 }
 
 extension TrafficLog.Message {
     var addedValue: ValueID? { body.addedValue }
 
-    /// The values in the reply to a client's read.
+    /// The values in the reply to a client's read, such as `{"type":"read_ok","messages":[3,4]}`.
     var shownValues: ValueSet {
         if let longReadList { return longReadList.values }
         let list = (body["messages"] ?? body["value"])?.arrayOrEmpty ?? []
@@ -192,9 +283,12 @@ extension TrafficLog.Message {
 }
 
 extension ValueID {
+    /// Clients add only values whose numbers are below this limit.
+    private static var clientNumberLimit: Int { 1 << 24 }
+
     /// Creates the value with this number; nil if no client can have added it.
     init?(ofClient number: Int) {
-        guard (0..<1 << 24).contains(number) else { return nil }
+        guard (0..<Self.clientNumberLimit).contains(number) else { return nil }
         self.init(number)
     }
 }
