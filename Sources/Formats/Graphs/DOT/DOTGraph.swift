@@ -1,16 +1,43 @@
 /// The nodes, edges and subgraphs that the statements of a DOT file create, by Graphviz's rules.
 ///
 /// A node or an edge gets the default attributes of the subgraph in which it is created. A subgraph
-/// can be opened again in the same parent, and then has its earlier members and defaults.
+/// can be opened again in the same parent, and then has its earlier members and defaults. So in
+/// `digraph { subgraph s { a } x -> subgraph s { b } }`, `x` has edges to both `a` and `b`.
+///
+/// A *mention* is one occurrence of a node's name in the file. The members of a subgraph are ranges
+/// of mentions, which also cover the subgraphs inside it.
+///
+/// `DOTParser` calls a method for each statement. Nodes go into `builder` at once. Their attributes
+/// and the edges wait until `finish()`, because later statements can change them.
 struct DOTGraph {
     typealias Token = DOTScanner.Token
     typealias Attributes = [String: Token]
 
-    /// One side of an edge statement.
+    /// One side of an edge statement, such as `a, b` or `{ c d }` in `a, b -- { c d }`.
     enum End {
         /// A range of `mentions`.
         case nodes(Range<Int>)
+        /// An index of `subgraphs`.
         case subgraph(Int)
+    }
+
+    private struct Node {
+        /// The name at its first mention, with its escapes.
+        let spelling: String
+        var attributes: Attributes
+    }
+
+    private struct Edge {
+        let source: Int
+        let target: Int
+        var attributes: Attributes
+    }
+
+    /// The identity of an edge that can be stated again.
+    private struct EdgeKey: Hashable {
+        let source: Int
+        let target: Int
+        let name: [UInt8]
     }
 
     /// The attributes that new nodes and edges get.
@@ -26,26 +53,26 @@ struct DOTGraph {
         var defaults = Defaults()
     }
 
+    /// The identity of a named subgraph.
+    private struct SubgraphKey: Hashable {
+        let parent: Int
+        let name: [UInt8]
+    }
+
     /// A subgraph whose closing brace is still to come.
     private struct Scope {
         let subgraph: Int
         /// The number of mentions before its opening brace.
-        let start: Int
+        let firstMention: Int
         /// Its own defaults, on top of those around it.
         var defaults: Defaults
     }
 
-    /// The identity of a named subgraph, or of an edge that can be stated again.
-    private struct Key: Hashable {
-        let owners: [Int]
-        let name: [UInt8]
-    }
-
-    private struct Edge {
-        let source: Int
-        let target: Int
-        var attributes: Attributes
-    }
+    private static var maximumWork: Int { 4 * GraphBuilder.maximumLinkCount }
+    /// The number of bytes of a node's attribute values that count as one unit of work.
+    private static var bytesPerUnitOfWork: Int { 4 }
+    /// The number of bytes of the attribute `key` that identify an edge.
+    private static var maximumEdgeNameLength: Int { 100 }
 
     var name = ""
     var isDirected = false
@@ -54,18 +81,26 @@ struct DOTGraph {
     var builder = GraphBuilder()
     /// True if two names differ only in their escapes, and so have become one node.
     private(set) var hasMergedNames = false
-    /// The nodes in the order in which they are named.
+    /// The node of each mention, in the order of the file.
     private(set) var mentions: [Int] = []
 
     private let keepsEscapes: Bool
-    private var nodes: [(spelling: String, attributes: Attributes)] = []
+    /// The nodes, with the same indices as in `builder`.
+    private var nodes: [Node] = []
     private var edges: [Edge] = []
-    private var edgeIndices: [Key: Int] = [:]
+    private var edgeIndices: [EdgeKey: Int] = [:]
+
+    /// The subgraphs. The first is the graph itself.
     private var subgraphs = [Subgraph()]
-    private var subgraphIndices: [Key: Int] = [:]
-    private var scope = Scope(subgraph: 0, start: 0, defaults: Defaults())
+    private var subgraphIndices: [SubgraphKey: Int] = [:]
+    /// The newest subgraph with each name, in any parent.
+    private var newestSubgraphs: [[UInt8]: Int] = [:]
+    /// The innermost open subgraph.
+    private var scope = Scope(subgraph: 0, firstMention: 0, defaults: Defaults())
     private var outerScopes: [Scope] = []
-    /// The work on members and attributes, which subgraphs and defaults multiply.
+
+    /// The work on members and attributes so far. It has a limit, because subgraphs and defaults
+    /// multiply it: a short statement can apply to many nodes or edges.
     private var work = 0
 
     /// Creates an empty graph. With `keepsEscapes`, nodes have their names as they are written.
@@ -74,118 +109,133 @@ struct DOTGraph {
     /// The number of open subgraphs.
     var depth: Int { outerScopes.count }
 
-    private mutating func spend(_ count: Int) throws(GraphFileError) {
-        work += count
-        guard work > 4 * GraphBuilder.maximumLinkCount else { return }
-        throw GraphFileError(
-            "the subgraphs and default attributes apply to too many nodes and links",
-            line: builder.line)
+    /// Adds to `work`, and throws if that exceeds the limit.
+    private mutating func countWork(_ amount: Int) throws(GraphFileError) {
+        work += amount
+        if work > Self.maximumWork {
+            throw GraphFileError(
+                "the subgraphs and default attributes apply to too many nodes and links",
+                line: builder.line)
+        }
     }
 
     /// Returns `attributes` with `changes` on top of them.
-    private mutating func merge(
-        _ attributes: Attributes, _ changes: Attributes
+    private mutating func applying(
+        _ changes: Attributes, to attributes: Attributes
     ) throws(GraphFileError) -> Attributes {
         guard !changes.isEmpty else { return attributes }
-        try spend(attributes.count + changes.count)
-        return attributes.merging(changes) { $1 }
+        try countWork(attributes.count + changes.count)
+        return attributes.merging(changes) { _, new in new }
     }
 
     // MARK: Subgraphs
 
     /// Returns the subgraph called `name` in the open subgraph, adding it if it is new or unnamed.
-    mutating func subgraph(named name: String?) -> Int {
+    mutating func findOrAddSubgraph(named name: String?) -> Int {
+        let newIndex = subgraphs.count
         if let name {
-            let key = Key(owners: [scope.subgraph], name: Array(name.utf8))
+            let key = SubgraphKey(parent: scope.subgraph, name: Array(name.utf8))
             if let index = subgraphIndices[key] { return index }
-            subgraphIndices[key] = subgraphs.count
-            subgraphIndices[Key(owners: [], name: key.name)] = subgraphs.count
+            subgraphIndices[key] = newIndex
+            newestSubgraphs[key.name] = newIndex
         }
         subgraphs.append(Subgraph())
-        return subgraphs.count - 1
+        return newIndex
     }
 
     /// Returns the newest subgraph called `name` anywhere, which early versions of DOT could name
-    /// without braces.
+    /// without braces: `x -> subgraph s`. If there is none, adds an empty subgraph.
     mutating func earlierSubgraph(named name: String) -> Int {
-        subgraphIndices[Key(owners: [], name: Array(name.utf8))] ?? subgraph(named: name)
+        newestSubgraphs[Array(name.utf8)] ?? findOrAddSubgraph(named: name)
     }
 
-    mutating func open(_ subgraph: Int) throws(GraphFileError) {
-        let own = subgraphs[subgraph].defaults
+    mutating func openSubgraph(_ subgraph: Int) throws(GraphFileError) {
+        let ownDefaults = subgraphs[subgraph].defaults
         let defaults = Defaults(
-            node: try merge(scope.defaults.node, own.node),
-            edge: try merge(scope.defaults.edge, own.edge))
+            node: try applying(ownDefaults.node, to: scope.defaults.node),
+            edge: try applying(ownDefaults.edge, to: scope.defaults.edge))
+
         outerScopes.append(scope)
-        scope = Scope(subgraph: subgraph, start: mentions.count, defaults: defaults)
+        scope = Scope(subgraph: subgraph, firstMention: mentions.count, defaults: defaults)
     }
 
-    mutating func close() {
-        if mentions.count > scope.start {
-            subgraphs[scope.subgraph].members.append(scope.start..<mentions.count)
-        }
+    mutating func closeSubgraph() {
+        let newMembers = scope.firstMention..<mentions.count
+        if !newMembers.isEmpty { subgraphs[scope.subgraph].members.append(newMembers) }
         scope = outerScopes.removeLast()
     }
 
+    /// Applies a statement such as `node [shape=record]`.
     mutating func setNodeDefaults(_ attributes: Attributes) throws(GraphFileError) {
-        try setDefaults(Self.ofNodes(attributes), at: \.node)
+        try setDefaults(Self.relevantToNodes(attributes), of: \.node)
     }
 
+    /// Applies a statement such as `edge [dir=both]`.
     mutating func setEdgeDefaults(_ attributes: Attributes) throws(GraphFileError) {
-        try setDefaults(attributes, at: \.edge)
+        try setDefaults(attributes, of: \.edge)
     }
 
     private mutating func setDefaults(
-        _ attributes: Attributes, at kind: WritableKeyPath<Defaults, Attributes>
+        _ attributes: Attributes, of kind: WritableKeyPath<Defaults, Attributes>
     ) throws(GraphFileError) {
-        subgraphs[scope.subgraph].defaults[keyPath: kind].merge(attributes) { $1 }
-        let merged = try merge(scope.defaults[keyPath: kind], attributes)
+        // The subgraph keeps them in case it is opened again.
+        subgraphs[scope.subgraph].defaults[keyPath: kind].merge(attributes) { _, new in new }
+
+        let merged = try applying(attributes, to: scope.defaults[keyPath: kind])
         scope.defaults[keyPath: kind] = merged
     }
 
-    // MARK: Nodes and edges
+    // MARK: Nodes
 
     /// Adds a node to the open subgraph, creating it if it is new.
-    mutating func mention(_ name: Token) throws(GraphFileError) {
-        let node = try builder.findOrAddNode(keepsEscapes ? name.text : name.name)
-        if node == nodes.count { nodes.append((name.text, scope.defaults.node)) }
+    mutating func mentionNode(_ name: Token) throws(GraphFileError) {
+        let node = try builder.findOrAddNode(keepsEscapes ? name.text : name.nodeName)
+        let isNew = node == nodes.count
+        if isNew { nodes.append(Node(spelling: name.text, attributes: scope.defaults.node)) }
+
         if nodes[node].spelling != name.text { hasMergedNames = true }
         mentions.append(node)
     }
 
-    /// Changes the attributes of the nodes in a range of `mentions`.
-    mutating func setAttributes(_ attributes: Attributes, of range: Range<Int>)
-        throws(GraphFileError)
-    {
-        let attributes = Self.ofNodes(attributes)
+    /// Applies a statement such as `a, b [label=hub]`, whose nodes are a range of `mentions`.
+    mutating func setAttributes(
+        _ attributes: Attributes, ofNodesIn range: Range<Int>
+    ) throws(GraphFileError) {
+        let changes = Self.relevantToNodes(attributes)
         for node in mentions[range] {
-            let merged = try merge(nodes[node].attributes, attributes)
+            let merged = try applying(changes, to: nodes[node].attributes)
             nodes[node].attributes = merged
         }
     }
 
-    /// Returns the attributes that have a meaning for a node.
-    private static func ofNodes(_ attributes: Attributes) -> Attributes {
+    /// Returns the attributes that affect the label or the position of a node.
+    private static func relevantToNodes(_ attributes: Attributes) -> Attributes {
         attributes.filter { name, _ in
             ["label", "shape", "pos"].contains(name) || NodeAttributes.isCoordinate(name)
         }
     }
 
-    /// Adds an edge from each node of one end to each node of the next.
-    mutating func addEdges(_ ends: [End], attributes: Attributes) throws(GraphFileError) {
-        let all = try merge(scope.defaults.edge, attributes)
-        let name = isStrict ? [] : attributes["key"].map { Array($0.text.utf8.prefix(100)) }
+    // MARK: Edges
+
+    /// Applies a statement such as `a -- { b c } -- d [delay=5]`: adds an edge from each node of
+    /// one end to each node of the next.
+    mutating func addEdges(between ends: [End], attributes: Attributes) throws(GraphFileError) {
+        let withDefaults = try applying(attributes, to: scope.defaults.edge)
+        let edgeName = edgeName(in: attributes)
+
         var sources: [Int] = []
         for end in ends {
             let targets = try members(of: end)
-            try builder.checkRoom(forLinks: edges.count + sources.count * targets.count)
-            try spend(2 * sources.count * targets.count * all.count)
+            let pairCount = sources.count * targets.count
+            // The builder has no links before `finish()`, so the earlier edges need room too.
+            try builder.checkRoom(forLinks: edges.count + pairCount)
+            try countWork(2 * pairCount * withDefaults.count)
+
             for source in sources {
                 for target in targets {
-                    let edge = Edge(source: source, target: target, attributes: all)
-                    if let name, let index = earlierEdge(like: edge, named: name) {
-                        let merged = try merge(edges[index].attributes, attributes)
-                        edges[index].attributes = merged
+                    let edge = Edge(source: source, target: target, attributes: withDefaults)
+                    if let edgeName {
+                        try addOrUpdate(edge, named: edgeName, changes: attributes)
                     } else {
                         edges.append(edge)
                     }
@@ -195,22 +245,45 @@ struct DOTGraph {
         }
     }
 
-    /// Returns the edge with the same ends and name; nil if there is none, and `edge` comes next.
-    private mutating func earlierEdge(like edge: Edge, named name: [UInt8]) -> Int? {
-        let ends = [edge.source, edge.target]
-        let key = Key(owners: isDirected ? ends : ends.sorted(), name: name)
-        if let index = edgeIndices[key] { return index }
-        edgeIndices[key] = edges.count
-        return nil
+    /// Returns the name under which an edge can be stated again: the attribute `key`, or in a
+    /// strict graph, the same empty name for all edges. Nil means that the edge is always new.
+    private func edgeName(in attributes: Attributes) -> [UInt8]? {
+        if isStrict { return [] }
+        guard let key = attributes["key"] else { return nil }
+        return Array(key.text.utf8.prefix(Self.maximumEdgeNameLength))
     }
 
+    /// Adds `edge`, unless an earlier edge has the same ends and name. That edge then gets
+    /// `changes`: the attributes of the statement itself, without the defaults.
+    private mutating func addOrUpdate(
+        _ edge: Edge, named name: [UInt8], changes: Attributes
+    ) throws(GraphFileError) {
+        // In an undirected graph, `b -- a` is the same edge as `a -- b`.
+        let keepsOrder = isDirected || edge.source <= edge.target
+        let key =
+            keepsOrder
+            ? EdgeKey(source: edge.source, target: edge.target, name: name)
+            : EdgeKey(source: edge.target, target: edge.source, name: name)
+
+        if let index = edgeIndices[key] {
+            let merged = try applying(changes, to: edges[index].attributes)
+            edges[index].attributes = merged
+        } else {
+            edgeIndices[key] = edges.count
+            edges.append(edge)
+        }
+    }
+
+    /// Returns the nodes of `end` without duplicates, in the order of their first mention in it.
     private mutating func members(of end: End) throws(GraphFileError) -> [Int] {
         let ranges =
             switch end {
             case .nodes(let range): [range]
             case .subgraph(let index): subgraphs[index].members
             }
-        try spend(ranges.reduce(0) { $0 + $1.count })
+        let mentionCount = ranges.reduce(0) { $0 + $1.count }
+        try countWork(mentionCount)
+
         let members = ranges.flatMap { mentions[$0] }
         guard members.count > 1 else { return members }
         var seen: Set<Int> = []
@@ -222,40 +295,63 @@ struct DOTGraph {
     /// Gives the labels, positions and links to `builder`.
     mutating func finish() throws(GraphFileError) {
         builder.isDeclaredDirected = isDirected
-        var badPosition: Token?
-        for (node, (_, attributes)) in nodes.enumerated() {
+        try finishNodes()
+        for edge in edges { try addLink(for: edge) }
+    }
+
+    /// Sets the labels and positions of the nodes, and warns about the first unusable `pos`.
+    private mutating func finishNodes() throws(GraphFileError) {
+        var firstBadPosition: Token?
+        for node in nodes.indices {
+            let attributes = nodes[node].attributes
+
             // A default label counts for every node.
-            try spend(attributes.values.reduce(0) { $0 + $1.text.utf8.count } / 4)
-            if let label = attributes["label"] {
-                let isRecord = ["record", "Mrecord"].contains(attributes["shape"]?.text)
-                let text = label.label(
-                    node: builder.nodeNames[node], graph: name, isRecord: isRecord)
-                builder.setLabel(text, of: node)
-            }
-            var place = NodeAttributes()
-            for name in attributes.keys.sorted() where name != "label" {
-                place.set(name, to: attributes[name]?.text ?? "")
-            }
-            if !place.applyPosition(node, in: &builder), attributes["pos"]?.text.isEmpty == false {
-                badPosition = badPosition ?? attributes["pos"]
+            let byteCount = attributes.values.reduce(0) { $0 + $1.text.utf8.count }
+            try countWork(byteCount / Self.bytesPerUnitOfWork)
+
+            setLabel(of: node, from: attributes)
+            let hasPosition = setPosition(of: node, from: attributes)
+            if !hasPosition, let position = attributes["pos"], !position.text.isEmpty {
+                firstBadPosition = firstBadPosition ?? position
             }
         }
-        if let badPosition {
-            let problem =
-                "the position \(badPosition.text.quotedExcerpt) is ignored: write it as pos=\"3,4.5\""
-            builder.warnings.append(GraphFileError(problem, line: badPosition.line))
+
+        if let firstBadPosition {
+            let excerpt = firstBadPosition.text.quotedExcerpt
+            let problem = "the position \(excerpt) is ignored: write it as pos=\"3,4.5\""
+            builder.warnings.append(GraphFileError(problem, line: firstBadPosition.line))
         }
-        for edge in edges {
-            switch edge.attributes["dir"]?.text {
-            case "forward": try builder.addLink(edge.source, edge.target, isDirected: true)
-            case "back": try builder.addLink(edge.target, edge.source, isDirected: true)
-            case "both", "none": try builder.addLink(edge.source, edge.target, isDirected: false)
-            default: try builder.addLink(edge.source, edge.target, isDirected: isDirected)
-            }
-            // An edge's position is the spline that Graphviz has drawn.
-            for name in edge.attributes.keys.sorted() where name != "pos" && name != "lp" {
-                builder.setLinkAttribute(name, to: edge.attributes[name]?.text ?? "")
-            }
+    }
+
+    private mutating func setLabel(of node: Int, from attributes: Attributes) {
+        guard let label = attributes["label"] else { return }
+        let isRecord = ["record", "Mrecord"].contains(attributes["shape"]?.text)
+        let text = label.label(node: builder.nodeNames[node], graph: name, isRecord: isRecord)
+        builder.setLabel(text, of: node)
+    }
+
+    /// Sets the position from attributes such as `pos="3,4.5"` or `lon=8, lat=50`. Returns false if
+    /// they give none.
+    private mutating func setPosition(of node: Int, from attributes: Attributes) -> Bool {
+        var coordinates = NodeAttributes()
+        for key in attributes.keys.sorted() where key != "label" {
+            coordinates.set(key, to: attributes[key]?.text ?? "")
+        }
+        return coordinates.applyPosition(node, in: &builder)
+    }
+
+    /// Adds the link, whose direction the attribute `dir` can override, and its attributes.
+    private mutating func addLink(for edge: Edge) throws(GraphFileError) {
+        switch edge.attributes["dir"]?.text {
+        case "forward": try builder.addLink(edge.source, edge.target, isDirected: true)
+        case "back": try builder.addLink(edge.target, edge.source, isDirected: true)
+        case "both", "none": try builder.addLink(edge.source, edge.target, isDirected: false)
+        default: try builder.addLink(edge.source, edge.target, isDirected: isDirected)
+        }
+
+        // An edge's `pos` is the spline that Graphviz has drawn, and `lp` the place of its label.
+        for key in edge.attributes.keys.sorted() where key != "pos" && key != "lp" {
+            builder.setLinkAttribute(key, to: edge.attributes[key]?.text ?? "")
         }
     }
 }
