@@ -1,7 +1,13 @@
 import Engine
 import Text
 
-/// Collects the nodes and links of a file, and enforces the limits of all formats.
+/// Collects the nodes and links of a graph file, and enforces the limits of all formats.
+///
+/// For the line `a b`, a parser calls `findOrAddNode` for each name, and then `addLink`. At the end
+/// of the file, `finish()` returns the graph.
+///
+/// Here, a node is its index in `nodeNames`. The finished graph may number the nodes differently:
+/// the file `n10 n9` adds `n10` first, but `n9` becomes the first node of the graph.
 struct GraphBuilder {
     static let maximumNodeCount = 1_000_000
     static let maximumLinkCount = 4_000_000
@@ -9,6 +15,12 @@ struct GraphBuilder {
     static let maximumNameLength = 400
     /// The limit of link attributes. Any further attribute is ignored.
     private static let maximumAttributeCount = 64
+    /// The limit in bytes for the value of a link attribute. A longer value is ignored.
+    private static var maximumValueLength: Int { 40 }
+    /// The magnitude from which a coordinate is ignored.
+    private static var coordinateLimit: Double { 1e15 }
+    /// The most digits that always fit into an `Int`.
+    private static var maximumDigitCount: Int { 18 }
 
     private struct Link {
         let source: Int32
@@ -16,13 +28,17 @@ struct GraphBuilder {
         let isDirected: Bool
     }
 
+    /// The names of the nodes, in the order in which they were added.
     private(set) var nodeNames: [String] = []
-    private var indices: [String: Int] = [:]
+    private var nodesByName: [String: Int] = [:]
     private var labels: [Int: String] = [:]
+    /// The positions for drawing, in any unit.
     private var positions: [Int: TopologyGraph.Position] = [:]
+    /// The positions that are a longitude (x) and a latitude (y), in degrees.
     private var locations: [Int: TopologyGraph.Position] = [:]
     private var links: [Link] = []
-    private var attributes: [GraphMetadata.LinkAttribute] = []
+    private var linkAttributes: [GraphMetadata.LinkAttribute] = []
+
     /// The line that errors name; 0 for none.
     var line = 0
     /// True if the file calls the graph directed, although each link may have its reverse.
@@ -31,40 +47,85 @@ struct GraphBuilder {
     var hasSemicolons = false
     var warnings: [GraphFileError] = []
 
+    // MARK: Nodes
+
     /// Returns the node called `name`; nil if there is none.
     func existingNode(_ name: String) -> Int? {
-        name.utf8.count > Self.maximumNameLength ? nil : indices[Self.plain(name)]
+        guard name.utf8.count <= Self.maximumNameLength else { return nil }
+        return nodesByName[Self.withoutControlCharacters(name)]
     }
 
     /// Returns the node called `name`, adding it if it is new.
     mutating func findOrAddNode(_ name: String) throws(GraphFileError) -> Int {
-        if let index = existingNode(name) { return index }
+        if let node = existingNode(name) { return node }
+
         guard name.utf8.count <= Self.maximumNameLength else {
             throw GraphFileError(
                 "the name \(name.quotedExcerpt) is longer than \(Self.maximumNameLength) bytes",
                 line: line)
         }
-        let name = Self.plain(name)
-        guard !name.isEmpty else { throw GraphFileError("a node's name is empty", line: line) }
+        let plainName = Self.withoutControlCharacters(name)
+        guard !plainName.isEmpty else { throw GraphFileError("a node's name is empty", line: line) }
         guard nodeNames.count < Self.maximumNodeCount else {
             throw GraphFileError(
                 "a topology may have at most \(Self.maximumNodeCount.grouped) nodes", line: line)
         }
-        indices[name] = nodeNames.count
-        nodeNames.append(name)
-        return nodeNames.count - 1
+
+        let node = nodeNames.count
+        nodesByName[plainName] = node
+        nodeNames.append(plainName)
+        return node
     }
 
-    /// Returns the name without line breaks and control characters.
-    private static func plain(_ name: String) -> String {
-        name.utf8.contains { $0 < 0x20 } ? name.withSingleSpaces : name
+    /// Returns the name without line breaks and other control characters.
+    private static func withoutControlCharacters(_ name: String) -> String {
+        let hasControlCharacter = name.utf8.contains { $0 < UInt8(ascii: " ") }
+        return hasControlCharacter ? name.withSingleSpaces : name
     }
+
+    /// Returns `text` as a label: with single spaces, and cut if it is long; nil if it is blank.
+    static func label(from text: String) -> String? {
+        let scalars = text.withSingleSpaces.unicodeScalars.prefix(maximumNameLength)
+        return scalars.isEmpty ? nil : String(scalars)
+    }
+
+    /// Sets the label of `node`. If `text` is blank or repeats the name, the node has no label.
+    mutating func setLabel(_ text: String, of node: Int) {
+        if let label = Self.label(from: text), label != nodeNames[node] {
+            labels[node] = label
+        } else {
+            labels[node] = nil
+        }
+    }
+
+    /// Sets a position, and returns true, if the coordinates are numbers of a usable size.
+    @discardableResult
+    mutating func setPosition(x: Double?, y: Double?, of node: Int) -> Bool {
+        guard let x, let y, abs(x) < Self.coordinateLimit, abs(y) < Self.coordinateLimit else {
+            return false
+        }
+        positions[node] = TopologyGraph.Position(x: x, y: y)
+        return true
+    }
+
+    /// Sets a position in degrees, from which the distances between nodes follow. Numbers that are
+    /// too large to be degrees only give a position for drawing.
+    mutating func setLocation(longitude: Double?, latitude: Double?, of node: Int) {
+        guard setPosition(x: longitude, y: latitude, of: node), let position = positions[node]
+        else { return }
+
+        let isInDegrees = abs(position.x) <= 360 && abs(position.y) <= 90
+        if isInDegrees { locations[node] = position }
+    }
+
+    // MARK: Links
 
     /// Throws unless `count` more links are within the limit.
     func checkRoom(forLinks count: Int) throws(GraphFileError) {
-        guard links.count + count > Self.maximumLinkCount else { return }
-        throw GraphFileError(
-            "a topology may have at most \(Self.maximumLinkCount.grouped) links", line: line)
+        if links.count + count > Self.maximumLinkCount {
+            throw GraphFileError(
+                "a topology may have at most \(Self.maximumLinkCount.grouped) links", line: line)
+        }
     }
 
     mutating func addLink(_ source: Int, _ target: Int, isDirected: Bool) throws(GraphFileError) {
@@ -74,136 +135,150 @@ struct GraphBuilder {
 
     /// Sets an attribute of the link that was added last, if `text` begins like a number.
     mutating func setLinkAttribute(_ name: String, to text: String) {
-        guard let link = links.last, let first = text.utf8.first, text.utf8.count <= 40,
-            first.isASCIIDigit || ".+-".utf8.contains(first),
+        guard let link = links.last, Self.mayBeNumber(text),
             name.utf8.count <= Self.maximumNameLength
         else { return }
-        let index = attributes.firstIndex { $0.name == name } ?? attributes.count
+
+        let index = linkAttributes.firstIndex { $0.name == name } ?? linkAttributes.count
         guard index < Self.maximumAttributeCount else { return }
-        if index == attributes.count { attributes.append(.init(name: name)) }
-        attributes[index].values.append(
+        let isNew = index == linkAttributes.count
+        if isNew { linkAttributes.append(GraphMetadata.LinkAttribute(name: name)) }
+
+        linkAttributes[index].values.append(
             GraphMetadata.LinkValue(
                 source: NodeID(Int(link.source)), target: NodeID(Int(link.target)),
                 isDirected: link.isDirected, text: text))
     }
 
-    /// Sets a label, unless it is empty or repeats the name. A long label is cut.
-    mutating func setLabel(_ text: String, of node: Int) {
-        let label = String(text.withSingleSpaces.unicodeScalars.prefix(Self.maximumNameLength))
-        labels[node] = label.isEmpty || label == nodeNames[node] ? nil : label
-    }
-
-    /// Sets a position, and returns true, if the coordinates are numbers of a usable size.
-    @discardableResult
-    mutating func setPosition(x: Double?, y: Double?, of node: Int) -> Bool {
-        guard let x, let y, abs(x) < 1e15, abs(y) < 1e15 else { return false }
-        positions[node] = TopologyGraph.Position(x: x, y: y)
-        return true
-    }
-
-    /// Sets a position in degrees, from which the distances between nodes follow.
-    mutating func setLocation(longitude: Double?, latitude: Double?, of node: Int) {
-        guard setPosition(x: longitude, y: latitude, of: node), let position = positions[node],
-            abs(position.x) <= 360, abs(position.y) <= 90
-        else { return }
-        locations[node] = position
+    /// Returns true for a short text that begins like a number, such as `12`, `.5` or `-7ms`.
+    private static func mayBeNumber(_ text: String) -> Bool {
+        guard let first = text.utf8.first, text.utf8.count <= maximumValueLength else {
+            return false
+        }
+        return first.isASCIIDigit || ".+-".utf8.contains(first)
     }
 
     // MARK: Result
-
-    /// The attributes of the links and the locations of the nodes, in the order of `finish()`.
-    var metadata: GraphMetadata {
-        var metadata = GraphMetadata()
-        guard !attributes.isEmpty || !locations.isEmpty else { return metadata }
-        let order = nodeOrder
-        let rank = Self.ranks(in: order)
-        if !locations.isEmpty { metadata.locations = order.map { locations[$0] } }
-        metadata.linkAttributes = attributes.map { attribute in
-            var attribute = attribute
-            for (index, value) in attribute.values.enumerated() {
-                attribute.values[index].source = NodeID(rank[value.source.index])
-                attribute.values[index].target = NodeID(rank[value.target.index])
-            }
-            return attribute
-        }
-        return metadata
-    }
 
     /// Returns the graph, and adds the warnings about it.
     mutating func finish() throws(GraphFileError) -> TopologyGraph {
         guard !nodeNames.isEmpty else {
             throw GraphFileError("there are no nodes: write one link per line, such as 'a b'")
         }
+
         let order = nodeOrder
-        var graph = TopologyGraph(neighbors: neighbors(in: order))
-        if !order.indices.allSatisfy({ nodeNames[order[$0]] == "n\($0)" }) {
-            graph.names = order.map { nodeNames[$0] }
-        }
+        var graph = TopologyGraph(neighbors: neighborLists(in: order))
+        let hasDefaultNames = order.indices.allSatisfy { nodeNames[order[$0]] == "n\($0)" }
+        if !hasDefaultNames { graph.names = order.map { nodeNames[$0] } }
         if !labels.isEmpty { graph.labels = order.map { labels[$0] } }
         if !positions.isEmpty { graph.positions = order.map { positions[$0] } }
 
+        // In a directed graph, such as the heap, self-loops are part of the design.
         let statistics = graph.statistics
-        // In a directed graph, such as the heap, they are part of the design.
-        if !statistics.isDirected && !isDeclaredDirected && statistics.selfLoopCount > 0 {
+        let keepsSelfLoops = statistics.isDirected || isDeclaredDirected
+        if !keepsSelfLoops && statistics.selfLoopCount > 0 {
             for node in order.indices { graph.neighbors[node].removeAll { $0.index == node } }
-            let loops = statistics.selfLoopCount.groupedWithNoun(
-                "self-loop is", plural: "self-loops are")
-            warnings.append(GraphFileError("\(loops) ignored"))
+            warnings.append(.ignoredSelfLoops(statistics.selfLoopCount))
         }
+
         if let path = statistics.missingPath {
-            let count = statistics.componentSizes.count
-            let cause =
-                count > 1
-                ? "the graph has \(count.grouped) parts that are not connected"
-                : "the graph is directed, and not strongly connected"
-            let ends = [path.source, path.destination].map {
-                nodeNames[order[$0.index]].quotedExcerpt
-            }
-            warnings.append(GraphFileError("\(cause): no value gets from \(ends[0]) to \(ends[1])"))
+            warnings.append(
+                .missingPath(
+                    from: nodeNames[order[path.source.index]],
+                    to: nodeNames[order[path.destination.index]],
+                    partCount: statistics.componentSizes.count))
         }
         return graph
     }
 
-    /// The nodes by number if all names are one prefix and a number, otherwise as they appeared.
-    private var nodeOrder: [Int] {
-        let digitCount = nodeNames[0].utf8.reversed().prefix(while: \.isASCIIDigit).count
-        let prefix = Array(nodeNames[0].utf8.dropLast(digitCount))
-        var numbers: [Int] = []
-        for name in nodeNames {
-            let digits = name.utf8.dropFirst(prefix.count)
-            guard name.utf8.starts(with: prefix), (1...18).contains(digits.count),
-                digits.allSatisfy(\.isASCIIDigit)
-            else { return Array(nodeNames.indices) }
-            numbers.append(digits.reduce(0) { 10 * $0 + Int($1 - 0x30) })
+    /// The attributes of the links and the locations of the nodes. The nodes are numbered as in the
+    /// graph that `finish()` returns.
+    var metadata: GraphMetadata {
+        var metadata = GraphMetadata()
+        guard !linkAttributes.isEmpty || !locations.isEmpty else { return metadata }
+
+        let order = nodeOrder
+        if !locations.isEmpty { metadata.locations = order.map { locations[$0] } }
+
+        let finalIndices = Self.finalIndices(in: order)
+        metadata.linkAttributes = linkAttributes.map { attribute in
+            var renumbered = attribute
+            for (index, value) in attribute.values.enumerated() {
+                renumbered.values[index].source = NodeID(finalIndices[value.source.index])
+                renumbered.values[index].target = NodeID(finalIndices[value.target.index])
+            }
+            return renumbered
         }
+        return metadata
+    }
+
+    /// The nodes in the order of the finished graph: by number if all names are one prefix and a
+    /// number, such as `n1`, `n9` and `n10`, and otherwise as they were added.
+    private var nodeOrder: [Int] {
+        guard let numbers = numbersInNames else { return Array(nodeNames.indices) }
         return nodeNames.indices.sorted { numbers[$0] < numbers[$1] }
     }
 
-    private static func ranks(in order: [Int]) -> [Int] {
-        var ranks = order
-        for index in order.indices { ranks[order[index]] = index }
-        return ranks
+    /// The number at the end of each name; nil unless all names are one prefix and a number.
+    private var numbersInNames: [Int]? {
+        let firstName = nodeNames[0].utf8
+        let digitCount = firstName.reversed().prefix(while: \.isASCIIDigit).count
+        let prefix = Array(firstName.dropLast(digitCount))
+
+        var numbers: [Int] = []
+        for name in nodeNames {
+            let digits = name.utf8.dropFirst(prefix.count)
+            guard name.utf8.starts(with: prefix),
+                (1...Self.maximumDigitCount).contains(digits.count),
+                digits.allSatisfy(\.isASCIIDigit)
+            else { return nil }
+
+            var number = 0
+            for digit in digits { number = 10 * number + Int(digit - UInt8(ascii: "0")) }
+            numbers.append(number)
+        }
+        return numbers
     }
 
-    /// Returns the lists without duplicates. They are in the file's order if the file gives each
-    /// direction, and otherwise ascending.
-    private func neighbors(in order: [Int]) -> [[NodeID]] {
-        let rank = Self.ranks(in: order)
+    /// Returns the inverse of `order`: entry i is the index of node i in the finished graph.
+    private static func finalIndices(in order: [Int]) -> [Int] {
+        var finalIndices = order
+        for index in order.indices { finalIndices[order[index]] = index }
+        return finalIndices
+    }
+
+    /// Returns the neighbours of each node of the finished graph, without duplicates. They are in
+    /// the file's order if the file gives each direction, and otherwise ascending.
+    private func neighborLists(in order: [Int]) -> [[NodeID]] {
+        let finalIndices = Self.finalIndices(in: order)
         var lists = [[NodeID]](repeating: [], count: order.count)
         for link in links {
-            let (source, target) = (rank[Int(link.source)], rank[Int(link.target)])
+            let source = finalIndices[Int(link.source)]
+            let target = finalIndices[Int(link.target)]
             lists[source].append(NodeID(target))
             if !link.isDirected { lists[target].append(NodeID(source)) }
         }
-        let keepsOrder = links.allSatisfy(\.isDirected)
-        var lastSource = [Int](repeating: -1, count: order.count)
+
+        let keepsFileOrder = links.allSatisfy(\.isDirected)
+        // Entry i is the last node whose list had node i, so a duplicate shows without a set.
+        var lastListedBy = [Int](repeating: -1, count: order.count)
         for node in lists.indices {
-            lists[node] = lists[node].filter { other in
-                defer { lastSource[other.index] = node }
-                return lastSource[other.index] != node
+            lists[node] = lists[node].filter { neighbor in
+                let isDuplicate = lastListedBy[neighbor.index] == node
+                lastListedBy[neighbor.index] = node
+                return !isDuplicate
             }
-            if !keepsOrder { lists[node].sort() }
+            if !keepsFileOrder { lists[node].sort() }
         }
         return lists
+    }
+}
+
+extension String {
+    /// The text without white space and control characters at its ends, and with one space for each
+    /// run of them inside.
+    var withSingleSpaces: String {
+        let words = utf8.split { $0 <= UInt8(ascii: " ") }
+        return words.map { String(decoding: $0, as: UTF8.self) }.joined(separator: " ")
     }
 }

@@ -1,8 +1,9 @@
 import Text
 
-/// The warnings that several formats share.
+/// The warnings that several formats of graph files share. The file is read despite them.
 extension GraphFileError {
-    /// Returns the warning about nodes that only links name. `names` must not be empty.
+    /// Returns the warning about nodes that only links name, such as
+    /// `a link names 'c', which is not among the nodes: it is added`. `names` must not be empty.
     static func unlistedNodes(_ names: [String], line: Int) -> GraphFileError {
         let problem =
             names.count == 1
@@ -12,7 +13,8 @@ extension GraphFileError {
         return GraphFileError(problem, line: line)
     }
 
-    /// Returns the warning about frames around nodes, which are left out.
+    /// Returns the warning about frames around nodes, which are left out:
+    /// `2 groups have no links: only the members are nodes`.
     static func unlinkedGroups(_ count: Int, line: Int) -> GraphFileError {
         let groups = count.groupedWithNoun("group has", plural: "groups have")
         return GraphFileError("\(groups) no links: only the members are nodes", line: line)
@@ -21,5 +23,26 @@ extension GraphFileError {
     /// Returns the warning about a second graph, which begins in `line`.
     static func secondGraph(line: Int) -> GraphFileError {
         GraphFileError("only the first graph of the file is read", line: line)
+    }
+
+    /// Returns a warning such as `2 self-loops are ignored`.
+    static func ignoredSelfLoops(_ count: Int) -> GraphFileError {
+        let loops = count.groupedWithNoun("self-loop is", plural: "self-loops are")
+        return GraphFileError("\(loops) ignored")
+    }
+
+    /// Returns a warning such as
+    /// `the graph has 2 parts that are not connected: no value gets from 'a' to 'c'`.
+    ///
+    /// `partCount` is the number of connected components, ignoring the directions of the links.
+    static func missingPath(
+        from source: String, to destination: String, partCount: Int
+    ) -> GraphFileError {
+        let cause =
+            partCount > 1
+            ? "the graph has \(partCount.grouped) parts that are not connected"
+            : "the graph is directed, and not strongly connected"
+        return GraphFileError(
+            "\(cause): no value gets from \(source.quotedExcerpt) to \(destination.quotedExcerpt)")
     }
 }

@@ -1,7 +1,8 @@
 import ArgumentParser
 import Engine
 
-/// A graph as one word, for command lines and stored runs: `graph:NAME:NODES:LINKS`.
+/// A graph as one word, for command lines and stored runs: `graph:NAME:NODES:LINKS`, such as
+/// `graph:path:3:0-1/1-2`.
 ///
 /// NODES is their number, or a list such as `a/b=label/c==0.5=2` of names with optional labels and
 /// positions. LINKS is a list such as `0-1/1-2`, with `0>1` for a one-way link. Texts are
@@ -9,101 +10,139 @@ import Engine
 enum InlineGraph {
     static let prefix = "graph:"
 
+    private static var maximumNodeCount: Int { NodeRangeText.maxNodeIndex + 1 }
+    /// The number of characters of a bad node or link that an error quotes.
+    private static var excerptLength: Int { 40 }
+
+    // MARK: Writing
+
     static func text(of graph: TopologyGraph, called name: String) -> String {
-        prefix
-            + [name.percentEncoded(keeping: "-/"), nodes(of: graph), links(of: graph)]
-            .joined(separator: ":")
+        let parts = [
+            name.percentEncoded(keeping: "-/"), nodesText(of: graph), linksText(of: graph),
+        ]
+        return prefix + parts.joined(separator: ":")
     }
 
-    private static func nodes(of graph: TopologyGraph) -> String {
+    /// Returns NODES: `3` if the nodes have no names, labels or positions, or else `a/b/c`.
+    private static func nodesText(of graph: TopologyGraph) -> String {
         if graph.names.isEmpty && graph.labels.isEmpty && graph.positions.isEmpty {
             return "\(graph.nodeCount)"
         }
-        let nodes = (0..<graph.nodeCount).map { index -> String in
-            var fields = [graph.names.isEmpty ? "n\(index)" : graph.names[index]]
-            fields.append(graph.labels.isEmpty ? "" : graph.labels[index] ?? "")
-            if !graph.positions.isEmpty, let position = graph.positions[index] {
-                fields += ["\(position.x)", "\(position.y)"]
-            }
-            // A single name must not look like a number of nodes.
-            if fields.last == "" && graph.nodeCount > 1 { fields.removeLast() }
-            return fields.map { $0.percentEncoded(keeping: "-") }.joined(separator: "=")
-        }
-        return nodes.joined(separator: "/")
+        return (0..<graph.nodeCount).map { text(ofNode: $0, in: graph) }.joined(separator: "/")
     }
 
-    private static func links(of graph: TopologyGraph) -> String {
-        var mutual: [String] = []
-        var rebuilt = [[NodeID]](repeating: [], count: graph.nodeCount)
-        for (index, list) in graph.neighbors.enumerated() {
-            for node in list where node.index > index {
-                mutual.append("\(index)-\(node.index)")
-                rebuilt[index].append(node)
-                rebuilt[node.index].append(NodeID(index))
-            }
+    /// Returns one entry of NODES: `a`, `b=label` or `c==0.5=2.0`.
+    private static func text(ofNode node: Int, in graph: TopologyGraph) -> String {
+        let label = graph.label(ofNode: node) ?? ""
+        var fields = [graph.name(ofNode: node)]
+        if let position = graph.position(ofNode: node) {
+            fields += [label, "\(position.x)", "\(position.y)"]
+        } else if !label.isEmpty || graph.nodeCount == 1 {
+            // A single name must not look like a number of nodes, so it keeps its `=`, as in `7=`.
+            fields.append(label)
         }
-        if rebuilt == graph.neighbors { return mutual.joined(separator: "/") }
-        return graph.neighbors.enumerated().flatMap { index, list in
-            list.map { "\(index)>\($0.index)" }
-        }.joined(separator: "/")
+        return fields.map { $0.percentEncoded(keeping: "-") }.joined(separator: "=")
     }
 
-    /// Parses `text`. Throws a `ValidationError` that says what is expected.
+    /// Returns LINKS: `0-1/1-2` if that reads back as the same neighbours in the same order, or
+    /// else each direction by itself, as in `0>1/1>2/1>0/2>1`.
+    private static func linksText(of graph: TopologyGraph) -> String {
+        var twoWayLinks: [String] = []
+        var neighborsReadBack = [[NodeID]](repeating: [], count: graph.nodeCount)
+        for (node, neighbors) in graph.neighbors.enumerated() {
+            for neighbor in neighbors where neighbor.index > node {
+                twoWayLinks.append("\(node)-\(neighbor.index)")
+                neighborsReadBack[node].append(neighbor)
+                neighborsReadBack[neighbor.index].append(NodeID(node))
+            }
+        }
+        if neighborsReadBack == graph.neighbors { return twoWayLinks.joined(separator: "/") }
+
+        var oneWayLinks: [String] = []
+        for (node, neighbors) in graph.neighbors.enumerated() {
+            for neighbor in neighbors { oneWayLinks.append("\(node)>\(neighbor.index)") }
+        }
+        return oneWayLinks.joined(separator: "/")
+    }
+
+    // MARK: Reading
+
+    /// Parses a word such as `graph:path:a/b/c:0-1/1-2`. Throws a `ValidationError` that says what
+    /// is expected.
     static func overlay(in text: Substring) throws -> Overlay {
         let parts = text.pieces(between: ":")
         guard parts.count == 4 else {
             throw ValidationError(
                 "an inline graph is graph:NAME:NODES:LINKS, such as graph:path:3:0-1/1-2")
         }
-        var graph = try nodes(in: parts[2])
+        let name = parts[1].isEmpty ? "graph" : parts[1].percentDecoded
+
+        var graph = try unlinkedGraph(ofNodes: parts[2])
         for link in parts[3].pieces(between: "/") where !link.isEmpty {
-            let isOneWay = link.utf8.contains(UInt8(ascii: ">"))
-            let ends = link.pieces(between: isOneWay ? ">" : "-").map { Int(digits: $0) }
-            guard ends.count == 2, let one = ends[0], let other = ends[1],
-                max(one, other) < graph.nodeCount
-            else {
-                throw ValidationError(
-                    "'\(link.prefix(40))' must be a link such as 0-1 or 0>1, between nodes from 0 "
-                        + "to \(graph.nodeCount - 1)")
-            }
-            graph.neighbors[one].append(NodeID(other))
-            if !isOneWay && one != other { graph.neighbors[other].append(NodeID(one)) }
+            try addLink(link, to: &graph)
         }
         if let node = graph.neighbors.firstIndex(where: { Set($0).count < $0.count }) {
             throw ValidationError("node \(node) has a link twice: leave one out")
         }
-        return Overlay(graph, name: parts[1].isEmpty ? "graph" : parts[1].percentDecoded)
+        return Overlay(graph, name: name)
     }
 
-    private static func nodes(in text: Substring) throws -> TopologyGraph {
+    /// Parses NODES: `3` or `a/b=label/c==0.5=2`.
+    private static func unlinkedGraph(ofNodes text: Substring) throws -> TopologyGraph {
         let entries = text.pieces(between: "/")
-        let given = Int(digits: text)
-        let count = given ?? entries.count
-        guard !text.isEmpty, (1...NodeRangeText.maxNodeIndex + 1).contains(count) else {
-            throw ValidationError("a graph has 1 to \(NodeRangeText.maxNodeIndex + 1) nodes")
+        let givenCount = Int(digits: text)
+        let nodeCount = givenCount ?? entries.count
+        guard !text.isEmpty, (1...maximumNodeCount).contains(nodeCount) else {
+            throw ValidationError("a graph has 1 to \(maximumNodeCount) nodes")
         }
-        var graph = TopologyGraph(neighbors: Array(repeating: [], count: count))
-        for entry in given == nil ? entries : [] {
-            let fields = entry.pieces(between: "=").map(\.percentDecoded)
-            let numbers = fields.dropFirst(2).compactMap { Double($0) }.filter(\.isFinite)
-            guard fields.count <= 2 || fields.count == 4 && numbers.count == 2 else {
-                throw ValidationError(
-                    "'\(entry.prefix(40))' must be NAME, NAME=LABEL or NAME=LABEL=X=Y")
-            }
-            graph.names.append(fields[0])
-            graph.labels.append(fields.dropFirst().first)
-            graph.positions.append(
-                numbers.isEmpty ? nil : TopologyGraph.Position(x: numbers[0], y: numbers[1]))
-        }
+
+        var graph = TopologyGraph(neighbors: Array(repeating: [], count: nodeCount))
+        if givenCount != nil { return graph }
+
+        for entry in entries { try describeNextNode(by: entry, in: &graph) }
         guard Set(graph.names).count == graph.names.count else {
             throw ValidationError("two nodes have the same name: give each a name of its own")
         }
         return graph
     }
+
+    /// Parses `a`, `b=label` or `c==0.5=2`, and appends the node's name, label and position.
+    private static func describeNextNode(by entry: Substring, in graph: inout TopologyGraph) throws
+    {
+        let fields = entry.pieces(between: "=").map(\.percentDecoded)
+        let coordinates = fields.dropFirst(2).compactMap { Double($0) }.filter(\.isFinite)
+        let hasPosition = fields.count == 4 && coordinates.count == 2
+        guard fields.count <= 2 || hasPosition else {
+            throw ValidationError(
+                "'\(entry.prefix(excerptLength))' must be NAME, NAME=LABEL or NAME=LABEL=X=Y")
+        }
+
+        graph.names.append(fields[0])
+        graph.labels.append(fields.count > 1 ? fields[1] : nil)
+        graph.positions.append(
+            hasPosition ? TopologyGraph.Position(x: coordinates[0], y: coordinates[1]) : nil)
+    }
+
+    /// Parses `0-1` or `0>1`, and adds the link.
+    private static func addLink(_ text: Substring, to graph: inout TopologyGraph) throws {
+        let isOneWay = text.utf8.contains(UInt8(ascii: ">"))
+        let ends = text.pieces(between: isOneWay ? ">" : "-").map { Int(digits: $0) }
+        guard ends.count == 2, let source = ends[0], let target = ends[1],
+            max(source, target) < graph.nodeCount
+        else {
+            throw ValidationError(
+                "'\(text.prefix(excerptLength))' must be a link such as 0-1 or 0>1, between nodes "
+                    + "from 0 to \(graph.nodeCount - 1)")
+        }
+
+        graph.neighbors[source].append(NodeID(target))
+        if !isOneWay && source != target { graph.neighbors[target].append(NodeID(source)) }
+    }
 }
 
 extension Substring {
-    /// Splits the text at an ASCII character, which is much faster by bytes.
+    /// Splits the text at an ASCII character, and keeps empty pieces. It works on bytes, which is
+    /// much faster than on characters.
     func pieces(between separator: Unicode.Scalar) -> [Substring] {
         utf8.split(separator: UInt8(ascii: separator), omittingEmptySubsequences: false)
             .map { Substring($0) }

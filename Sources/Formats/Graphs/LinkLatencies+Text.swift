@@ -2,63 +2,112 @@ import ArgumentParser
 package import Engine
 import Text
 
-/// The latencies of links in a stored run: `FILE:KIND:SHORTEST-LONGEST:NODES`, in microseconds.
+/// The latencies of links as one word, so that a stored run does not need the graph's file:
+/// `FILE:KIND:SHORTEST-LONGEST:NODES`, with times in microseconds.
+///
+/// For example, `net.csv:arcs:8000-8000:1=8000/0=8000` has two nodes that are 8 ms apart.
 ///
 /// NODES has an entry for each node, with `/` between them. With the kind `arcs`, an entry is a
 /// list such as `1=8000,2=160000`, of targets and latencies. With `places`, it is `X,Y,Z` in
 /// metres.
 extension LinkLatencies {
+    // MARK: Writing
+
     package var text: String {
-        let (kind, entries): (String, [String])
+        let kind: String
+        let entries: [String]
         switch basis {
-        case .arcs(let arcs):
+        case .arcs(let arcsByNode):
             kind = "arcs"
-            entries = arcs.map { list in
-                list.map { "\($0.target.index)=\($0.latency.microseconds)" }.joined(separator: ",")
-            }
+            entries = arcsByNode.map(Self.entry(for:))
         case .places(let places):
             kind = "places"
             entries = places.map(\.coordinates).map { "\($0.x),\($0.y),\($0.z)" }
         }
+
         let range = "\(givenRange.lowerBound.microseconds)-\(givenRange.upperBound.microseconds)"
-        return [file.percentEncoded(keeping: "-/"), kind, range, entries.joined(separator: "/")]
-            .joined(separator: ":")
+        let parts = [
+            file.percentEncoded(keeping: "-/"), kind, range, entries.joined(separator: "/"),
+        ]
+        return parts.joined(separator: ":")
     }
 
-    /// Parses `text`. Throws a `ValidationError`.
+    /// Returns an entry such as `1=8000,2=160000`.
+    private static func entry(for arcs: [Arc]) -> String {
+        arcs.map { "\($0.target.index)=\($0.latency.microseconds)" }.joined(separator: ",")
+    }
+
+    // MARK: Reading
+
+    /// Parses a word such as `net.csv:arcs:8000-8000:1=8000/0=8000`. `name` is the value of
+    /// `--link-latency`. Throws a `ValidationError`.
     init(_ text: String, called name: String) throws {
         let parts = text[...].pieces(between: ":")
-        let ends = parts.count == 4 ? parts[2].pieces(between: "-").compactMap(Self.latency) : []
-        guard ends.count == 2, ends[0] <= ends[1],
-            let basis = Self.basis(parts[1], of: parts[3].pieces(between: "/"))
+        guard parts.count == 4, let range = Self.parseRange(parts[2]),
+            let basis = Self.parseBasis(kind: parts[1], entries: parts[3].pieces(between: "/"))
         else {
             throw ValidationError(
                 "the latencies of the links are damaged: they must be as in "
                     + "'net.csv:arcs:8000-8000:1=8000/0=8000'")
         }
-        self.init(name: name, file: parts[0].percentDecoded, basis: basis, range: ends[0]...ends[1])
+        self.init(name: name, file: parts[0].percentDecoded, basis: basis, range: range)
     }
 
-    private static func basis(_ kind: Substring, of entries: [Substring]) -> Basis? {
-        guard kind == "arcs" else {
-            let places = entries.map { $0.pieces(between: ",").compactMap { Int32($0) } }
-            guard kind == "places", places.allSatisfy({ $0.count == 3 }) else { return nil }
-            return .places(places.map { EarthPoint(coordinates: SIMD3($0)) })
+    /// Parses `8000-160000`.
+    private static func parseRange(_ text: Substring) -> ClosedRange<TimeSpan>? {
+        let bounds = text.pieces(between: "-").compactMap(parseLatency)
+        guard bounds.count == 2, bounds[0] <= bounds[1] else { return nil }
+        return bounds[0]...bounds[1]
+    }
+
+    private static func parseBasis(kind: Substring, entries: [Substring]) -> Basis? {
+        switch kind {
+        case "arcs": parseArcs(entries).map(Basis.arcs)
+        case "places": parsePlaces(entries).map(Basis.places)
+        default: nil
         }
-        var lists = [[Arc]](repeating: [], count: entries.count)
+    }
+
+    /// Parses entries such as `1=8000,2=160000`, whose targets must be nodes in ascending order. A
+    /// node without arcs has an empty entry.
+    private static func parseArcs(_ entries: [Substring]) -> [[Arc]]? {
+        var arcsByNode = [[Arc]](repeating: [], count: entries.count)
         for (node, entry) in entries.enumerated() where !entry.isEmpty {
-            for pair in entry.pieces(between: ",").map({ $0.pieces(between: "=") }) {
-                guard pair.count == 2, let target = Int(digits: pair[0]), target < entries.count,
-                    target > lists[node].last?.target.index ?? -1, let latency = latency(pair[1])
-                else { return nil }
-                lists[node].append(Arc(target: NodeID(target), latency: latency))
+            for text in entry.pieces(between: ",") {
+                guard let arc = parseArc(text, nodeCount: entries.count) else { return nil }
+                if let previous = arcsByNode[node].last, previous.target >= arc.target {
+                    return nil
+                }
+                arcsByNode[node].append(arc)
             }
         }
-        return .arcs(lists)
+        return arcsByNode
     }
 
-    private static func latency(_ text: Substring) -> TimeSpan? {
-        Int(digits: text).map { TimeSpan.microseconds(Int64($0)) }
-            .flatMap { $0 <= LinkLatencyReader.maximumLatency ? $0 : nil }
+    /// Parses `1=8000`.
+    private static func parseArc(_ text: Substring, nodeCount: Int) -> Arc? {
+        let fields = text.pieces(between: "=")
+        guard fields.count == 2, let target = Int(digits: fields[0]), target < nodeCount,
+            let latency = parseLatency(fields[1])
+        else { return nil }
+        return Arc(target: NodeID(target), latency: latency)
+    }
+
+    /// Parses entries such as `4746979,-717913,4188144`.
+    private static func parsePlaces(_ entries: [Substring]) -> [EarthPoint]? {
+        var places: [EarthPoint] = []
+        for entry in entries {
+            let coordinates = entry.pieces(between: ",").compactMap { Int32($0) }
+            guard coordinates.count == 3 else { return nil }
+            places.append(EarthPoint(coordinates: SIMD3(coordinates)))
+        }
+        return places
+    }
+
+    /// Parses microseconds, such as `8000`.
+    private static func parseLatency(_ text: Substring) -> TimeSpan? {
+        guard let microseconds = Int(digits: text) else { return nil }
+        let latency = TimeSpan.microseconds(Int64(microseconds))
+        return latency <= LinkLatencyReader.maximumLatency ? latency : nil
     }
 }

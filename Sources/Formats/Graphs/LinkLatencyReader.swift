@@ -3,252 +3,285 @@ import Engine
 import Platform
 import Text
 
-/// Derives the latencies of links from a graph's file: from a column, or from the nodes' locations.
+/// Derives the latencies of links from a graph's file, as `--link-latency` asks:
+///
+/// * With `latency_ms`, from the column or link attribute of that name, such as the 8 in the row
+///   `ams,fra,8`. Here, *column* stands for both.
+/// * With `distance`, from the longitudes and latitudes of the nodes, at the speed of light in
+///   fibre.
 struct LinkLatencyReader {
+    private typealias Arc = LinkLatencies.Arc
+
     /// The value of `--link-latency` that means the nodes' locations.
     static let distance = "distance"
     /// No link is slower, so a larger number is in another unit, or no latency at all.
     static let maximumLatency = TimeSpan.seconds(1_000)
-    /// The metres in each unit of length.
-    private static let metres: [String: Double] = [
-        "km": 1_000, "kilometers": 1_000, "kilometres": 1_000, "meters": 1, "metres": 1,
-        "mi": 1_609.344, "miles": 1_609.344,
-    ]
 
-    private let graph: TopologyGraph
-    private let file: String
+    let graph: TopologyGraph
+    /// The name of the graph's file.
+    let file: String
     private let overlay: Overlay
-    private var metadata: GraphMetadata { overlay.metadata }
+    var metadata: GraphMetadata { overlay.metadata }
 
     /// Creates the reader; nil unless the topology was read from a file.
     init?(_ overlay: Overlay) {
         guard let given = overlay.givenGraph, overlay.metadata.format != nil else { return nil }
-        (graph, file, self.overlay) = (given.graph, given.name, overlay.base)
-    }
-
-    /// Returns the latencies that `name` stands for. Throws a `ValidationError`.
-    func latencies(_ name: String) throws -> LinkLatencies {
-        if usesLocations(name) {
-            let places = places
-            let latencies = graph.neighbors.indices.flatMap { node in
-                graph.neighbors[node].map { places[node].latency(to: places[$0.index]) }
-            }
-            return result(name, .places(places), latencies)
-        }
-        guard let attribute = attribute(name) else { throw missing(name) }
-        let arcs = try arcs(of: attribute)
-        return result(name, .arcs(arcs), arcs.joined().map(\.latency))
-    }
-
-    private func result(
-        _ name: String, _ basis: LinkLatencies.Basis, _ latencies: [TimeSpan]
-    ) -> LinkLatencies {
-        let range = (latencies.min() ?? .zero)...(latencies.max() ?? .zero)
-        return LinkLatencies(name: name, file: file, basis: basis, range: range)
-    }
-
-    private func usesLocations(_ name: String) -> Bool {
-        name == Self.distance && !metadata.locations.isEmpty
-    }
-
-    private func attribute(_ name: String) -> GraphMetadata.LinkAttribute? {
-        let attributes = metadata.linkAttributes
-        return attributes.first { $0.name == name }
-            ?? attributes.first { $0.name.lowercased() == name.lowercased() }
+        graph = given.graph
+        file = given.name
+        self.overlay = overlay.base
     }
 
     /// The values of `--link-latency` that the file allows.
     var choices: [String] {
-        let names = metadata.linkAttributes.map(\.name)
-        return metadata.locations.isEmpty
-            ? names : names.filter { $0 != Self.distance } + [Self.distance]
+        let columnNames = metadata.linkAttributes.map(\.name)
+        if metadata.locations.isEmpty { return columnNames }
+        return columnNames.filter { $0 != Self.distance } + [Self.distance]
     }
 
-    private func missing(_ name: String) -> ValidationError {
+    /// Returns the latencies for `name`, the value of `--link-latency`. Throws a `ValidationError`.
+    ///
+    /// In a file without locations, `distance` can be the name of a column.
+    func latencies(_ name: String) throws -> LinkLatencies {
+        let basis: LinkLatencies.Basis
+        let latencies: [TimeSpan]
+        if name == Self.distance && !metadata.locations.isEmpty {
+            let places = placesOfNodes()
+            basis = .places(places)
+            latencies = latenciesOfLinks(between: places)
+        } else {
+            guard let column = column(named: name) else { throw missingSourceError(name) }
+            let arcs = try arcs(in: column)
+            basis = .arcs(arcs)
+            latencies = arcs.joined().map(\.latency)
+        }
+
+        let range = (latencies.min() ?? .zero)...(latencies.max() ?? .zero)
+        return LinkLatencies(name: name, file: file, basis: basis, range: range)
+    }
+
+    /// Returns an error such as
+    /// `net.csv has no longitudes and latitudes: '--link-latency' can be 'latency_ms'.`
+    private func missingSourceError(_ name: String) -> ValidationError {
         let lack =
             name == Self.distance
             ? "no longitudes and latitudes"
             : "no column or attribute \(name.quotedExcerpt) with numbers"
-        let advice =
-            choices.isEmpty
-            ? "add a column with milliseconds, as in 'a b 20', and give '--link-latency 3'"
-            : "'--link-latency' can be \(choices.map(\.quotedExcerpt).listed(atMost: 8, separator: ", "))"
+
+        let advice: String
+        if choices.isEmpty {
+            advice = "add a column with milliseconds, as in 'a b 20', and give '--link-latency 3'"
+        } else {
+            let list = choices.map(\.quotedExcerpt).listed(atMost: 8, separator: ", ")
+            advice = "'--link-latency' can be \(list)"
+        }
         return ValidationError("\(file) has \(lack): \(advice).")
     }
 
     // MARK: Columns
 
-    /// Returns the arcs that have a value. Each direction has the fastest value that is listed for
-    /// it, or else that of the opposite direction.
-    private func arcs(of attribute: GraphMetadata.LinkAttribute) throws -> [[LinkLatencies.Arc]] {
-        let scale = Self.microseconds(perUnitIn: attribute.name) ?? 1_000
-        let values = attribute.values.filter { $0.source != $0.target }
-        let numbers = values.map { Self.number($0.text[...], scale: scale) }
-        var notation = LatencyNotation(hasSemicolons: metadata.hasSemicolons)
-        for case let number? in numbers { notation.observe(number) }
-        var lists = [[(target: NodeID, rank: Int, latency: TimeSpan)]](
-            repeating: [], count: graph.nodeCount)
-        for (value, number) in zip(values, numbers) {
-            guard let latency = number.flatMap(notation.latency) else {
-                let ends = [value.source, value.target].map { overlay.nodeNames[$0].quotedExcerpt }
-                let problem =
-                    number == nil
-                    ? "but a latency is a single number from 0 to \(Self.maximumLatency.spaced), such as "
-                        + "12.5 for milliseconds, or 80us"
-                    : "which \(LatencyNumber.ambiguityMessage(for: value.text[...]))"
-                throw ValidationError(
-                    "\(file): the link from \(ends[0]) to \(ends[1]) has "
-                        + "\(value.text.quotedExcerpt) in \(attribute.name.quotedExcerpt), \(problem)."
-                )
-            }
-            lists[value.source.index].append((value.target, 0, latency))
-            lists[value.target.index].append((value.source, 1, latency))
+    /// A latency that an arc (one direction of a link) could have.
+    private struct Candidate: Comparable {
+        enum Direction: Comparable {
+            case asListed
+            case opposite
         }
-        return lists.map { list in
-            var arcs: [LinkLatencies.Arc] = []
-            for entry in list.sorted(by: <) where arcs.last?.target != entry.target {
-                arcs.append(LinkLatencies.Arc(target: entry.target, latency: entry.latency))
-            }
-            return arcs
+
+        let target: NodeID
+        let direction: Direction
+        let latency: TimeSpan
+
+        /// Orders by target, and puts the best candidate for each target first.
+        static func < (left: Self, right: Self) -> Bool {
+            (left.target, left.direction, left.latency)
+                < (right.target, right.direction, right.latency)
         }
     }
 
-    /// Parses a number with an optional unit. Without one, it counts `scale` microseconds.
-    private static func number(_ cell: Substring, scale: Double) -> LatencyNumber? {
-        guard let number = CellNumber(cell) else { return nil }
-        return try? LatencyNumber(number) { text in
-            let unit = text.suffix(text.reversed().prefix(while: \.isLetter).count)
-            guard let count = Double(String(text.dropLast(unit.count)).trimmed),
-                let scale = unit.isEmpty ? scale : microseconds(per: unit),
-                (0...Double(maximumLatency.microseconds)).contains(count * scale)
-            else { throw ValidationError("it is no latency") }
-            return .microseconds(Int64((count * scale).rounded()))
+    /// Returns the column called `name`, or else the first that differs only in letter case.
+    private func column(named name: String) -> GraphMetadata.LinkAttribute? {
+        let columns = metadata.linkAttributes
+        return columns.first { $0.name == name }
+            ?? columns.first { $0.name.lowercased() == name.lowercased() }
+    }
+
+    /// Returns the arcs from each node that have a value in `column`. Each direction has the
+    /// fastest value that is listed for it, or else that of the opposite direction.
+    private func arcs(in column: GraphMetadata.LinkAttribute) throws -> [[Arc]] {
+        let scale = Self.microseconds(perUnitInHeading: column.name) ?? Self.defaultScale
+        let values = column.values.filter { $0.source != $0.target }
+        let numbers = values.map { Self.number(in: $0.text[...], scale: scale) }
+
+        // `1,200` is ambiguous, and the other numbers of the column may show what it means.
+        var notation = LatencyNotation(hasSemicolons: metadata.hasSemicolons)
+        for case let number? in numbers { notation.observe(number) }
+
+        var candidatesByNode = [[Candidate]](repeating: [], count: graph.nodeCount)
+        for (value, number) in zip(values, numbers) {
+            guard let number, let latency = notation.latency(of: number) else {
+                throw badValueError(value, columnName: column.name, isAmbiguous: number != nil)
+            }
+            candidatesByNode[value.source.index].append(
+                Candidate(target: value.target, direction: .asListed, latency: latency))
+            candidatesByNode[value.target.index].append(
+                Candidate(target: value.source, direction: .opposite, latency: latency))
         }
+        return candidatesByNode.map(Self.bestArcs(among:))
+    }
+
+    /// Returns one arc for each target, by ascending target.
+    private static func bestArcs(among candidates: [Candidate]) -> [Arc] {
+        var arcs: [Arc] = []
+        for candidate in candidates.sorted() where arcs.last?.target != candidate.target {
+            arcs.append(Arc(target: candidate.target, latency: candidate.latency))
+        }
+        return arcs
+    }
+
+    /// Returns an error such as
+    /// `net.csv: the link from 'a' to 'b' has '-4' in 'ms', but a latency is a single number …`.
+    private func badValueError(
+        _ value: GraphMetadata.LinkValue, columnName: String, isAmbiguous: Bool
+    ) -> ValidationError {
+        let source = overlay.nodeNames[value.source].quotedExcerpt
+        let target = overlay.nodeNames[value.target].quotedExcerpt
+        let problem =
+            isAmbiguous
+            ? "which \(LatencyNumber.ambiguityMessage(for: value.text[...]))"
+            : "but a latency is a single number from 0 to \(Self.maximumLatency.spaced), such as "
+                + "12.5 for milliseconds, or 80us"
+        return ValidationError(
+            "\(file): the link from \(source) to \(target) has \(value.text.quotedExcerpt) in "
+                + "\(columnName.quotedExcerpt), \(problem).")
+    }
+
+    // MARK: Numbers and units
+
+    /// The microseconds per unit if neither a number nor its heading has a unit: milliseconds.
+    static var defaultScale: Double { 1_000 }
+    /// The length in bytes from which a word is not looked up as a unit.
+    private static var unitLengthLimit: Int { 16 }
+    private static let metresPerUnit: [String: Double] = [
+        "km": 1_000, "kilometers": 1_000, "kilometres": 1_000, "meters": 1, "metres": 1,
+        "mi": 1_609.344, "miles": 1_609.344,
+    ]
+
+    /// Parses a cell such as `12,5`, `80us` or `2000 km`; nil if it is no latency. Without a unit,
+    /// the number counts `scale` microseconds.
+    static func number(in cell: Substring, scale: Double) -> LatencyNumber? {
+        guard let number = CellNumber(cell) else { return nil }
+        return try? LatencyNumber(number) { try latency(in: $0, scale: scale) }
+    }
+
+    /// Parses a number that has a decimal point and no separators, such as `12.5` or `80us`.
+    private static func latency(in text: String, scale: Double) throws -> TimeSpan {
+        let unitLength = text.reversed().prefix(while: \.isLetter).count
+        let unit = text.suffix(unitLength)
+        guard let count = Double(String(text.dropLast(unitLength)).trimmed),
+            let microsecondsPerUnit = unit.isEmpty ? scale : microseconds(per: unit)
+        else { throw ValidationError("it is no latency") }
+
+        let total = count * microsecondsPerUnit
+        guard (0...Double(maximumLatency.microseconds)).contains(total) else {
+            throw ValidationError("it is out of range")
+        }
+        return .microseconds(Int64(total.rounded()))
     }
 
     /// Returns true if `word` is a unit of time or of length. In capitals, `US` is a country.
     static func isUnit(_ word: String) -> Bool {
-        word.utf8.count < 16 && word != "US"
-            && (metres[word.lowercased()] != nil || OptionText.Unit(name: word[...]) != nil)
+        guard word.utf8.count < unitLengthLimit, word != "US" else { return false }
+        return metresPerUnit[word.lowercased()] != nil || OptionText.Unit(name: word[...]) != nil
     }
 
-    /// Returns the unit that a heading such as `delay_us`, `Latency (s)` or `lengthKm` ends with.
-    private static func microseconds(perUnitIn heading: String) -> Double? {
-        words(in: heading).last.flatMap { microseconds(per: $0[...]) }
+    /// Returns the latency per unit for a heading that ends with a unit, such as `delay_us`,
+    /// `Latency (s)` or `lengthKm`; otherwise nil.
+    static func microseconds(perUnitInHeading heading: String) -> Double? {
+        guard let lastWord = words(inHeading: heading).last else { return nil }
+        return microseconds(per: lastWord[...])
     }
 
-    /// Returns the latency per unit of time, or of the length of a fibre.
+    /// Returns the latency per unit of a fibre's length, or per unit of time up to seconds; nil for
+    /// any other word.
     private static func microseconds(per unit: Substring) -> Double? {
-        if let length = metres[unit.lowercased()] {
-            return length / EarthPoint.metresPerMicrosecond
+        if let metres = metresPerUnit[unit.lowercased()] {
+            return metres / EarthPoint.metresPerMicrosecond
         }
-        guard let time = OptionText.Unit(name: unit),
-            time.nanosecondCount <= OptionText.Unit.seconds.nanosecondCount
+        guard let timeUnit = OptionText.Unit(name: unit),
+            timeUnit.nanosecondCount <= OptionText.Unit.seconds.nanosecondCount
         else { return nil }
-        return Double(time.nanosecondCount) / 1_000
+        return Double(timeUnit.nanosecondCount) / 1_000
     }
 
-    /// Splits a heading at signs and at the humps of camel case, into lower case.
-    private static func words(in heading: String) -> [String] {
+    /// Returns the words of a heading in lower case. `RTTDelay_ms` has `rtt`, `delay` and `ms`.
+    static func words(inHeading heading: String) -> [String] {
+        // A run of capitals (`RTT`), or small letters after an optional capital (`Delay`, `ms`).
         heading.matches(of: #/\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+/#).map { $0.output.lowercased() }
     }
 
     // MARK: Locations
 
-    /// The places of the nodes. A node without a location is in the middle of its neighbours that
-    /// are nearer to one, or else of all nodes that have one.
-    private var places: [EarthPoint] {
-        var directions = metadata.locations.map { location in
-            location.map { location -> SIMD3<Double> in
-                let (longitude, latitude) = (location.x * .pi / 180, location.y * .pi / 180)
-                return [
-                    cos(latitude) * cos(longitude), cos(latitude) * sin(longitude), sin(latitude),
-                ]
+    /// A unit vector from the centre of the Earth, with z towards the North Pole.
+    private typealias UnitVector = SIMD3<Double>
+
+    private func latenciesOfLinks(between places: [EarthPoint]) -> [TimeSpan] {
+        var latencies: [TimeSpan] = []
+        for (node, neighbors) in graph.neighbors.enumerated() {
+            for neighbor in neighbors {
+                latencies.append(places[node].latency(to: places[neighbor.index]))
             }
         }
-        let centre = directions.compactMap(\.self).reduce(.zero, +)
-        var links = graph.neighbors.map { $0.map(\.index) }
-        for (node, list) in graph.neighbors.enumerated() {
-            for other in list { links[other.index].append(node) }
-        }
-        var front = directions.indices.filter { directions[$0] != nil }
-        while !front.isEmpty {
-            front = Set(front.flatMap { links[$0] }).filter { directions[$0] == nil }.sorted()
-            let sums = front.map { links[$0].compactMap { directions[$0] }.reduce(.zero, +) }
-            for (node, sum) in zip(front, sums) { directions[node] = Self.normalized(sum) }
-        }
-        return directions.map { direction in
-            let metres = (direction ?? Self.normalized(centre)) * EarthPoint.radius
+        return latencies
+    }
+
+    /// Returns the place of each node, by the first rule that applies:
+    ///
+    /// 1. Its location in the file.
+    /// 2. The middle of its neighbours that are fewer hops away from a node with a location.
+    /// 3. The middle of all nodes with a location.
+    private func placesOfNodes() -> [EarthPoint] {
+        var vectors = metadata.locations.map { $0.map(Self.unitVector(to:)) }
+        let centre = Self.middle(of: vectors.compactMap(\.self))
+        placeAmidNeighbors(&vectors)
+
+        return vectors.map { vector in
+            let metres = (vector ?? centre) * EarthPoint.radius
             return EarthPoint(coordinates: SIMD3(metres, rounding: .toNearestOrEven))
         }
     }
 
-    private static func normalized(_ vector: SIMD3<Double>) -> SIMD3<Double> {
-        let length = (vector * vector).sum().squareRoot()
-        return length < 1e-9 ? [0, 0, 1] : vector / length
-    }
-
-    // MARK: Warnings
-
-    /// Returns the remarks on the latencies of `network`, or on a column that it does not use.
-    func warnings(in network: NetworkModel) -> [String] {
-        guard let latencies = network.linkLatencies else {
-            guard network.latencyMap == nil, let name = likelyLatency?.name else { return [] }
-            return [
-                "\(file): the numbers in the column \(name.quotedExcerpt) are ignored, and every link takes "
-                    + "\(network.latency.mean.spaced); '--link-latency \(name.shellQuoted)' uses them "
-                    + "as latencies"
-            ]
+    /// Fills in missing vectors by a breadth-first search from the nodes that have a vector. The
+    /// search follows links in both directions.
+    private func placeAmidNeighbors(_ vectors: inout [UnitVector?]) {
+        var adjacentNodes = graph.neighbors.map { $0.map(\.index) }
+        for (node, neighbors) in graph.neighbors.enumerated() {
+            for neighbor in neighbors { adjacentNodes[neighbor.index].append(node) }
         }
-        guard latencies.file == file else { return [] }
-        guard case .arcs(let arcs) = latencies.basis else {
-            let count = metadata.locations.count { $0 == nil }
-            let subject = count.groupedWithNoun("node has", plural: "nodes have")
-            return count == 0
-                ? [] : ["\(file): \(subject) no location; each is placed amid its neighbours"]
-        }
-        return remarks(onColumn: latencies, arcs: arcs, in: network).map { "\(file): \($0)" }
-    }
 
-    private func remarks(
-        onColumn latencies: LinkLatencies, arcs: [[LinkLatencies.Arc]], in network: NetworkModel
-    ) -> [String] {
-        let (name, words) = (latencies.name.quotedExcerpt, Self.words(in: latencies.name))
-        var remarks: [String] = []
-        let lacking = TopologyGraph(
-            neighbors: zip(graph.neighbors, arcs).enumerated().map { node, lists in
-                let known = Set(lists.1.map(\.target))
-                return lists.0.filter { $0.index != node && !known.contains($0) }
+        var frontier = vectors.indices.filter { vectors[$0] != nil }
+        while !frontier.isEmpty {
+            let reached = Set(frontier.flatMap { adjacentNodes[$0] })
+            frontier = reached.filter { vectors[$0] == nil }.sorted()
+
+            // Compute all middles first, so that the nodes of a frontier do not affect each other.
+            let middles = frontier.map { node in
+                Self.middle(of: adjacentNodes[node].compactMap { vectors[$0] })
             }
-        ).linkCount
-        if lacking > 0 {
-            remarks.append(
-                "\(lacking.groupedWithNoun("link has", plural: "links have")) no \(name); each takes the "
-                    + "fastest path over the others, or else \(network.latency.mean.spaced)")
+            for (node, middle) in zip(frontier, middles) { vectors[node] = middle }
         }
-        if !latencies.isRoundTrip, words.contains(where: ["rtt", "ping", "round"].contains) {
-            remarks.append("\(name) is taken as one way; '--round-trip' halves it")
-        }
-        if Self.microseconds(perUnitIn: latencies.name) == nil,
-            words.contains(where: ["distance", "dist", "length"].contains)
-        {
-            remarks.append(
-                "\(name) is taken as milliseconds; for kilometres, end the name in '_km'")
-        }
-        return remarks
     }
 
-    /// The column that probably holds latencies: by its name, or else a weight that varies.
-    private var likelyLatency: GraphMetadata.LinkAttribute? {
-        let hints = ["latency", "latencies", "latenz", "delay", "rtt", "ping", "lag", "ms", "km"]
-        let attributes = metadata.linkAttributes
-        return attributes.first { Self.words(in: $0.name).contains(where: hints.contains) }
-            ?? attributes.first { attribute in
-                ["3", "weight", "cost", "time", "distance"].contains(attribute.name.lowercased())
-                    && attribute.values.contains { $0.text != attribute.values[0].text }
-                    && attribute.values.allSatisfy {
-                        Self.number($0.text[...], scale: 1_000) != nil
-                    }
-            }
+    /// Converts a longitude (x) and a latitude (y) in degrees.
+    private static func unitVector(to location: TopologyGraph.Position) -> UnitVector {
+        let longitude = location.x * .pi / 180
+        let latitude = location.y * .pi / 180
+        return [cos(latitude) * cos(longitude), cos(latitude) * sin(longitude), sin(latitude)]
+    }
+
+    /// Returns the mean direction of `vectors`, or the North Pole if they cancel out.
+    private static func middle(of vectors: [UnitVector]) -> UnitVector {
+        let sum = vectors.reduce(.zero, +)
+        let length = (sum * sum).sum().squareRoot()
+        let northPole: UnitVector = [0, 0, 1]
+        return length < 1e-9 ? northPole : sum / length
     }
 }

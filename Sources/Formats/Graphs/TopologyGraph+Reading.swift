@@ -1,7 +1,10 @@
 package import Engine
 import Files
-import Text
 
+/// Reads a graph from a file in any `GraphFormat`, such as the edge list `a b` or the DOT file
+/// `graph { a -- b }`.
+///
+/// The parser of the format fills a `GraphBuilder`, which then makes the graph and its metadata.
 extension TopologyGraph {
     /// Reads the graph in the file at `path`; `-` is standard input. Without `format`, the content
     /// decides the format.
@@ -21,34 +24,24 @@ extension TopologyGraph {
 
     /// Parses `text`, the contents of the file called `name`, like `read(file:)`.
     package static func read(
-        _ text: String, called name: String?, format given: GraphFormat? = nil
+        _ text: String, called name: String?, format givenFormat: GraphFormat? = nil
     ) throws(GraphFileError) -> (graph: TopologyGraph, metadata: GraphMetadata) {
-        var builder = GraphBuilder()
+        var builder: GraphBuilder
+        let format: GraphFormat
         let graph: TopologyGraph
-        var format: GraphFormat
         do throws(GraphFileError) {
             let bytes = Array(text.utf8).withPlainLineBreaks.withoutCodeFence
-            if let given { format = given } else { format = try GraphFormat(of: bytes) }
-            switch format {
-            case .dot: builder = try DOTParser.parse(bytes)
-            case .json: builder = try GraphJSONParser.parse(bytes)
-            case .gml: builder = try GMLParser.parse(bytes)
-            case .graphML: builder = try GraphMLParser.parse(bytes)
-            case _ where given != nil && (try? GraphFormat(of: bytes)) == .json:
-                builder = try GraphJSONParser.parse(bytes, rowFormat: given)
-            case .edgeList, .neighborList, .matrix:
-                (builder, format) = try RowFileParser.parse(bytes, as: given)
-            }
+            (builder, format) = try parse(bytes, as: givenFormat)
             graph = try builder.finish()
         } catch {
-            throw GraphFileError(error.problem, line: error.line, file: name)
+            throw error.inFile(called: name)
         }
+
         var metadata = builder.metadata
         metadata.hasSemicolons = builder.hasSemicolons
-        (metadata.format, metadata.isFormatGiven) = (format.rawValue, given != nil)
-        metadata.warnings = builder.warnings.map {
-            GraphFileError($0.problem, line: $0.line, file: name).description
-        }
+        metadata.format = format.rawValue
+        metadata.isFormatGiven = givenFormat != nil
+        metadata.warnings = builder.warnings.map { $0.inFile(called: name).description }
         return (graph, metadata)
     }
 
@@ -56,39 +49,32 @@ extension TopologyGraph {
     package init(parsing text: String) throws(GraphFileError) {
         self = try Self.read(text, called: nil).graph
     }
-}
 
-/// A mistake in a graph file.
-package struct GraphFileError: Error, Equatable, CustomStringConvertible {
-    package let problem: String
-    /// The line number, counted from 1; 0 if the mistake is not in a single line.
-    package let line: Int
-    package let file: String?
+    /// Runs the parser for `givenFormat`, or else for the format that the content suggests. Returns
+    /// its result, and the format in which the file was read.
+    private static func parse(
+        _ bytes: [UInt8], as givenFormat: GraphFormat?
+    ) throws(GraphFileError) -> (builder: GraphBuilder, format: GraphFormat) {
+        let format = if let givenFormat { givenFormat } else { try GraphFormat(of: bytes) }
+        switch format {
+        case .dot: return (try DOTParser.parse(bytes), format)
+        case .json: return (try GraphJSONParser.parse(bytes), format)
+        case .gml: return (try GMLParser.parse(bytes), format)
+        case .graphML: return (try GraphMLParser.parse(bytes), format)
+        case .edgeList, .neighborList, .matrix:
+            // JSON can have rows too: `[[0, 1], [1, 0]]`. The given format says what they are.
+            let isJSON = givenFormat != nil && (try? GraphFormat(of: bytes)) == .json
+            if isJSON { return (try GraphJSONParser.parse(bytes, rowFormat: format), format) }
 
-    init(_ problem: String, line: Int = 0, file: String? = nil) {
-        (self.problem, self.line, self.file) = (problem, line, file)
-    }
-
-    /// `net.dot:3: …`, or `line 3: …` without a file.
-    package var description: String {
-        guard let file else { return line > 0 ? "line \(line): \(problem)" : problem }
-        return line > 0 ? "\(file):\(line): \(problem)" : "\(file): \(problem)"
-    }
-}
-
-extension String {
-    /// The start of the text in quotes, for a message.
-    var quotedExcerpt: String {
-        "'\(String(unicodeScalars.prefix(80)).shortened(to: 40).terminalEscaped)'"
-    }
-
-    /// The text without white space at its ends, and with one space for each run inside.
-    var withSingleSpaces: String {
-        utf8.split { $0 <= 0x20 }.map { String(decoding: $0, as: UTF8.self) }.joined(separator: " ")
+            let (builder, rowFormat) = try RowFileParser.parse(bytes, as: givenFormat)
+            return (builder, rowFormat)
+        }
     }
 }
 
-extension [UInt8] {
-    /// Returns the number of the line with the byte at `offset`. O(offset).
-    func line(at offset: Int) -> Int { 1 + prefix(offset).count { $0 == 0x0A } }
+extension GraphFileError {
+    /// Returns the error with the name of its file, which the parsers do not know.
+    fileprivate func inFile(called name: String?) -> GraphFileError {
+        GraphFileError(problem, line: line, file: name)
+    }
 }

@@ -2,32 +2,108 @@ package import Engine
 import JSON
 import Text
 
-/// Both formats read back as the same graph. Only in an undirected graph, the neighbours come back
-/// in ascending order, and DOT may have the positions in another unit.
+/// Writes a graph as a file for other tools, in DOT or in JSON.
+///
+/// Both formats read back as the same graph, with two exceptions: in an undirected graph, the
+/// neighbours come back in ascending order, and DOT may have the positions in another unit.
 extension TopologyGraph {
-    /// The graph in Graphviz's DOT language, with a line break at the end.
+    /// The median lengths of links that suit the size of Graphviz's nodes, in points.
+    private static var suitableLinkLengths: ClosedRange<Double> { 36...2_000 }
+    /// The side of the square that each node gets in a scaled drawing, in points.
+    private static var pointsPerNode: Double { 200 }
+
+    // MARK: DOT
+
+    /// The graph in Graphviz's DOT language, with a line break at the end:
+    ///
+    ///     graph {
+    ///       n0 [label="hub"];
+    ///       n1;
+    ///       n0 -- n1;
+    ///     }
     package var dotText: String {
         let isDirected = needsArrows
-        let ids = neighbors.indices.map { names.isEmpty ? "n\($0)" : Self.quoted(names[$0]) }
+        let ids = neighbors.indices.map { names.isEmpty ? "n\($0)" : Self.dotString(names[$0]) }
         var text = isDirected ? "digraph {\n" : "graph {\n"
+
         let points = positionsInPoints
         for node in neighbors.indices {
-            var attributes: [String] = []
-            if !labels.isEmpty, let label = labels[node] {
-                attributes.append(
-                    "label=" + Self.quoted(label.replacingBytes(of: "&", with: "&amp;")))
-            }
-            if !points.isEmpty, let point = points[node] {
-                attributes.append("pos=\"\(point.x.compactText),\(point.y.compactText)\"")
-            }
-            let list = attributes.isEmpty ? "" : " [\(attributes.joined(separator: ", "))]"
-            text += "  \(ids[node])\(list);\n"
+            let position = points.isEmpty ? nil : points[node]
+            let attributes = Self.dotAttributes(label: label(ofNode: node), position: position)
+            text += "  \(ids[node])\(attributes);\n"
         }
+
+        let edgeOperator = isDirected ? "->" : "--"
         forEachLink(isDirected: isDirected) { source, target in
-            text += "  \(ids[source]) \(isDirected ? "->" : "--") \(ids[target]);\n"
+            text += "  \(ids[source]) \(edgeOperator) \(ids[target]);\n"
         }
         return text + "}\n"
     }
+
+    /// Returns a list such as ` [label="hub", pos="0,200"]`; empty if it would have no attributes.
+    private static func dotAttributes(label: String?, position: Position?) -> String {
+        var attributes: [String] = []
+        if let label {
+            // In a label, `&` would begin a character reference.
+            attributes.append("label=" + dotString(label.replacingBytes(of: "&", with: "&amp;")))
+        }
+        if let position {
+            attributes.append("pos=\"\(position.x.compactText),\(position.y.compactText)\"")
+        }
+        return attributes.isEmpty ? "" : " [\(attributes.joined(separator: ", "))]"
+    }
+
+    /// Returns the text as a quoted string. DOT has no escapes for control characters, so they
+    /// become character references such as `&#10;`, which Graphviz reads in labels.
+    private static func dotString(_ text: String) -> String {
+        // An `&#` in the text itself must not be read back as such a reference.
+        let escaped = text.replacingBytes(of: "&#", with: "&#38;#").escaping { scalar in
+            if scalar == "\"" || scalar == "\\" { return "\\\(scalar)" }
+            if scalar.isTerminalControl || scalar == "\n" { return "&#\(scalar.value);" }
+            return nil
+        }
+        return "\"\(escaped)\""
+    }
+
+    /// The positions in points, as `neato -n` reads them. Unless the median link has a length that
+    /// suits Graphviz's nodes, they are scaled to about 200 by 200 points per node.
+    private var positionsInPoints: [Position?] {
+        let known = positions.compactMap(\.self)
+        let xs = known.map(\.x)
+        let ys = known.map(\.y)
+        guard let left = xs.min(), let right = xs.max(), let bottom = ys.min(), let top = ys.max()
+        else { return positions }
+
+        let extent = max(right - left, top - bottom)
+        guard extent > 0, extent.isFinite else { return positions }
+        if Self.suitableLinkLengths.contains(medianLinkLength ?? extent) { return positions }
+
+        let scaledExtent = Self.pointsPerNode * Double(known.count).squareRoot()
+        /// Scales a length, and rounds it to two decimals.
+        func inPoints(_ length: Double) -> Double {
+            (length / extent * scaledExtent * 100).rounded() / 100
+        }
+        return positions.map { position in
+            guard let position else { return nil }
+            return Position(x: inPoints(position.x - left), y: inPoints(position.y - bottom))
+        }
+    }
+
+    /// The median length of the links between two different positions; nil if there are none.
+    private var medianLinkLength: Double? {
+        var lengths: [Double] = []
+        forEachLink(isDirected: true) { source, target in
+            guard let start = position(ofNode: source), let end = position(ofNode: target),
+                start != end
+            else { return }
+            let width = end.x - start.x
+            let height = end.y - start.y
+            lengths.append((width * width + height * height).squareRoot())
+        }
+        return lengths.isEmpty ? nil : lengths.sorted()[lengths.count / 2]
+    }
+
+    // MARK: JSON
 
     /// The graph in the node-link format of networkx and d3, with a line for each node and link,
     /// and a line break at the end.
@@ -35,57 +111,46 @@ extension TopologyGraph {
     /// The links are there twice: networkx reads `edges` since 3.6, and `links` before, as d3 does.
     package var jsonText: String {
         let isDirected = needsArrows
-        let ids = neighbors.indices.map { JSONValue.string(names.isEmpty ? "n\($0)" : names[$0]) }
-        let nodes = neighbors.indices.map { node in
+        let ids = neighbors.indices.map { JSONValue.string(name(ofNode: $0)) }
+
+        let nodeLines = neighbors.indices.map { node in
             var object: JSONObject = ["id": ids[node]]
-            if !labels.isEmpty, let label = labels[node] { object.append("label", .string(label)) }
-            if !positions.isEmpty, let position = positions[node] {
+            if let label = label(ofNode: node) { object.append("label", .string(label)) }
+            if let position = position(ofNode: node) {
                 object.append("pos", [JSONValue(position.x), JSONValue(position.y)])
             }
             return "\n    \(JSONValue.object(object))"
         }
-        var links: [String] = []
+
+        var linkLines: [String] = []
         forEachLink(isDirected: isDirected) { source, target in
             let link: JSONValue = ["source": ids[source], "target": ids[target]]
-            links.append("\n    \(link)")
+            linkLines.append("\n    \(link)")
         }
+        let links = linkLines.joined(separator: ",")
+
         return """
             {
               "directed": \(isDirected),
               "multigraph": false,
-              "nodes": [\(nodes.joined(separator: ","))
+              "nodes": [\(nodeLines.joined(separator: ","))
               ],
-              "links": [\(links.joined(separator: ","))
+              "links": [\(links)
               ],
-              "edges": [\(links.joined(separator: ","))
+              "edges": [\(links)
               ]
             }
 
             """.withUnicodeEscapes
     }
 
-    /// The positions in points, as `neato -n` reads them. Unless the median link has a length that
-    /// suits Graphviz's nodes, they are scaled to about 200 by 200 points per node.
-    private var positionsInPoints: [Position?] {
-        let (xs, ys) = (positions.compactMap(\.?.x), positions.compactMap(\.?.y))
-        guard let left = xs.min(), let right = xs.max(), let bottom = ys.min(), let top = ys.max(),
-            case let extent = max(right - left, top - bottom), extent > 0, extent.isFinite
-        else { return positions }
-        var lengths: [Double] = []
-        forEachLink(isDirected: true) { source, target in
-            guard let start = positions[source], let end = positions[target], start != end
-            else { return }
-            let (width, height) = (end.x - start.x, end.y - start.y)
-            lengths.append((width * width + height * height).squareRoot())
-        }
-        let median = lengths.isEmpty ? extent : lengths.sorted()[lengths.count / 2]
-        guard !(36...2_000).contains(median) else { return positions }
-        let side = 200 * Double(xs.count).squareRoot()
-        let inPoints = { (length: Double) in (length / extent * side * 100).rounded() / 100 }
-        return positions.map { position in
-            position.map { Position(x: inPoints($0.x - left), y: inPoints($0.y - bottom)) }
-        }
-    }
+    // MARK: Nodes and links
+
+    func name(ofNode node: Int) -> String { names.isEmpty ? "n\(node)" : names[node] }
+
+    func label(ofNode node: Int) -> String? { labels.isEmpty ? nil : labels[node] }
+
+    func position(ofNode node: Int) -> Position? { positions.isEmpty ? nil : positions[node] }
 
     /// True if some link goes one way, or is a self-loop, which an undirected file would lose.
     private var needsArrows: Bool {
@@ -93,21 +158,12 @@ extension TopologyGraph {
         return statistics.isDirected || statistics.selfLoopCount > 0
     }
 
+    /// Calls `body` for each direction of each link, or once per link unless `isDirected`.
     private func forEachLink(isDirected: Bool, _ body: (_ source: Int, _ target: Int) -> Void) {
         for source in neighbors.indices {
             for target in neighbors[source] where isDirected || target.index >= source {
                 body(source, target.index)
             }
         }
-    }
-
-    /// Returns the text as a quoted string. DOT has no escapes for control characters, so they
-    /// become character references, which Graphviz reads in labels.
-    private static func quoted(_ text: String) -> String {
-        let escaped = text.replacingBytes(of: "&#", with: "&#38;#").escaping {
-            if $0 == "\"" || $0 == "\\" { return "\\\($0)" }
-            return $0.isTerminalControl || $0 == "\n" ? "&#\($0.value);" : nil
-        }
-        return "\"\(escaped)\""
     }
 }
