@@ -1,13 +1,23 @@
 import Text
 
 /// The block quotes and list items that are open at a line of Markdown, outermost first.
+///
+/// CommonMark calls them *containers*, because they hold other blocks. The line `> 1. Push` opens a
+/// quote and an item inside it. A later line continues both if it begins with their *markers*: the
+/// `>`, and then spaces up to the column of `Push`. Section numbers refer to CommonMark 0.31.2.
 struct ContainerStack {
-    private enum Container {
+    /// The text that the screen shows before the lines of a block, such as `│ 1. ` and `│    `.
+    struct Prefixes {
+        var firstLine = ""
+        var continuation = ""
+    }
+
+    private enum Container: Equatable {
         case quote
         case item(Item)
     }
 
-    private struct Item {
+    private struct Item: Equatable {
         /// The columns by which the content is indented in the file.
         let width: Int
         /// The bullet, or the `.` or `)` after the number.
@@ -20,28 +30,39 @@ struct ContainerStack {
     }
 
     /// The depth beyond which markers are text.
-    private static let maxCount = 16
+    private static var maxDepth: Int { 16 }
+    private static var maxDigitCount: Int { 9 }
+    /// The most spaces after an item's marker that all count as its indentation (§5.2).
+    private static var maxGap: Int { 4 }
+    private static let bullets = "-*+"
+    private static let numberDelimiters = ".)"
+    private static let quoteBar = "│ "
 
     private var containers: [Container] = []
 
     var count: Int { containers.count }
 
-    var isInQuote: Bool { containers.contains { if case .quote = $0 { true } else { false } } }
+    var isInQuote: Bool { containers.contains(.quote) }
 
-    /// Returns true if `line` begins a quote or an item.
+    /// Returns true if `line` begins a quote or an item, even right below a paragraph.
     static func beginsContainer(_ line: Substring) -> Bool {
-        var (stack, line) = (ContainerStack(), line)
+        var stack = ContainerStack()
+        var line = line
         return stack.open(in: &line, at: 0, interruptsParagraph: true)
     }
 
     /// Returns the number of containers that `line` continues, and removes their markers from it.
     func consumeContinuationMarkers(_ line: inout Substring) -> Int {
-        containers.firstIndex { container in
-            guard case .item(let item) = container else { return !Self.readQuote(&line) }
-            guard line.prefix(item.width).allSatisfy(\.isWhitespace) else { return true }
-            line = line.dropFirst(item.width)
-            return false
-        } ?? count
+        for (depth, container) in containers.enumerated() {
+            switch container {
+            case .quote:
+                guard Self.readQuoteMarker(&line) else { return depth }
+            case .item(let item):
+                guard line.prefix(item.width).allSatisfy(\.isWhitespace) else { return depth }
+                line = line.dropFirst(item.width)
+            }
+        }
+        return count
     }
 
     mutating func close(from depth: Int) { containers.removeSubrange(depth...) }
@@ -49,66 +70,88 @@ struct ContainerStack {
     /// Opens the containers with which `line` begins, in place of those from `depth` on, and
     /// removes their markers. Returns false, and changes nothing, if there are none.
     mutating func open(in line: inout Substring, at depth: Int, interruptsParagraph: Bool) -> Bool {
-        var new: [Container] = []
-        while depth + new.count < Self.maxCount, !line.isThematicBreak {
-            if Self.readQuote(&line) {
-                new.append(.quote)
+        var opened: [Container] = []
+        // `* * *` is a thematic break, not three items (§4.1).
+        while depth + opened.count < Self.maxDepth, !line.isThematicBreak {
+            if Self.readQuoteMarker(&line) {
+                opened.append(.quote)
                 continue
             }
-            var rest = line
-            guard var item = Self.readItem(&rest) else { break }
-            if new.isEmpty {
-                // A line of a paragraph may begin with a year and a full stop.
-                let mayInterrupt =
-                    !rest.isEmpty && (item.number ?? 1 == 1 || rest.taskListItem != nil)
-                guard mayInterrupt || !interruptsParagraph else { break }
-                if depth < count, case .item(let previous) = containers[depth],
-                    previous.delimiter == item.delimiter
-                {
-                    item.number = previous.number.map { $0 + 1 }
-                }
+
+            var content = line
+            guard var item = Self.readItemMarker(&content) else { break }
+            if opened.isEmpty {
+                if interruptsParagraph, !Self.mayInterruptParagraph(item, content) { break }
+                continueNumbering(of: &item, at: depth)
             }
-            line = rest
-            new.append(.item(item))
+            line = content
+            opened.append(.item(item))
         }
-        if !new.isEmpty { containers.replaceSubrange(depth..., with: new) }
-        return !new.isEmpty
+
+        guard !opened.isEmpty else { return false }
+        containers.replaceSubrange(depth..., with: opened)
+        return true
     }
 
-    /// Returns the text before the first line of a block, and before its further lines. Only the
-    /// first block of an item has its marker.
-    mutating func takePrefixes() -> (marker: String, indent: String) {
-        var (marker, indent) = ("", "")
+    /// Returns true if `item` may begin a list right below a line of a paragraph. It needs content,
+    /// and its number must be 1, because a paragraph's line may begin with `1986.` (§5.2, §5.3).
+    /// Unlike in CommonMark, a task may have any number.
+    private static func mayInterruptParagraph(_ item: Item, _ content: Substring) -> Bool {
+        guard !content.isEmpty else { return false }
+        return item.number == nil || item.number == 1 || content.taskListItem != nil
+    }
+
+    /// Counts on from the previous item of the same list, since only the first number of a list
+    /// matters (§5.3).
+    private func continueNumbering(of item: inout Item, at depth: Int) {
+        guard depth < count, case .item(let previous) = containers[depth],
+            previous.delimiter == item.delimiter
+        else { return }
+        item.number = previous.number.map { $0 + 1 }
+    }
+
+    /// Returns the prefixes of the next block. Only the first block of an item has its marker.
+    mutating func takePrefixes() -> Prefixes {
+        var prefixes = Prefixes()
         for index in containers.indices {
-            guard case .item(var item) = containers[index] else {
-                (marker, indent) = (marker + "│ ", indent + "│ ")
-                continue
+            switch containers[index] {
+            case .quote:
+                prefixes.firstLine += Self.quoteBar
+                prefixes.continuation += Self.quoteBar
+            case .item(var item):
+                let blank = "".padded(to: item.marker.count)
+                prefixes.firstLine += item.isMarkerShown ? blank : item.marker
+                prefixes.continuation += blank
+                item.isMarkerShown = true
+                containers[index] = .item(item)
             }
-            let blank = "".padded(to: item.marker.count)
-            (marker, indent) = (marker + (item.isMarkerShown ? blank : item.marker), indent + blank)
-            item.isMarkerShown = true
-            containers[index] = .item(item)
         }
-        return (marker, indent)
+        return prefixes
     }
 
-    private static func readQuote(_ line: inout Substring) -> Bool {
+    /// Removes the `> ` from a line such as `> Push` (§5.1); returns false if it is no quote.
+    private static func readQuoteMarker(_ line: inout Substring) -> Bool {
         let rest = line.drop(while: \.isWhitespace)
         guard rest.first == ">" else { return false }
         line = rest.dropFirst(rest.hasPrefix("> ") ? 2 : 1)
         return true
     }
 
-    private static func readItem(_ line: inout Substring) -> Item? {
+    /// Removes the marker from a line such as `- Push` or `12) Pull` (§5.2); nil if it is no item.
+    private static func readItemMarker(_ line: inout Substring) -> Item? {
         let start = line.drop(while: \.isWhitespace)
         let digits = start.prefix { $0.isASCII && $0.isNumber }
-        guard digits.count <= 9, let delimiter = start[digits.endIndex...].first,
-            (digits.isEmpty ? "-*+" : ".)").contains(delimiter),
-            case let rest = start[digits.endIndex...].dropFirst(), rest.first?.isWhitespace ?? true
-        else { return nil }
+        guard digits.count <= maxDigitCount else { return nil }
+
+        var rest = start[digits.endIndex...]
+        let delimiters = digits.isEmpty ? bullets : numberDelimiters
+        guard let delimiter = rest.popFirst(), delimiters.contains(delimiter) else { return nil }
+        if let next = rest.first, !next.isWhitespace { return nil }
+
         let content = rest.drop(while: \.isWhitespace)
-        let gap = content.isEmpty || rest.indentation > 4 ? 1 : rest.indentation
-        let width = line.indentation + digits.count + 1 + gap
+        let gap = (content.isEmpty || rest.indentation > maxGap) ? 1 : rest.indentation
+        let markerWidth = digits.count + 1
+        let width = line.indentation + markerWidth + gap
         line = content
         return Item(width: width, delimiter: delimiter, number: Int(digits))
     }

@@ -1,11 +1,22 @@
-/// A run of `*`, `_` or `~` that may begin or end emphasis, by CommonMark's flanking rules.
+/// A run of `*`, `_` or `~` that may begin or end emphasis, by CommonMark's flanking rules (§6.2 of
+/// version 0.31.2).
+///
+/// `***a** b*` has three runs. The first is an *opener*, and the others are *closers*. The second
+/// run pairs with two marks of the first, and the third with the mark that is left.
 struct DelimiterRun {
     /// The marks that begin and end one emphasis.
     struct Pair {
         let opener: DelimiterRun
         let closer: DelimiterRun
-        /// The places of the marks in the output.
+        /// The indices of the marks in the output.
         let outputIndices: [Int]
+    }
+
+    /// The properties of a closer by which the search for its opener is remembered.
+    private struct CloserKind: Hashable {
+        let mark: Unicode.Scalar
+        let lengthModulo3: Int
+        let canOpen: Bool
     }
 
     let mark: Unicode.Scalar
@@ -14,57 +25,101 @@ struct DelimiterRun {
     let precedingScalar: Unicode.Scalar
     let followingScalar: Unicode.Scalar
     let length: Int
-    /// The places in the output of the marks that are not yet paired.
-    private var places: Range<Int>
+    /// The indices in the output of the marks that are not yet paired.
+    private var unpairedMarks: Range<Int>
     private let canOpen: Bool
     private let canClose: Bool
 
-    /// Creates the run in `range` of `text`, which is at `place` in the output.
-    init(_ range: Range<Int>, of text: InlineScanner, outputIndex place: Int) {
-        (mark, start, length) = (text[range.lowerBound], range.lowerBound, range.count)
-        let (before, after) = (text[range.lowerBound - 1], text[range.upperBound])
-        (self.precedingScalar, self.followingScalar, places) = (
-            before, after, place..<place + range.count
-        )
-        let isLeft =
-            !after.isSpace && (!after.isPunctuation || before.isSpace || before.isPunctuation)
-        let isRight =
-            !before.isSpace && (!before.isPunctuation || after.isSpace || after.isPunctuation)
-        let isMark = mark != "~" || range.count <= 2
-        canOpen = isMark && isLeft && (mark != "_" || !isRight || before.isPunctuation)
-        canClose = isMark && isRight && (mark != "_" || !isLeft || after.isPunctuation)
+    /// Creates the run in `range` of `text`, which is at `outputIndex` in the output.
+    init(_ range: Range<Int>, of text: InlineScanner, outputIndex: Int) {
+        let before = text[range.lowerBound - 1]
+        let after = text[range.upperBound]
+        mark = text[range.lowerBound]
+        start = range.lowerBound
+        length = range.count
+        precedingScalar = before
+        followingScalar = after
+        unpairedMarks = outputIndex..<outputIndex + range.count
+
+        // The run in `*a` is left-flanking, in `a*` right-flanking, in `a*b` both.
+        let isLeftFlanking = Self.flanks(after, otherSide: before)
+        let isRightFlanking = Self.flanks(before, otherSide: after)
+        switch mark {
+        case "_":
+            // Underscores within a word, as in `snake_case_name`, are text.
+            canOpen = isLeftFlanking && (!isRightFlanking || before.isPunctuation)
+            canClose = isRightFlanking && (!isLeftFlanking || after.isPunctuation)
+        case "~" where length > 2:
+            // Only one or two tildes strike text through.
+            canOpen = false
+            canClose = false
+        default:
+            canOpen = isLeftFlanking
+            canClose = isRightFlanking
+        }
+    }
+
+    /// Returns true if a run can enclose the text on the side of its `neighbor`.
+    private static func flanks(_ neighbor: Unicode.Scalar, otherSide: Unicode.Scalar) -> Bool {
+        if neighbor.isSpace { return false }
+        if neighbor.isPunctuation { return otherSide.isSpace || otherSide.isPunctuation }
+        return true
+    }
+
+    private var closerKind: CloserKind {
+        CloserKind(mark: mark, lengthModulo3: length % 3, canOpen: canOpen)
     }
 
     private func isClosed(by closer: DelimiterRun) -> Bool {
         guard mark == closer.mark else { return false }
-        guard mark != "~" else { return length == closer.length }
-        return !(canClose || closer.canOpen) || (length + closer.length) % 3 != 0 || length % 3 == 0
+        if mark == "~" { return length == closer.length }
+
+        // Rules 9 and 10 of §6.2, by which the first `**` in `*a**b**c*` does not close the `*`.
+        let isEitherAmbiguous = canClose || closer.canOpen
+        guard isEitherAmbiguous else { return true }
+        return !(length + closer.length).isMultiple(of: 3) || length.isMultiple(of: 3)
     }
 
-    /// Returns the emphases among `runs`, in linear time.
+    /// Returns the emphases among `runs`, in linear time. This is the procedure "process emphasis"
+    /// in the appendix of CommonMark.
     static func pairs(in runs: ArraySlice<DelimiterRun>) -> [Pair] {
-        var (openers, pairs) = ([DelimiterRun](), [Pair]())
-        // For each kind of closer, the start in the source before which it has no opener.
-        var floors: [Int: Int] = [:]
-        for var closer in runs {
-            let kind = Int(closer.mark.value) * 6 + closer.length % 3 * 2 + (closer.canOpen ? 1 : 0)
-            while closer.canClose, !closer.places.isEmpty {
-                let floor = floors[kind] ?? 0
-                let found = openers.lastIndex { $0.start < floor || $0.isClosed(by: closer) }
-                guard let index = found, openers[index].start >= floor else {
-                    floors[kind] = closer.start
+        var pairs: [Pair] = []
+        var openers: [DelimiterRun] = []
+        // For each kind of closer, the start in the source before which it has no opener. Without
+        // it, each closer that has no opener would search all openers again.
+        var floors: [CloserKind: Int] = [:]
+
+        for var run in runs {
+            while run.canClose, !run.unpairedMarks.isEmpty {
+                let floor = floors[run.closerKind] ?? 0
+                let nearest = openers.lastIndex { $0.start < floor || $0.isClosed(by: run) }
+                guard let index = nearest, openers[index].start >= floor else {
+                    floors[run.closerKind] = run.start
                     break
                 }
+
                 var opener = openers[index]
-                let count = min(2, opener.places.count, closer.places.count)
-                let places = Array(opener.places.suffix(count)) + closer.places.prefix(count)
-                pairs.append(Pair(opener: opener, closer: closer, outputIndices: places))
-                opener.places = opener.places.dropLast(count)
-                closer.places = closer.places.dropFirst(count)
-                openers.replaceSubrange(index..., with: opener.places.isEmpty ? [] : [opener])
+                pairs.append(takePair(from: &opener, and: &run))
+
+                // Emphases do not overlap, so the openers within the pair remain text.
+                openers.removeSubrange(index...)
+                if !opener.unpairedMarks.isEmpty { openers.append(opener) }
             }
-            if closer.canOpen, !closer.places.isEmpty { openers.append(closer) }
+            if run.canOpen, !run.unpairedMarks.isEmpty { openers.append(run) }
         }
         return pairs
+    }
+
+    /// Pairs the innermost marks of two runs: two of each if both have two left, or else one.
+    private static func takePair(from opener: inout DelimiterRun, and closer: inout DelimiterRun)
+        -> Pair
+    {
+        let count = min(2, opener.unpairedMarks.count, closer.unpairedMarks.count)
+        let indices = Array(opener.unpairedMarks.suffix(count)) + closer.unpairedMarks.prefix(count)
+        let pair = Pair(opener: opener, closer: closer, outputIndices: indices)
+
+        opener.unpairedMarks = opener.unpairedMarks.dropLast(count)
+        closer.unpairedMarks = closer.unpairedMarks.dropFirst(count)
+        return pair
     }
 }

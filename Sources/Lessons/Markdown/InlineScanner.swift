@@ -1,13 +1,17 @@
 /// A position in the text of a block, and the inline tokens of Markdown that can be read there.
 ///
+/// At the start of `$n^2$ messages`, `readMath()` returns `n^2` and moves past the second `$`.
+/// Section numbers refer to CommonMark 0.31.2.
+///
 /// A method that finds no token leaves the position where it was. Every search ends at the start of
 /// the next such token, or is known to succeed, so that a whole text takes linear time.
 struct InlineScanner {
     let scalars: [Unicode.Scalar]
     var position = 0
     /// The start of the last run of backticks of each length.
-    private lazy var lastBackticks: [Int: Int] = {
-        var (starts, index) = ([Int: Int](), 0)
+    private lazy var lastBacktickRuns: [Int: Int] = {
+        var starts: [Int: Int] = [:]
+        var index = 0
         while let start = scalars[index...].firstIndex(of: "`") {
             index = end(ofRunAt: start)
             starts[index - start] = start
@@ -16,6 +20,7 @@ struct InlineScanner {
     }()
 
     init(_ text: some StringProtocol) {
+        // CommonMark replaces U+0000 (§2.3), which leaves it free to mark placeholders.
         scalars = String(text).unicodeScalars.map { $0 == "\0" ? "\u{FFFD}" : $0 }
     }
 
@@ -52,25 +57,34 @@ struct InlineScanner {
         return true
     }
 
-    /// Skips an escape, a run of backticks, or else one scalar.
+    /// Skips an escape such as `\*`, a run of backticks, or else one scalar.
     mutating func skipEscapeOrBackticks() {
-        let isEscape = currentScalar == "\\" && self[position + 1].isASCIIPunctuation
-        position = currentScalar == "`" ? end(ofRunAt: position) : position + (isEscape ? 2 : 1)
+        if currentScalar == "`" {
+            position = end(ofRunAt: position)
+        } else if currentScalar == "\\", self[position + 1].isASCIIPunctuation {
+            position += 2
+        } else {
+            position += 1
+        }
     }
 
-    /// Reads a code span, and returns its content.
+    /// Reads a code span such as `` `n - 1` `` (§6.1), and returns its content.
     mutating func readCodeSpan() -> String? {
         guard currentScalar == "`" else { return nil }
-        let start = end(ofRunAt: position)
-        let length = start - position
-        guard lastBackticks[length] ?? 0 > start else { return nil }
-        var stop = start
-        position = start
+
+        // The span ends at the next run of as many backticks.
+        let codeStart = end(ofRunAt: position)
+        let backtickCount = codeStart - position
+        guard let lastRun = lastBacktickRuns[backtickCount], lastRun > codeStart else { return nil }
+        var codeEnd = codeStart
+        position = codeStart
         repeat {
-            stop = end(from: position) { $0 != "`" }
-            position = end(ofRunAt: stop)
-        } while position - stop != length
-        let code = scalars[start..<stop].map { $0 == "\n" ? " " : $0 }
+            codeEnd = end(from: position) { $0 != "`" }
+            position = end(ofRunAt: codeEnd)
+        } while position - codeEnd != backtickCount
+
+        // A space at both ends is padding, which lets code begin or end with a backtick.
+        let code = scalars[codeStart..<codeEnd].map { $0 == "\n" ? " " : $0 }
         let isPadded = code.first == " " && code.last == " " && code.contains { $0 != " " }
         return String(scalars: isPadded ? code.dropFirst().dropLast() : code[...])
     }
@@ -84,78 +98,111 @@ struct InlineScanner {
         return String(scalars: scalars[position + 1..<stop])
     }
 
+    /// Reads text such as `<br>`, and returns it without the brackets.
     mutating func readAngleBrackets() -> String? { read(between: "<", ">") }
 
-    /// Reads the label of a link in brackets, and returns its `normalizedLinkLabel`.
+    /// Reads the label of a link, such as `[SWIM]`, and returns its `normalizedLinkLabel`.
     mutating func readLabel() -> String? { read(between: "[", "]")?.normalizedLinkLabel }
 
-    /// Reads a formula between `$`, `$$`, or `` $` `` and `` `$ ``, and returns its TeX. Prices,
-    /// as in `$5 or $6`, are none.
+    /// Reads a formula such as `$n^2$`, `$$n^2$$` or `` $`n^2`$ ``, and returns its TeX. Prices, as
+    /// in `$5 or $6`, are none.
     mutating func readMath() -> String? {
         guard currentScalar == "$", !self[position - 1].isAlphanumeric else { return nil }
-        let length = self[position + 1] == "$" ? 2 : 1
-        var stop = position + length
+
+        // The formula ends at the next `$` that no backslash escapes.
+        let dollarCount = self[position + 1] == "$" ? 2 : 1
+        let start = position + dollarCount
+        var stop = start
         while stop < scalars.count, scalars[stop] != "$" { stop += scalars[stop] == "\\" ? 2 : 1 }
-        guard self[stop] == "$", self[stop + length - 1] == "$" else { return nil }
-        var formula = scalars[position + length..<stop]
+        guard self[stop] == "$", self[stop + dollarCount - 1] == "$" else { return nil }
+
+        var formula = scalars[start..<stop]
         if formula.count > 2, formula.first == "`", formula.last == "`" {
             formula = formula.dropFirst().dropLast()
-        } else if length == 1 {
-            let isTight = !self[position + 1].isSpace && !self[stop - 1].isSpace
-            let hasTeX = formula.contains("\\")
-            guard hasTeX || isTight && !self[stop + 1].isAlphanumeric else { return nil }
+        } else if dollarCount == 1, !formula.contains("\\") {
+            // Without a command, only the neighbors of the signs tell a formula from two prices.
+            let touchesBothSigns = !self[start].isSpace && !self[stop - 1].isSpace
+            guard touchesBothSigns, !self[stop + 1].isAlphanumeric else { return nil }
         }
         guard !formula.isEmpty, !formula.contains("`") else { return nil }
-        position = stop + length
+
+        position = stop + dollarCount
         return String(scalars: formula)
     }
 
     // MARK: Links
 
+    /// The limit on nested parentheses in a destination, which §6.3 allows for the sake of speed.
+    private static var maxParenthesisDepth: Int { 32 }
+    private static let titleOpeners = "\"'(".unicodeScalars
+
     private mutating func skipSpaces() { position = end(from: position, while: \.isSpace) }
 
-    /// Skips the destination of a link, its title if it has one, and the spaces around them.
-    /// Returns false, at any position, if they are malformed.
+    /// Skips the destination of a link, its title if it has one, and the spaces around them, as in
+    /// `https://a.org "Title"` (§6.3). Returns false, at any position, if they are malformed.
     mutating func skipLinkTarget() -> Bool {
         skipSpaces()
-        if currentScalar == "<" {
-            guard readAngleBrackets()?.contains("\n") == false else { return false }
-        } else {
-            var depth = 0
-            while let scalar = currentScalar, !scalar.isSpace, scalar != ")" || depth > 0 {
-                depth += scalar == "(" ? 1 : scalar == ")" ? -1 : 0
-                guard depth <= 32 else { return false }
-                skipEscapeOrBackticks()
-            }
-            guard depth == 0 else { return false }
-        }
-        let end = position
+        guard skipLinkDestination() else { return false }
+
+        let destinationEnd = position
         skipSpaces()
-        guard position > end, let open = currentScalar, "\"'(".unicodeScalars.contains(open) else {
-            return true
+        let followsSpace = position > destinationEnd
+        if followsSpace, let opener = currentScalar, Self.titleOpeners.contains(opener) {
+            guard skipLinkTitle(openedBy: opener) else { return false }
+            skipSpaces()
         }
-        let close = open == "(" ? ")" : open
-        position += 1
-        while let scalar = currentScalar, scalar != open, scalar != close {
+        return true
+    }
+
+    /// Skips `<my file.md>`, or a destination without spaces whose parentheses are balanced, such
+    /// as `https://a.org/Gossip_(protocol)`.
+    private mutating func skipLinkDestination() -> Bool {
+        if currentScalar == "<" {
+            guard let destination = readAngleBrackets() else { return false }
+            return !destination.contains("\n")
+        }
+
+        var depth = 0
+        while let scalar = currentScalar, !scalar.isSpace {
+            if scalar == "(" {
+                depth += 1
+                guard depth <= Self.maxParenthesisDepth else { return false }
+            } else if scalar == ")" {
+                // An unmatched parenthesis ends the link.
+                if depth == 0 { break }
+                depth -= 1
+            }
             skipEscapeOrBackticks()
         }
-        guard currentScalar == close else { return false }
+        return depth == 0
+    }
+
+    /// Skips `"Title"`, `'Title'` or `(Title)`.
+    private mutating func skipLinkTitle(openedBy opener: Unicode.Scalar) -> Bool {
+        let closer = opener == "(" ? ")" : opener
         position += 1
-        skipSpaces()
+        while let scalar = currentScalar, scalar != opener, scalar != closer {
+            skipEscapeOrBackticks()
+        }
+
+        guard currentScalar == closer else { return false }
+        position += 1
         return true
     }
 }
 
 extension Unicode.Scalar {
     var isSpace: Bool {
-        isASCII ? value == 32 || value >= 9 && value <= 13 : properties.isWhitespace
+        guard isASCII else { return properties.isWhitespace }
+        return self == " " || (self >= "\t" && self <= "\r")
     }
 
     var isAlphanumeric: Bool { properties.isAlphabetic || properties.numericType != nil }
 
-    var isASCIIPunctuation: Bool { value > 32 && value < 127 && !isAlphanumeric }
+    var isASCIIPunctuation: Bool { self >= "!" && self <= "~" && !isAlphanumeric }
 
-    /// True for punctuation as CommonMark's rules for emphasis define it.
+    /// True for punctuation as the rules for emphasis define it in CommonMark 0.29, on which
+    /// GitHub's Markdown is based. Version 0.31.2 also counts symbols beyond ASCII.
     var isPunctuation: Bool {
         switch properties.generalCategory {
         case .connectorPunctuation, .dashPunctuation, .openPunctuation, .closePunctuation,

@@ -2,7 +2,15 @@ import Formats
 import Text
 
 /// The text of a block as a terminal shows it: without styles and the targets of links, and with
-/// characters in place of escapes, entities and TeX.
+/// characters in place of escapes, entities and TeX. `*Push* takes $n^2$ [rounds](a.md)`
+/// becomes `Push takes n² rounds`.
+///
+/// A *placeholder*, such as `{max}`, stands for a value from the run. It stays in the text between
+/// two `placeholderMark`s.
+///
+/// One pass copies the source to `output`. Only later text shows whether a `*` or a `[` is markup,
+/// so it is copied too, kept in `runs` or `brackets`, and erased once its partner is found. Section
+/// numbers refer to CommonMark 0.31.2.
 struct InlineText {
     /// The mark before and after the source of a placeholder in `text`. Markdown never has it.
     static let placeholderMark: Unicode.Scalar = "\0"
@@ -14,54 +22,75 @@ struct InlineText {
     /// The text without line breaks, for a title or a summary.
     var title: String { text.onOneLine.trimmed.clipped.terminalEscaped }
 
+    /// A `[` that may begin a link or an image.
     private struct Bracket {
-        /// The index of `[` in the source, and its place in the output.
-        let start: Int
-        let place: Int
+        let sourceIndex: Int
+        let outputIndex: Int
         let isImage: Bool
         /// The number of delimiter runs before it.
         let runCount: Int
     }
 
+    /// A remark whose line is not yet known.
+    private struct Note {
+        let sourceIndex: Int
+        let message: String
+    }
+
     private var source: InlineScanner
-    private let labels: Set<String>
+    private let definedLabels: Set<String>
     private let isQuantity: ((String) -> Bool)?
     /// The scalars so far; nil for markup that has been removed.
     private var output: [Unicode.Scalar?] = []
     private var runs: [DelimiterRun] = []
     private var brackets: [Bracket] = []
     /// The index in the source of the latest link. A link has no link inside.
-    private var latestLink = -1
-    /// The remarks, by index in the source.
-    private var notes: [(index: Int, message: String)] = []
+    private var latestLinkIndex = -1
+    private var notes: [Note] = []
+
+    /// Entry i is true if the byte i may be markup.
+    private static let markupBytes = (0...UInt8.max).map { "`\\*_~[]<&${:\n\0".utf8.contains($0) }
+    /// The starts of a tag, a placeholder and a code span, which end a bare URL.
+    private static let urlTerminators = "<{`".unicodeScalars
+    /// The punctuation that belongs to the sentence if a bare URL ends with it.
+    private static let trailingPunctuation = "?!.,:*_~'\"".unicodeScalars
+    /// The starts of a tag, a placeholder and an entity, which end the text in `<sub>` or `<sup>`.
+    private static let scriptTerminators = "<{&".unicodeScalars
 
     /// Reads `text`, which is that of `block` or one of its cells. It has placeholders only if
     /// `isQuantity` is given, which decides for braces that need not be a placeholder.
     init(_ text: String, in block: MarkdownBlock, isQuantity: ((String) -> Bool)? = nil) {
         let isPlain = !text.utf8.contains { Self.markupBytes[Int($0)] }
-        (source, labels) = (InlineScanner(isPlain ? "" : text), block.definedLinkLabels)
+        source = InlineScanner(isPlain ? "" : text)
+        definedLabels = block.definedLinkLabels
         self.isQuantity = isQuantity
+
         while let scalar = source.currentScalar { read(scalar) }
         removeEmphasis(from: 0)
         self.text = (isPlain ? text : String(scalars: output.compactMap(\.self))).precomposed
+
         if let remark = self.text.remarkOnCombiningMark { note(remark, at: 0) }
-        var (index, row) = (0, 0)
-        for note in notes.sorted(by: { $0.index < $1.index }) {
-            row += source.scalars[index..<note.index].count { $0 == "\n" }
-            index = note.index
-            let line = block.lineNumbers[min(row, block.lineNumbers.count - 1)]
+        addRemarks(lineNumbers: block.lineNumbers)
+    }
+
+    private mutating func note(_ message: String, at index: Int) {
+        notes.append(Note(sourceIndex: index, message: message))
+    }
+
+    /// Makes a remark of each note, with the number of its line in the file.
+    private mutating func addRemarks(lineNumbers: [Int]) {
+        var index = 0
+        var lineBreakCount = 0
+        for note in notes.sorted(by: { $0.sourceIndex < $1.sourceIndex }) {
+            lineBreakCount += source.scalars[index..<note.sourceIndex].count { $0 == "\n" }
+            index = note.sourceIndex
+            let line = lineNumbers[min(lineBreakCount, lineNumbers.count - 1)]
             remarks.append(LessonError(line: line, note.message))
         }
     }
 
-    /// Entry i is true if the byte i may be markup.
-    private static let markupBytes = (0...UInt8.max).map { "`\\*_~[]<&${:\n\0".utf8.contains($0) }
-
-    private mutating func emit(_ text: String) { output += text.unicodeScalars.map(\.self) }
-
-    private mutating func note(_ message: String, at index: Int) { notes.append((index, message)) }
-
-    /// Reads the markup that begins with `scalar`, or else the scalar itself.
+    /// Reads the markup that begins with `scalar`, or else the scalar itself. Each reader returns
+    /// the text to show, or nil, at any position, if the scalar is to be copied.
     private mutating func read(_ scalar: Unicode.Scalar) {
         let start = source.position
         let shown: String? =
@@ -73,22 +102,25 @@ struct InlineText {
             case "&": readEntity()
             case "<": readAngleBrackets()
             case "{": readPlaceholder()
-            case ":": readAfterColon()
+            case ":": readColon()
             case "*", "_", "~": readDelimiterRun()
             case "[": readOpeningBracket()
             case "]": readClosingBracket()
             default: nil
             }
-        guard let shown else {
+
+        if let shown {
+            output += shown.unicodeScalars.map(\.self)
+        } else {
+            // A part of a run of backticks must not open a shorter code span.
             source.position = scalar == "`" ? source.end(ofRunAt: start) : start + 1
             for scalar in source[start...] { output.append(scalar) }
-            return
         }
-        emit(shown)
     }
 
     // MARK: Characters
 
+    /// Reads `\*` (§2.4), or the hard line break of a backslash at the end of a line (§6.7).
     private mutating func readEscape() -> String? {
         let escaped = source[source.position + 1]
         guard escaped.isASCIIPunctuation || escaped == "\n" else { return nil }
@@ -96,16 +128,19 @@ struct InlineText {
         return String(escaped)
     }
 
+    /// Reads a line break, which is shown as a space unless it follows two spaces (§6.7).
     private mutating func readLineBreak() -> String {
         let isHard = source[source.position - 1] == " " && source[source.position - 2] == " "
         source.position += 1
         return isHard ? "\n" : " "
     }
 
+    /// Reads `&le;` or `&#65;` (§2.5).
     private mutating func readEntity() -> String? {
         let start = source.position
-        let end = source.end(from: start + 1) { $0.isASCII && $0.isAlphanumeric || $0 == "#" }
+        let end = source.end(from: start + 1) { ($0.isASCII && $0.isAlphanumeric) || $0 == "#" }
         guard source[end] == ";", end > start + 2 else { return nil }
+
         let name = String(scalars: source.scalars[start + 1..<end])
         let text = "&\(name);".decodingCharacterReferences
         guard text.unicodeScalars.count == 1 else {
@@ -116,19 +151,20 @@ struct InlineText {
         return text == "\0" ? "\u{FFFD}" : text.onOneLine
     }
 
-    /// Reads the rest of a bare URL, which has no markup. Remarks on an emoji such as `:smile:`.
-    private mutating func readAfterColon() -> String? {
+    /// Reads the rest of a bare URL, such as `://a.org/x_y`, which has no markup. Remarks on an
+    /// emoji such as `:smile:`.
+    private mutating func readColon() -> String? {
         let start = source.position
         if source[start - 1].isAlphanumeric, brackets.isEmpty, source.read("://") {
-            var end = source.end(from: start) { !$0.isSpace && !"<{`".unicodeScalars.contains($0) }
-            while "?!.,:*_~'\"".unicodeScalars.contains(source[end - 1]) { end -= 1 }
+            var end = source.end(from: start) { !$0.isSpace && !Self.urlTerminators.contains($0) }
+            while Self.trailingPunctuation.contains(source[end - 1]) { end -= 1 }
             source.position = end
             return String(scalars: source[start...])
         }
-        let end = source.end(from: start + 1) { $0.properties.isLowercase || $0 == "_" }
-        if source[start - 1].isSpace, end > start + 1, source[end] == ":",
-            !source[end + 1].isAlphanumeric
-        {
+
+        let nameEnd = source.end(from: start + 1) { $0.properties.isLowercase || $0 == "_" }
+        let isNameBetweenColons = nameEnd > start + 1 && source[nameEnd] == ":"
+        if isNameBetweenColons, source[start - 1].isSpace, !source[nameEnd + 1].isAlphanumeric {
             note("the name of an emoji is shown as it is written: use the character", at: start)
         }
         return nil
@@ -136,25 +172,29 @@ struct InlineText {
 
     // MARK: Placeholders and formulas
 
-    /// Reads braces around a word, or around arithmetic on a metric. An unfinished placeholder has
-    /// only the opening brace as its source.
+    /// Reads braces around a word, as in `{max}`, or around arithmetic on a metric, as in
+    /// `{2 * max}`. An unfinished placeholder has only the opening brace as its source.
     private mutating func readPlaceholder() -> String? {
         guard let isQuantity else { return nil }
+
         let start = source.position
-        let first = source[source.end(from: start + 1) { $0 == " " }]
-        let content = source.read(between: "{", "}")?.onOneLine
-        if Character(first).isLetter || content.map(isQuantity) == true {
-            if content == nil { source.position += 1 }
-            return (content ?? "{").asPlaceholder
+        let firstNonSpace = source[source.end(from: start + 1) { $0 == " " }]
+        let beginsWithLetter = Character(firstNonSpace).isLetter
+        guard let content = source.read(between: "{", "}")?.onOneLine else {
+            guard beginsWithLetter else { return nil }
+            source.position += 1
+            return "{".asPlaceholder
         }
-        if let content, content.contains(where: \.isLetter),
-            content.contains(where: "*/".contains)
-        {
+        if beginsWithLetter || isQuantity(content) { return content.asPlaceholder }
+
+        let hasOperator = content.contains { $0 == "*" || $0 == "/" }
+        if hasOperator, content.contains(where: \.isLetter) {
             note("'{\(content.prefix(30))}' is no arithmetic on metrics, so it is text", at: start)
         }
         return nil
     }
 
+    /// Reads `$n^2$`.
     private mutating func readMath() -> String? {
         let start = source.position
         guard let formula = source.readMath() else { return nil }
@@ -165,38 +205,51 @@ struct InlineText {
 
     // MARK: HTML
 
+    /// Reads an autolink such as `<https://a.org>` (§6.5), or a tag such as `<kbd>` (§6.6).
     private mutating func readAngleBrackets() -> String? {
         let start = source.position
         guard let content = source.readAngleBrackets() else { return nil }
-        let scheme = content.prefix { $0.isLetter || $0.isNumber || "+.-".contains($0) }
-        let isAddress =
-            scheme.count > 1 && scheme.first?.isLetter == true
-            && content[scheme.endIndex...].first == ":"
-            || content.split(separator: "@").count == 2 && content.contains(".")
-        if isAddress, !content.contains(where: \.isWhitespace) { return content }
+        if Self.isAutolink(content) { return content }
+
         guard let tag = HTMLTag(content) else { return nil }
         if tag.name == "br" { return "\n" }
         if tag.isPresentational { return tag.isBlock ? " " : "" }
-        if !tag.isClosing, tag.name == "sub" || tag.name == "sup",
-            case let from = source.position,
-            case let end = source.end(from: from, while: { !"<{&".unicodeScalars.contains($0) })
-        {
-            source.position = end
-            if source.read("</\(tag.name)>") {
-                let script = String(scalars: source.scalars[from..<end]).onOneLine
-                return TeXConverter.formatScript(script, isSuperscript: tag.name == "sup")
-            }
-        }
-        if !tag.isClosing {
-            note(
-                "'<\(tag.name.prefix(30))>' is shown as it is written, but GitHub reads it as HTML: "
-                    + "use Markdown, or put it between backticks", at: start)
-        }
+        if tag.isClosing { return nil }
+        if let script = readScript(after: tag) { return script }
+
+        note(
+            "'<\(tag.name.prefix(30))>' is shown as it is written, but GitHub reads it as HTML: "
+                + "use Markdown, or put it between backticks", at: start)
         return nil
+    }
+
+    /// Returns true for a URI such as `https://a.org`, or a mail address such as `me@a.org`.
+    private static func isAutolink(_ text: String) -> Bool {
+        guard !text.contains(where: \.isWhitespace) else { return false }
+
+        let scheme = text.prefix { $0.isLetter || $0.isNumber || "+.-".contains($0) }
+        let isScheme = scheme.count > 1 && scheme[scheme.startIndex].isLetter
+        if isScheme, text[scheme.endIndex...].first == ":" { return true }
+
+        return text.split(separator: "@").count == 2 && text.contains(".")
+    }
+
+    /// Reads `2</sup>` after `<sup>`, and returns `²`; likewise after `<sub>`.
+    private mutating func readScript(after tag: HTMLTag) -> String? {
+        guard tag.name == "sub" || tag.name == "sup" else { return nil }
+
+        let start = source.position
+        let end = source.end(from: start) { !Self.scriptTerminators.contains($0) }
+        source.position = end
+        guard source.read("</\(tag.name)>") else { return nil }
+
+        let script = String(scalars: source.scalars[start..<end]).onOneLine
+        return TeXConverter.formatScript(script, isSuperscript: tag.name == "sup")
     }
 
     // MARK: Emphasis and links
 
+    /// Reads a run such as `**`, which `removeEmphasis` may erase later (§6.2).
     private mutating func readDelimiterRun() -> String {
         let start = source.position
         source.position = source.end(ofRunAt: start)
@@ -208,62 +261,81 @@ struct InlineText {
     /// mean something else without them.
     private mutating func removeEmphasis(from first: Int) {
         for pair in DelimiterRun.pairs(in: runs[first...]) {
-            let (opener, closer) = (pair.opener, pair.closer)
-            let isProduct = [opener, closer].allSatisfy { run in
-                run.length == 1
-                    && (run.precedingScalar.isAlphanumeric || run.precedingScalar == ")")
-                    && (run.followingScalar.isAlphanumeric || run.followingScalar == "(")
-            }
+            let opener = pair.opener
             if opener.mark == "~" {
                 note("text cannot be struck through, so its tildes are shown", at: opener.start)
-            } else if isProduct {
+            } else if Self.looksLikeMultiplication(opener),
+                Self.looksLikeMultiplication(pair.closer)
+            {
                 note(
                     "GitHub shows the text between two stars in italics, without them: write \\*, "
                         + "or put spaces around a product's star", at: opener.start)
             } else {
-                for place in pair.outputIndices { output[place] = nil }
+                for index in pair.outputIndices { output[index] = nil }
             }
         }
         runs.removeSubrange(first...)
     }
 
+    /// Returns true for a single mark between two factors, as in `2*n` or `(a+b)*(c+d)`.
+    private static func looksLikeMultiplication(_ run: DelimiterRun) -> Bool {
+        let followsFactor = run.precedingScalar.isAlphanumeric || run.precedingScalar == ")"
+        let precedesFactor = run.followingScalar.isAlphanumeric || run.followingScalar == "("
+        return run.length == 1 && followsFactor && precedesFactor
+    }
+
+    /// Reads the reference to a footnote, `[^1]`, or records a `[` that may begin a link.
     private mutating func readOpeningBracket() -> String? {
         let start = source.position
-        if source[start + 1] == "^", let label = source.readLabel(), labels.contains(label) {
+        if source[start + 1] == "^", let label = source.readLabel(), definedLabels.contains(label) {
             return "[\(label.dropFirst())]"
         }
+
         let isImage = source[start - 1] == "!" && source[start - 2] != "\\" && output.last == "!"
         brackets.append(
-            Bracket(start: start, place: output.count, isImage: isImage, runCount: runs.count))
+            Bracket(
+                sourceIndex: start, outputIndex: output.count, isImage: isImage,
+                runCount: runs.count))
         return nil
     }
 
+    /// Reads the end of a link (§6.3) or an image (§6.4): `[a](b)` becomes `a`, and `![a](b)`
+    /// becomes `[a]`.
     private mutating func readClosingBracket() -> String? {
-        guard let bracket = brackets.popLast(), bracket.isImage || bracket.start > latestLink,
-            readLinkTarget(of: bracket)
-        else { return nil }
+        guard let bracket = brackets.popLast() else { return nil }
+        let enclosesLink = bracket.sourceIndex <= latestLinkIndex
+        guard bracket.isImage || !enclosesLink, readLinkTarget(of: bracket) else { return nil }
+
         removeEmphasis(from: bracket.runCount)
-        guard bracket.isImage else {
-            (output[bracket.place], latestLink) = (nil, bracket.start)
-            return ""
+        if bracket.isImage {
+            output[bracket.outputIndex - 1] = nil
+            let message = "an image cannot be shown: its description stands in its place"
+            note(message, at: bracket.sourceIndex)
+            return "]"
         }
-        output[bracket.place - 1] = nil
-        note("an image cannot be shown: its description stands in its place", at: bracket.start)
-        return "]"
+        output[bracket.outputIndex] = nil
+        latestLinkIndex = bracket.sourceIndex
+        return ""
     }
 
     /// Reads the `]` of a link, and its target or its label; returns false if it is no link.
     private mutating func readLinkTarget(of bracket: Bracket) -> Bool {
-        let end = source.position + 1
+        let afterBracket = source.position + 1
+
+        // `[text](https://a.org)`
         if source.read("]("), source.skipLinkTarget(), source.read(")") { return true }
-        guard !labels.isEmpty else { return false }
-        source.position = end
-        if let label = source.readLabel(), !label.isEmpty { return labels.contains(label) }
-        let after = source.position
-        source.position = bracket.start
-        let label = source.readLabel()
-        source.position = after
-        return label.map(labels.contains) ?? false
+        guard !definedLabels.isEmpty else { return false }
+
+        // `[text][label]`
+        source.position = afterBracket
+        if let label = source.readLabel(), !label.isEmpty { return definedLabels.contains(label) }
+
+        // `[label][]` or `[label]`
+        let linkEnd = source.position
+        source.position = bracket.sourceIndex
+        guard let label = source.readLabel() else { return false }
+        source.position = linkEnd
+        return definedLabels.contains(label)
     }
 }
 

@@ -5,7 +5,10 @@ package struct LessonError: Error, Hashable, Sendable {
     /// The mistake, and what would be right.
     package let message: String
 
-    init(line: Int, _ message: String) { (self.line, self.message) = (line, message.clipped) }
+    init(line: Int, _ message: String) {
+        self.line = line
+        self.message = message.clipped
+    }
 
     /// Returns the result of `body`. Any error becomes a mistake in `line`, unless it has a line.
     static func attributingToLine<Value>(_ line: Int, _ body: () throws -> Value)
@@ -22,7 +25,7 @@ package struct LessonError: Error, Hashable, Sendable {
     /// Returns the mistake as compilers print it: `mine.md:12: …`.
     package func diagnostic(in file: String) -> String { "\(file):\(line): \(message)" }
 
-    /// Like `text(in:)`, for a remark.
+    /// Like `diagnostic(in:)`, for a remark: `mine.md:12: remark: …`.
     package func diagnostic(asRemarkIn file: String) -> String {
         "\(file):\(line): remark: \(message)"
     }

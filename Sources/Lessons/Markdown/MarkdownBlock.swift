@@ -1,4 +1,7 @@
 /// A block of GitHub's Markdown, without the quotes and lists around it.
+///
+/// The line `> Push *or* pull` is a paragraph with the text `Push *or* pull` and the prefix `│ `.
+/// The text still has its inline markup, which `InlineText` removes.
 struct MarkdownBlock {
     enum Kind: Equatable {
         case heading(level: Int)
@@ -43,7 +46,8 @@ struct MarkdownBlock {
 }
 
 extension [MarkdownBlock] {
-    /// The index of the code block that says what a chapter with these blocks runs.
+    /// The index of the code block that says what a chapter with these blocks runs: the first in
+    /// the language `gossip`, or else the first that is no formula.
     var scenarioIndex: Int? {
         firstIndex(where: \.isScenario) ?? firstIndex { $0.isCode && $0.text != "math" }
     }

@@ -3,7 +3,11 @@ import Text
 /// The blocks of a Markdown file, and remarks on what a terminal cannot show as GitHub does.
 ///
 /// It follows CommonMark and GitHub's extensions, but accepts some slips: a heading, a fence or a
-/// task counts at any indentation, and a table may lack the rule below its header.
+/// task counts at any indentation, and a table may lack the rule below its header. Section numbers
+/// such as §4.3 refer to CommonMark 0.31.2.
+///
+/// Quotes and list items are *containers*, which hold other blocks. Only the *leaves* inside them
+/// become `blocks`: the line `> - Gossip` is one paragraph, whose `firstLinePrefix` is `│ - `.
 ///
 /// A lesson needs only headings, paragraphs, task lists, tables and code blocks, each with its line
 /// number. Markup that cannot be shown gets a remark rather than an error, because the lesson can
@@ -16,40 +20,55 @@ struct MarkdownDocument {
     private(set) var comments: [(lines: ClosedRange<Int>, rest: String)] = []
 
     private let source: [String]
-    /// The index of the next line in `source`.
-    private var index = 0
+    /// The index of the next line in `source`, which is also the number of the last line read.
+    private var nextIndex = 0
     private var containers = ContainerStack()
-    /// The last block if the next line may continue it.
-    private var open: OpenBlock?
-    private var labels: Set<String> = []
-    /// The level of the heading, by index in `blocks`, for paragraphs above `===` or `---`.
-    private var underlines: [Int: Int] = [:]
-    /// The last line that has only a fence, by its text.
-    private var lastFences: [String: Int] = [:]
+    /// The kind of the last block if the next line may continue it.
+    private var openLeaf: OpenLeaf?
+    private var definedLinkLabels: Set<String> = []
+    private var underlinedParagraphs = UnderlinedParagraphs()
+    /// For each fence, the index of the last line that has only this fence.
+    private var lastIndexOfFence: [String: Int] = [:]
 
-    private enum OpenBlock {
+    private enum OpenLeaf {
         case paragraph, table
     }
+
+    /// The indentation from which CommonMark reads a line as code (§4.4).
+    private static var codeIndentation: Int { 4 }
+    private static var minFenceLength: Int { 3 }
+    /// The characters of thematic breaks, of underlines, and of the rule below a table's header.
+    private static let ruleCharacters = "-=|:_* "
+    private static let alertMarkers = [
+        "[!note]", "[!tip]", "[!important]", "[!warning]", "[!caution]",
+    ]
 
     init(_ text: String) throws(LessonError) {
         source = text.lines.map(\.expandingTabs)
         for (index, line) in source.enumerated() where line.last == "`" || line.last == "~" {
-            lastFences[line.trimmed] = index
+            lastIndexOfFence[line.trimmed] = index
         }
-        if source.first?.trimmed == "---",
-            let end = source.dropFirst().firstIndex(where: { $0.trimmed == "---" })
-        {
-            remark("the front matter, up to line \(end + 1), is not shown", in: 1)
-            comments.append((1...(end + 1), ""))
-            index = end + 1
-        }
-        while index < source.count { try readLine() }
+
+        skipFrontMatter()
+        while nextIndex < source.count { try readLine() }
+
+        // A link may come before the definition of its label (§4.7).
         for index in blocks.indices {
-            (blocks[index].text, blocks[index].definedLinkLabels) = (
-                blocks[index].text.trimmed, labels
-            )
+            blocks[index].text = blocks[index].text.trimmed
+            blocks[index].definedLinkLabels = definedLinkLabels
         }
-        resolveUnderlines()
+        remarks += underlinedParagraphs.makeHeadings(in: &blocks)
+    }
+
+    /// Skips the lines from a `---` in the first line to the next `---`.
+    private mutating func skipFrontMatter() {
+        guard source.first?.trimmed == "---",
+            let closingIndex = source.dropFirst().firstIndex(where: { $0.trimmed == "---" })
+        else { return }
+
+        nextIndex = closingIndex + 1
+        remark("the front matter, up to line \(nextIndex), is not shown", in: 1)
+        comments.append((1...nextIndex, ""))
     }
 
     private mutating func remark(_ message: String, in line: Int) {
@@ -57,231 +76,309 @@ struct MarkdownDocument {
     }
 
     private mutating func add(_ kind: MarkdownBlock.Kind, _ text: String, in line: Int) {
-        let (marker, indent) = containers.takePrefixes()
+        let prefixes = containers.takePrefixes()
         blocks.append(
             MarkdownBlock(
-                kind: kind, text: text, lineNumbers: [line], firstLinePrefix: marker,
-                continuationPrefix: indent))
-        open = nil
+                kind: kind, text: text, lineNumbers: [line], firstLinePrefix: prefixes.firstLine,
+                continuationPrefix: prefixes.continuation))
+        openLeaf = nil
     }
 
     // MARK: Lines
 
+    /// Reads the next line, such as `> 1. Push`, and the further lines of a code block, a comment
+    /// or a formula that it begins, or the rule of its table. The steps follow "Phase 1: block
+    /// structure" in the appendix of CommonMark.
     private mutating func readLine() throws(LessonError) {
-        let number = index + 1
-        var rest = source[index][...]
-        index += 1
-        let depth = containers.consumeContinuationMarkers(&rest)
-        let isDirect = depth == containers.count
-        if open == .paragraph, isDirect, let level = rest.setextHeadingLevel,
-            blocks.last?.kind == .paragraph
-        {
-            if containers.count == 0 { underlines[blocks.count - 1] = level }
-            return open = nil
-        }
-        let isIndented = rest.indentation >= 4
-        let isNested = containers.open(
-            in: &rest, at: depth, interruptsParagraph: open == .paragraph && isDirect)
-        if isNested || open == .table && !isDirect { open = nil }
+        var rest = source[nextIndex][...]
+        nextIndex += 1
+        let number = nextIndex
+
+        // 1. Match the open containers: the `>` of a quote (§5.1), the indentation of an item
+        // (§5.2). Unmatched containers stay open for now, because step 4 may still continue them.
+        let matchedCount = containers.consumeContinuationMarkers(&rest)
+        let matchesAllContainers = matchedCount == containers.count
+        let isInSameContainerAsParagraph = openLeaf == .paragraph && matchesAllContainers
+
+        // 2. An underline ends the paragraph above it, which may become a heading (§4.3).
+        if isInSameContainerAsParagraph, readUnderline(rest) { return }
+
+        // 3. Open the containers that begin here, in place of the unmatched containers.
+        let isIndentedLikeCode = rest.indentation >= Self.codeIndentation
+        let opensContainer = containers.open(
+            in: &rest, at: matchedCount, interruptsParagraph: isInSameContainerAsParagraph)
+        let leavesTable = openLeaf == .table && !matchesAllContainers
+        if opensContainer || leavesTable { openLeaf = nil }
+
+        // 4. Continue the open paragraph (§4.8), unless a fence interrupts it (§4.5). A "lazy
+        // continuation line" does so even without the markers of its containers (§5.1, §5.2).
         let fence = rest.trimmed.fence
         let line = fence == nil ? joiningFormula(try removingComments(from: rest)) : String(rest)
         let content = line.trimmed
-        if open == .paragraph, fence == nil, continuesParagraph(content) {
-            blocks[blocks.count - 1].text += "\n" + line.drop(while: \.isWhitespace)
-            return blocks[blocks.count - 1].lineNumbers.append(number)
+        if openLeaf == .paragraph, fence == nil, continuesParagraph(content) {
+            appendToParagraph(line, in: number)
+            return
         }
-        if !isNested { containers.close(from: depth) }
-        if isIndented, !content.isEmpty, !content.hasPrefix("<"), open != .table {
-            remark(
-                "GitHub shows an indented line as code: remove the spaces, or put code between "
-                    + "lines of ```", in: number)
+
+        // 5. The line is no lazy continuation, so the unmatched containers end.
+        if !opensContainer { containers.close(from: matchedCount) }
+
+        // 6. Read the leaf. Indented code (§4.4) is read like any other line, with a remark.
+        if isIndentedLikeCode { remarkOnIndentation(of: content, in: number) }
+        if let fence {
+            try readCode(after: fence, indentation: rest.indentation, content, in: number)
+        } else {
+            try readLeaf(line, opensContainer: opensContainer, in: number)
         }
-        guard let fence else { return try readLeaf(line, isItem: isNested, in: number) }
-        try readCode(after: fence, indentation: rest.indentation, content, in: number)
     }
 
-    private func continuesParagraph(_ line: String) -> Bool {
-        !line.isEmpty && !line.isThematicBreak && line.headingLevel == nil
-            && !line.hasPrefix("##") && !line.beginsWithBlockTag && !line.isTableRow
-            && alignments(below: line) == nil && line.footnoteLabel == nil
+    /// Reads `===` or `---` below a paragraph; returns false for other lines, and below a task.
+    private mutating func readUnderline(_ line: Substring) -> Bool {
+        guard let level = line.setextHeadingLevel, blocks.last?.kind == .paragraph else {
+            return false
+        }
+        if containers.count == 0 { underlinedParagraphs.add(at: blocks.count - 1, level: level) }
+        openLeaf = nil
+        return true
     }
+
+    /// Returns true if the trimmed `line` is neither blank nor the start of another kind of leaf.
+    /// The caller checks for fences.
+    private func continuesParagraph(_ line: String) -> Bool {
+        let isHeading = line.headingLevel != nil || line.hasPrefix("##")
+        if line.isEmpty || line.isThematicBreak || isHeading || line.beginsWithBlockTag {
+            return false
+        }
+        let beginsTable = line.isTableRow || alignments(below: line) != nil
+        return !beginsTable && line.footnoteLabel == nil
+    }
+
+    private mutating func appendToParagraph(_ line: String, in number: Int) {
+        blocks[blocks.count - 1].text += "\n" + line.drop(while: \.isWhitespace)
+        blocks[blocks.count - 1].lineNumbers.append(number)
+    }
+
+    private mutating func remarkOnIndentation(of content: String, in number: Int) {
+        guard !content.isEmpty, !content.hasPrefix("<"), openLeaf != .table else { return }
+        remark(
+            "GitHub shows an indented line as code: remove the spaces, or put code between "
+                + "lines of ```", in: number)
+    }
+
+    // MARK: Leaves
 
     /// Reads a line that begins a block other than code, or that shows nothing.
-    private mutating func readLeaf(_ line: String, isItem: Bool, in number: Int) throws(LessonError)
+    private mutating func readLeaf(_ line: String, opensContainer: Bool, in number: Int)
+        throws(LessonError)
     {
         let content = line.trimmed
-        guard !content.hasPrefix("##") || content.drop(while: { $0 == "#" }).first?.isLetter != true
-        else { throw LessonError(line: number, "put a space after the # signs of a heading") }
-        let isMarked = containers.isInQuote || isItem
-        if let level = content.headingLevel {
-            add(isMarked ? .paragraph : .heading(level: level), content.headingText, in: number)
-        } else if isItem, !containers.isInQuote, let (isChecked, text) = content.taskListItem {
-            _ = containers.takePrefixes()
-            blocks.append(
-                MarkdownBlock(kind: .task(isChecked: isChecked), text: text, lineNumbers: [number]))
-            open = .paragraph
-        } else if readRow(content, in: number) {
-            open = .table
-        } else if content.allSatisfy({ "-=|:_* ".contains($0) }) || content.isOnlyTags {
-            if !content.isEmpty, !content.isThematicBreak, !content.hasPrefix("<") {
-                remark("a line of these signs alone is not shown", in: number)
-            }
-            open = nil
-        } else if content.isOnlySummaryElement,
-            index == source.count || !continuesParagraph(source[index].trimmed)
-                || ContainerStack.beginsContainer(source[index][...])
+        // `##Push` is meant as a heading, but lacks its space.
+        if content.hasPrefix("##"), let first = content.first(where: { $0 != "#" }), first.isLetter
         {
-            remark("the label of a fold is not shown, and its content is not folded", in: number)
-            open = nil
-        } else if let label = content.linkDefinitionLabel {
-            labels.insert(label)
-            open = nil
+            throw LessonError(line: number, "put a space after the # signs of a heading")
+        }
+
+        if let level = content.headingLevel {
+            // `## Push` (§4.2). In a quote or an item's first line, it counts as a paragraph.
+            let followsMarker = containers.isInQuote || opensContainer
+            let kind: MarkdownBlock.Kind = followsMarker ? .paragraph : .heading(level: level)
+            add(kind, content.headingText, in: number)
+        } else if opensContainer, !containers.isInQuote, let task = content.taskListItem {
+            // `- [x] Push`. A task has no prefixes, but it uses up the marker of its item.
+            _ = containers.takePrefixes()
+            let kind = MarkdownBlock.Kind.task(isChecked: task.isChecked)
+            blocks.append(MarkdownBlock(kind: kind, text: task.text, lineNumbers: [number]))
+            openLeaf = .paragraph
+        } else if readRow(content, in: number) {
+            openLeaf = .table
+        } else if readHiddenLine(content, in: number) {
+            openLeaf = nil
         } else {
             readParagraph(String(line.drop(while: \.isWhitespace)), in: number)
         }
     }
 
+    /// Reads the trimmed `line` if it shows nothing; returns false for other lines.
+    private mutating func readHiddenLine(_ line: String, in number: Int) -> Bool {
+        // A blank line, `* * *` (§4.1), `|===|` or `</details>`
+        if line.allSatisfy(Self.ruleCharacters.contains) || line.isOnlyTags {
+            if !line.isEmpty, !line.isThematicBreak, !line.hasPrefix("<") {
+                remark("a line of these signs alone is not shown", in: number)
+            }
+            return true
+        }
+
+        // `<summary>Hint</summary>`
+        if line.isOnlySummaryElement, !nextLineContinuesParagraph {
+            remark("the label of a fold is not shown, and its content is not folded", in: number)
+            return true
+        }
+
+        // `[swim]: https://a.org` (§4.7)
+        if let label = line.linkDefinitionLabel {
+            definedLinkLabels.insert(label)
+            return true
+        }
+        return false
+    }
+
+    private var nextLineContinuesParagraph: Bool {
+        guard nextIndex < source.count else { return false }
+        let next = source[nextIndex]
+        return continuesParagraph(next.trimmed) && !ContainerStack.beginsContainer(next[...])
+    }
+
+    /// Reads the first line of a paragraph.
     private mutating func readParagraph(_ line: String, in number: Int) {
         var text = line
-        let alerts = ["[!note]", "[!tip]", "[!important]", "[!warning]", "[!caution]"]
-        if containers.isInQuote, case let word = line.trimmed.lowercased(), alerts.contains(word) {
-            text = word.dropFirst(2).prefix(1).uppercased() + word.dropFirst(3).dropLast() + ":"
+        if containers.isInQuote, let title = Self.alertTitle(of: line) {
+            text = title
         } else if let label = line.footnoteLabel {
-            labels.insert(label.normalizedLinkLabel)
-            text = "[\(label)]" + line.dropFirst(label.count + 3)
+            // `[^1]: A remark` becomes `[^1] A remark`.
+            definedLinkLabels.insert(label.normalizedLinkLabel)
+            text = "[\(label)]" + line.dropFirst(label.count + "[]:".count)
             remark("a footnote is shown where it is defined, not below its reference", in: number)
         }
         add(.paragraph, text, in: number)
-        open = .paragraph
+        openLeaf = .paragraph
+    }
+
+    /// Returns `Note:` for `[!NOTE]`; nil if `line` begins none of GitHub's alerts.
+    private static func alertTitle(of line: String) -> String? {
+        let marker = line.trimmed.lowercased()
+        guard alertMarkers.contains(marker) else { return nil }
+        let word = marker.dropFirst("[!".count).dropLast()
+        return "\(word.prefix(1).uppercased())\(word.dropFirst()):"
     }
 
     // MARK: Tables
 
-    /// Returns the alignments of the columns if `line` is a table's header, above its rule.
+    /// Returns the alignments of the columns if `line` is a table's header: the next line must be a
+    /// rule such as `|---|--:|`.
     private func alignments(below line: String) -> [MarkdownBlock.Alignment]? {
-        guard index < source.count, line.utf8.contains(UInt8(ascii: "|")) else { return nil }
-        let rule = source[index].drop { $0 == ">" || $0.isWhitespace }.prefix { $0 != "<" }
+        guard nextIndex < source.count, line.utf8.contains(UInt8(ascii: "|")) else { return nil }
+
+        // The rule may stand in a quote, and a comment may follow it.
+        let rule = source[nextIndex].drop { $0 == ">" || $0.isWhitespace }.prefix { $0 != "<" }
         guard let alignments = rule.trimmed.delimiterRowAlignments else { return nil }
-        return line.hasPrefix("|") || alignments.count == line.tableCells.count ? alignments : nil
+
+        let isHeader = line.hasPrefix("|") || alignments.count == line.tableCells.count
+        return isHeader ? alignments : nil
     }
 
-    /// Reads `line` if it is a row of a table; returns false if it is not.
+    /// Reads `line` if it is a row such as `| push | 3 |`; returns false if it is not.
     private mutating func readRow(_ line: String, in number: Int) -> Bool {
-        if open == .table, line.contains("|") {
+        if openLeaf == .table, line.contains("|") {
             add(.row(alignments: nil), line, in: number)
             return true
         }
+
+        // The first row of a table.
         let alignments = alignments(below: line)
-        guard alignments != nil || line.isTableRow else { return false }
+        let hasRule = alignments != nil
+        guard hasRule || line.isTableRow else { return false }
         if alignments?.count != line.tableCells.count {
             remark(
                 "GitHub shows a table only with a rule below its header, such as |---|---|, that "
                     + "has as many columns", in: number)
         }
         add(.row(alignments: alignments ?? []), line, in: number)
-        if alignments != nil { index += 1 }
+        if hasRule { nextIndex += 1 }
         return true
     }
 
     // MARK: Code, formulas and comments
 
-    /// Reads the code block that `line` begins with `fence`.
+    /// Reads the code block (§4.5) that a `line` such as `~~~gossip` begins with `fence`. Each line
+    /// of code loses up to `indentation` spaces.
     private mutating func readCode(
         after fence: Substring, indentation: Int, _ line: String, in number: Int
     ) throws(LessonError) {
         // A long fence may enclose shorter fences, unless it has no end of its own length.
-        let length = lastFences[String(fence)] ?? 0 >= index ? fence.count : 3
-        let start = fence.prefix(length)
+        let hasEndOfSameLength = lastIndexOfFence[String(fence), default: 0] >= nextIndex
+        let closingFence = hasEndOfSameLength ? fence : fence.prefix(Self.minFenceLength)
+
         var code: [String] = []
-        while index < source.count {
-            var rest = source[index][...]
-            index += 1
-            _ = containers.consumeContinuationMarkers(&rest)
-            guard case let content = rest.trimmed, content.hasPrefix(start) else {
+        while nextIndex < source.count {
+            let rest = withoutContainerMarkers(source[nextIndex])
+            nextIndex += 1
+            let content = rest.trimmed
+            guard content.hasPrefix(closingFence) else {
                 code.append(String(rest.dropFirst(min(indentation, rest.indentation))))
                 continue
             }
-            // This is the start of the next block, so the end of this block was forgotten.
+
+            // A fence with a language starts the next block, so the end of this one was forgotten.
             guard content.allSatisfy({ $0 == fence.first }) else { break }
+
             let language = line.dropFirst(fence.count).split(separator: " ").first ?? ""
-            return add(.code(code), String(language), in: number)
+            add(.code(code), String(language), in: number)
+            return
         }
-        throw LessonError(line: number, "the code block has no end: add a line \(start)")
+        throw LessonError(line: number, "the code block has no end: add a line \(closingFence)")
     }
 
-    /// Returns `line` with the further lines of the formula that it opens with `$$`, and moves past
-    /// them. They may look like items or rules.
+    private func withoutContainerMarkers(_ line: String) -> Substring {
+        var rest = line[...]
+        _ = containers.consumeContinuationMarkers(&rest)
+        return rest
+    }
+
+    /// Returns a `line` such as `$$ a` with the further lines of its formula, and moves past them.
+    /// They may look like items or rules, as in `- b $$`. Other lines stay as they are.
     private mutating func joiningFormula(_ line: String) -> String {
-        guard line.trimmed.hasPrefix("$$"), line.count(where: { $0 == "$" }) == 2,
-            let end = source[index...].firstIndex(where: { $0.contains("$$") || $0.trimmed.isEmpty }
-            ),
-            source[end].contains("$$")
-        else { return line }
-        let further = source[index...end].map { text -> String in
-            var rest = text[...]
-            _ = containers.consumeContinuationMarkers(&rest)
-            return String(rest)
-        }
-        index = end + 1
-        return ([line] + further).joined(separator: " ")
+        let leavesFormulaOpen = line.trimmed.hasPrefix("$$") && line.count { $0 == "$" } == 2
+        guard leavesFormulaOpen else { return line }
+
+        // The formula must end before the next blank line.
+        let end = source[nextIndex...].firstIndex { $0.contains("$$") || $0.trimmed.isEmpty }
+        guard let end, source[end].contains("$$") else { return line }
+
+        let furtherLines = source[nextIndex...end].map { String(withoutContainerMarkers($0)) }
+        nextIndex = end + 1
+        return ([line] + furtherLines).joined(separator: " ")
     }
 
-    /// Returns `line` without its comments, and moves past the further lines that they take.
+    /// Returns a `line` such as `Push <!-- or pull -->` without its comments, and moves past the
+    /// further lines that they take.
     private mutating func removingComments(from line: Substring) throws(LessonError) -> String {
         guard line.utf8.contains(UInt8(ascii: "<")) else { return String(line) }
-        let number = index
-        var (kept, text) = (String.UnicodeScalarView(), InlineScanner(line))
-        while !text.isAtEnd {
-            let start = text.position
-            guard text.read("<!--") else {
-                if text.readCodeSpan() == nil { text.skipEscapeOrBackticks() }
-                kept += text[start...]
-                continue
-            }
-            while !text.read("-->") {
-                guard text.isAtEnd else {
-                    text.position += 1
-                    continue
-                }
-                guard index < source.count else {
-                    throw LessonError(line: number, "the comment has no end: add -->")
-                }
-                (text, index) = (InlineScanner(source[index]), index + 1)
+
+        let number = nextIndex
+        var kept = String.UnicodeScalarView()
+        var scanner = InlineScanner(line)
+        while !scanner.isAtEnd {
+            let start = scanner.position
+            if scanner.read("<!--") {
+                try skipRestOfComment(with: &scanner, in: number)
+            } else {
+                // No comment begins in a code span or after a backslash.
+                if scanner.readCodeSpan() == nil { scanner.skipEscapeOrBackticks() }
+                kept += scanner[start...]
             }
         }
         guard !kept.elementsEqual(line.unicodeScalars) else { return String(line) }
-        let markers = String(line.base.unicodeScalars[..<line.startIndex])
-        comments.append((number...index, (markers + String(kept)).trimmingTrailingBlanks))
+
+        let containerMarkers = String(line.base.unicodeScalars[..<line.startIndex])
+        let remainder = (containerMarkers + String(kept)).trimmingTrailingBlanks
+        comments.append((number...nextIndex, remainder))
         // The spaces before a comment are no line break.
         return String(kept).trimmed
     }
 
-    // MARK: Underlined headings
-
-    /// Makes headings of the underlined paragraphs that are the title or begin a chapter. Others
-    /// stay paragraphs, because `---` is also written as a rule right below a text.
-    private mutating func resolveUnderlines() {
-        guard !underlines.isEmpty else { return }
-        let hasMarkedChapters = blocks.contains { $0.headingLevel == 2 }
-        var hasTitle = blocks.prefix { $0.headingLevel != 2 }.contains { $0.headingLevel == 1 }
-        var needsCode = false
-        for index in blocks.indices {
-            if let level = underlines[index] {
-                let section = (index + 1..<blocks.count).prefix {
-                    level == 2 && blocks[$0].headingLevel != 2 && underlines[$0] != 2
-                }
-                let hasCode = section.contains {
-                    hasMarkedChapters ? blocks[$0].isScenario : blocks[$0].isCode
-                }
-                if level == 1 ? !hasTitle : hasCode && !needsCode {
-                    (blocks[index].kind, hasTitle) = (.heading(level: level), true)
-                } else {
-                    remark(
-                        "GitHub shows an underlined text as a heading: put an empty line above "
-                            + "the rule, or write a heading with # signs", in: blocks[index].line)
-                }
+    /// Moves `scanner` past the next `-->`, which may be in a later line.
+    private mutating func skipRestOfComment(with scanner: inout InlineScanner, in number: Int)
+        throws(LessonError)
+    {
+        while !scanner.read("-->") {
+            if !scanner.isAtEnd {
+                scanner.position += 1
+            } else if nextIndex < source.count {
+                scanner = InlineScanner(source[nextIndex])
+                nextIndex += 1
+            } else {
+                throw LessonError(line: number, "the comment has no end: add -->")
             }
-            needsCode = blocks[index].headingLevel == 2 || needsCode && !blocks[index].isCode
         }
     }
 }

@@ -1,13 +1,16 @@
 import Text
 
 /// Accents for a screen that omits combining marks.
+///
+/// Unicode can write `é` as one *precomposed* letter, or as `e` and the *combining mark* U+0301.
+/// The screen would show the second form as `e`.
 extension String {
     /// The text with a precomposed letter in place of each letter with combining marks, if Unicode
     /// has one.
     var precomposed: String {
         guard unicodeScalars.contains(where: { $0.displayWidth == 0 }) else { return self }
         let letters = map { letter -> Character in
-            // Characters are equal if they are canonically equivalent.
+            // Canonically equivalent characters are equal, so the set finds the precomposed form.
             guard (2...4).contains(letter.unicodeScalars.count),
                 let index = Self.precomposedLetters.firstIndex(of: letter)
             else { return letter }
@@ -18,13 +21,8 @@ extension String {
 
     /// The remark on the first combining mark; nil if there is none.
     var remarkOnCombiningMark: String? {
-        let mark = unicodeScalars.first {
-            $0.displayWidth == 0 && $0.properties.generalCategory != .format
-                && !$0.properties.isVariationSelector
-        }
-        return mark.map {
-            "the combining mark U+\($0.hexadecimal) is not shown: write the text without it"
-        }
+        guard let mark = unicodeScalars.first(where: \.isCombiningMark) else { return nil }
+        return "the combining mark U+\(mark.hexadecimal) is not shown: write the text without it"
     }
 
     /// Latin, Greek and Cyrillic letters, negated relations, kana and Hangul syllables.
@@ -38,6 +36,11 @@ extension String {
 }
 
 extension Unicode.Scalar {
+    fileprivate var isCombiningMark: Bool {
+        displayWidth == 0 && properties.generalCategory != .format
+            && !properties.isVariationSelector
+    }
+
     /// The code point with at least four digits.
     fileprivate var hexadecimal: String {
         let digits = String(value, radix: 16, uppercase: true)

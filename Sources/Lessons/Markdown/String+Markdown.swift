@@ -1,20 +1,24 @@
 import Text
 
+/// Cleaning up text that people wrote in other programs, such as a lesson or a mailed solution.
 extension StringProtocol {
     /// The text with ASCII in place of the quotes, dashes and spaces that word processors and mail
-    /// programs put into a command.
+    /// programs put into a command: `–seed “7”` becomes `--seed "7"`.
     package var withASCIIPunctuation: String {
         var result = String.UnicodeScalarView()
         for scalar in unicodeScalars {
             switch scalar {
             case "‘", "’", "‚", "‛", "′", "´": result.append("'")
             case "“", "”", "„", "‟", "″", "«", "»": result.append("\"")
-            // The two hyphens before an option become one dash.
             case "–", "—":
-                result += result.last?.properties.isWhitespace ?? true ? ["-", "-"] : ["-"]
+                // The two hyphens before an option become one dash.
+                let beginsWord = result.last?.properties.isWhitespace ?? true
+                result += beginsWord ? ["-", "-"] : ["-"]
             case "‐", "‑", "−": result.append("-")
+            // The zero-width space and the byte-order mark.
             case "\u{200B}", "\u{FEFF}": break
-            default: result.append(scalar.properties.isWhitespace && scalar != "\t" ? " " : scalar)
+            case "\t": result.append(scalar)
+            default: result.append(scalar.properties.isWhitespace ? " " : scalar)
             }
         }
         return String(result)
@@ -41,17 +45,25 @@ extension String {
 
     /// The start of the text if it is longer than any screen can show.
     package var clipped: String {
-        utf8.count <= 4_000 ? self : String(String.UnicodeScalarView(unicodeScalars.prefix(4_000)))
+        let maxScalarCount = 4_000
+        if utf8.count <= maxScalarCount { return self }
+        return String(scalars: unicodeScalars.prefix(maxScalarCount))
     }
 
     /// The text with spaces in place of each tab, up to the next multiple of four columns.
     var expandingTabs: String {
         guard utf8.contains(UInt8(ascii: "\t")) else { return self }
+
+        let tabWidth = 4
         var column = 0
         return escaping { scalar in
-            let width = scalar == "\t" ? 4 - column % 4 : 1
+            guard scalar == "\t" else {
+                column += 1
+                return nil
+            }
+            let width = tabWidth - column % tabWidth
             column += width
-            return scalar == "\t" ? String(repeating: " ", count: width) : nil
+            return String(repeating: " ", count: width)
         }
     }
 }

@@ -1,6 +1,8 @@
 import Text
 
-/// The kinds of lines in Markdown. Unless noted, a line has no white space at its ends.
+/// Recognizing the kinds of lines in Markdown: `"## Push".headingLevel` is 2.
+///
+/// Unless noted, a line has no white space at its ends, and no markers of quotes or list items.
 extension StringProtocol where SubSequence == Substring {
     /// The number of spaces with which an untrimmed line begins.
     var indentation: Int { prefix(while: \.isWhitespace).count }
@@ -22,59 +24,77 @@ extension StringProtocol where SubSequence == Substring {
         return mark == "=" ? 1 : 2
     }
 
-    /// The number of # signs of a heading; nil for other lines.
+    /// The number of # signs of a heading such as `## Push`; nil for other lines.
     var headingLevel: Int? {
         let signs = prefix { $0 == "#" }
-        return !signs.isEmpty && self[signs.endIndex...].first?.isWhitespace ?? true
-            ? signs.count : nil
+        guard !signs.isEmpty else { return nil }
+        if let next = self[signs.endIndex...].first, !next.isWhitespace { return nil }
+        return signs.count
     }
 
-    /// The text of a heading, without the # signs before and after it.
+    /// The text of a heading, without the # signs before and after it: `Push` for `## Push ##`.
     var headingText: String {
         let text = drop { $0 == "#" }
-        let rest = text.dropLast(text.reversed().prefix { $0 == "#" }.count)
-        return (rest.last?.isWhitespace == true ? rest : text).trimmed
+        let closingSignCount = text.reversed().prefix { $0 == "#" }.count
+        let beforeClosingSigns = text.dropLast(closingSignCount)
+
+        // A sign that touches the text belongs to it, as in `## C#`.
+        guard let last = beforeClosingSigns.last, last.isWhitespace else { return text.trimmed }
+        return beforeClosingSigns.trimmed
     }
 
-    /// The backticks or tildes with which the line opens a code block; nil if it opens none.
+    /// The backticks or tildes with which a line such as `~~~gossip` opens a code block; nil if it
+    /// opens none.
     var fence: Substring? {
         guard hasPrefix("```") || hasPrefix("~~~") else { return nil }
         let fence = prefix { $0 == first }
-        return first == "`" && self[fence.endIndex...].contains("`") ? nil : fence
+        let mayBeCodeSpan = first == "`" && self[fence.endIndex...].contains("`")
+        return mayBeCodeSpan ? nil : fence
     }
 
-    /// The box and the text of a task, for the content of an item; nil if it has no box.
+    /// The box and the text of a task, for the content of an item such as `[x] Push`; nil if it has
+    /// no box.
     var taskListItem: (isChecked: Bool, text: String)? {
-        ["[ ]", "[]", "[x]", "[X]"].first { hasPrefix($0) }.map {
-            ($0.lowercased() == "[x]", dropFirst($0.count).trimmed)
-        }
+        let boxes = ["[ ]", "[]", "[x]", "[X]"]
+        guard let box = boxes.first(where: { hasPrefix($0) }) else { return nil }
+        return (isChecked: box.lowercased() == "[x]", text: dropFirst(box.count).trimmed)
     }
 
     // MARK: Tables
 
-    /// True if the line can only be meant as a row, unlike `|V| = |E|`.
+    /// True if the line can only be meant as a row, like `| a | b |` and unlike `|V| = |E|`.
     var isTableRow: Bool { hasPrefix("| ") && hasSuffix("|") }
 
-    /// The cells of a row. `\|` is a bar within a cell, also in code.
+    /// The cells of a row such as `| a | b |`. `\|` is a bar within a cell, also in code.
     var tableCells: [String] {
-        var cells = [""]
+        var cells: [String] = []
+        var cell = ""
         for scalar in unicodeScalars.dropFirst(hasPrefix("|") ? 1 : 0) {
-            if scalar == "|" {
-                guard cells[cells.count - 1].unicodeScalars.last == "\\" else {
-                    cells.append("")
-                    continue
-                }
-                cells[cells.count - 1].unicodeScalars.removeLast()
+            if scalar != "|" {
+                cell.unicodeScalars.append(scalar)
+            } else if cell.unicodeScalars.last == "\\" {
+                cell.unicodeScalars.removeLast()
+                cell.unicodeScalars.append(scalar)
+            } else {
+                cells.append(cell.trimmed)
+                cell = ""
             }
-            cells[cells.count - 1].unicodeScalars.append(scalar)
         }
-        return cells.dropLast(cells.count > 1 && cells.last == "" ? 1 : 0).map(\.trimmed)
+
+        let endsWithBar = cell.isEmpty && !cells.isEmpty
+        if !endsWithBar { cells.append(cell.trimmed) }
+        return cells
     }
 
-    /// The alignments in the rule below a table's header; nil for other lines.
+    /// The alignments in the rule below a table's header, such as `|---|:-:|--:|`; nil for other
+    /// lines.
     var delimiterRowAlignments: [MarkdownBlock.Alignment]? {
-        guard contains("|"), allSatisfy({ "-:|= ".contains($0) }) else { return nil }
-        return tableCells.map { !$0.hasSuffix(":") ? .left : $0.hasPrefix(":") ? .center : .right }
+        let ruleCharacters = "-:|= "
+        guard contains("|"), allSatisfy(ruleCharacters.contains) else { return nil }
+        return tableCells.map { cell in
+            guard cell.hasSuffix(":") else { return .left }
+            return cell.hasPrefix(":") ? .center : .right
+        }
     }
 
     // MARK: Definitions
@@ -88,16 +108,17 @@ extension StringProtocol where SubSequence == Substring {
     var footnoteLabel: Substring? {
         guard hasPrefix("[^") else { return nil }
         let label = dropFirst().prefix { $0 != "]" && !$0.isWhitespace }
-        return label.count > 1 && self[label.endIndex...].hasPrefix("]:") ? label : nil
+        guard label.count > 1, self[label.endIndex...].hasPrefix("]:") else { return nil }
+        return label
     }
 
     /// The `normalizedLinkLabel` that a line such as `[swim]: https://…` defines.
     var linkDefinitionLabel: String? {
         guard hasPrefix("["), !hasPrefix("[^") else { return nil }
-        var text = InlineScanner(self)
-        guard let label = text.readLabel(), !label.isEmpty, text.read(":"), !text.isAtEnd,
-            text.skipLinkTarget(), text.isAtEnd
-        else { return nil }
+
+        var scanner = InlineScanner(self)
+        guard let label = scanner.readLabel(), !label.isEmpty, scanner.read(":") else { return nil }
+        guard !scanner.isAtEnd, scanner.skipLinkTarget(), scanner.isAtEnd else { return nil }
         return label
     }
 
@@ -106,27 +127,30 @@ extension StringProtocol where SubSequence == Substring {
     /// True if the line begins with a tag that ends a paragraph, such as `<details>`.
     var beginsWithBlockTag: Bool {
         guard hasPrefix("<") else { return false }
-        var text = InlineScanner(self)
-        return text.readAngleBrackets().flatMap(HTMLTag.init)?.isBlock == true
+        var scanner = InlineScanner(self)
+        guard let tag = scanner.readAngleBrackets().flatMap(HTMLTag.init) else { return false }
+        return tag.isBlock
     }
 
     /// True for a line of tags that show nothing, such as `</details>`.
     var isOnlyTags: Bool { hasPrefix("<") && hasOnlyTags(ignoringSummary: false) }
 
-    /// True if the only text of the line is a `<summary>`.
+    /// True if the only text of the line is a summary, as in `<details><summary>Why?</summary>`.
     var isOnlySummaryElement: Bool { beginsWithBlockTag && hasOnlyTags(ignoringSummary: true) }
 
     private func hasOnlyTags(ignoringSummary: Bool) -> Bool {
-        var (text, isIgnored) = (InlineScanner(self), false)
-        while let scalar = text.currentScalar {
-            let start = text.position
-            let tag = text.readAngleBrackets().flatMap(HTMLTag.init)
+        var scanner = InlineScanner(self)
+        var isInIgnoredSummary = false
+        while let scalar = scanner.currentScalar {
+            let start = scanner.position
+            let tag = scanner.readAngleBrackets().flatMap(HTMLTag.init)
             if let tag, tag.isPresentational || tag.name == "br" {
-                if tag.name == "summary" { isIgnored = ignoringSummary && !tag.isClosing }
-                continue
+                if tag.name == "summary" { isInIgnoredSummary = ignoringSummary && !tag.isClosing }
+            } else if scalar == " " || isInIgnoredSummary {
+                scanner.position = start + 1
+            } else {
+                return false
             }
-            guard scalar == " " || isIgnored else { return false }
-            text.position = start + 1
         }
         return true
     }

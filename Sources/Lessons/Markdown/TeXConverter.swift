@@ -2,6 +2,9 @@ import Text
 
 /// A formula in TeX as one line of Unicode: `\frac{\beta}{n^2}` becomes `β/n²`.
 ///
+/// One line has no fraction bar and few raised or lowered characters, so the converter adds
+/// parentheses and spaces that keep the grouping: `\frac{a+b}{2c}` becomes `(a+b)/(2c)`.
+///
 /// Braces that are no argument may be a placeholder: `n = {nodes}`, `\frac{{messages}}{n}`.
 struct TeXConverter {
     /// The formula, with placeholders as in `InlineText`. Unknown commands stay as they are.
@@ -9,153 +12,243 @@ struct TeXConverter {
     /// The remark on the first part that cannot be shown; nil if there is none.
     private(set) var remark: String?
 
-    private static let maxDepth = 16
+    private static var maxDepth: Int { 16 }
 
     private var source: InlineScanner
     private let isQuantity: (String) -> Bool
 
     init(_ formula: String, isQuantity: @escaping (String) -> Bool) {
-        (source, self.isQuantity) = (InlineScanner(formula), isQuantity)
-        text = list(depth: 0).trimmed
+        source = InlineScanner(formula)
+        self.isQuantity = isQuantity
+        text = readSequence(depth: 0).trimmed
     }
 
-    /// Returns `text` as an exponent or an index: in small characters if there are such.
-    static func formatScript(_ text: String, isSuperscript isRaised: Bool) -> String {
-        let small = text.filter { $0 != " " }.map { (isRaised ? raised : lowered)[$0] }
-        guard small.contains(nil) else { return String(small.compactMap(\.self)) }
-        let isWord = text.count == 1 || !isRaised && text.allSatisfy(\.isLetter)
-        return (isRaised ? "^" : "_") + (isWord ? text : "(\(text))")
-    }
+    /// Returns `text` as an exponent or an index: in small characters if there are such, as in `²`,
+    /// or else after its sign, as in `^k`, `_max` and `^(k+1)`.
+    static func formatScript(_ text: String, isSuperscript: Bool) -> String {
+        let smallForms = isSuperscript ? superscripts : subscripts
+        let small = text.filter { $0 != " " }.map { smallForms[$0] }
+        if !small.contains(nil) { return String(small.compactMap(\.self)) }
 
-    private static let raised = Dictionary(
-        uniqueKeysWithValues: zip("0123456789+-()ni", "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁽⁾ⁿⁱ"))
-    private static let lowered = Dictionary(uniqueKeysWithValues: zip("0123456789", "₀₁₂₃₄₅₆₇₈₉"))
+        let sign = isSuperscript ? "^" : "_"
+        let isWordAsIndex = !isSuperscript && text.allSatisfy(\.isLetter)
+        return (text.count == 1 || isWordAsIndex) ? sign + text : "\(sign)(\(text))"
+    }
 
     // MARK: Reading
 
-    /// Reads up to the end, or within braces to the closing brace.
-    private mutating func list(depth: Int) -> String {
+    /// Reads items, as in `a + \beta`, up to the end, or within braces to the closing brace.
+    private mutating func readSequence(depth: Int) -> String {
         var result = ""
-        while !source.isAtEnd, depth == 0 || !source.read("}") {
-            let start = source.position
-            if let content = source.read(between: "{", "}"), isQuantity(content) {
-                result += content.onOneLine.asPlaceholder
+        while !source.isAtEnd {
+            if depth > 0, source.read("}") { break }
+            if let placeholder = readPlaceholder() {
+                result += placeholder
                 continue
             }
-            source.position = start
-            let piece = item(after: Array(result.unicodeScalars.suffix(2)), depth: depth)
-            if piece != " " || result.unicodeScalars.last != " " { result += piece }
+
+            let item = readItem(after: Array(result.unicodeScalars.suffix(2)), depth: depth)
+            let repeatsSpace = item == " " && result.unicodeScalars.last == " "
+            if !repeatsSpace { result += item }
         }
         return result
     }
 
-    /// Reads a character, a group or a command. `previous` is the end of the output so far.
-    private mutating func item(after previous: [Unicode.Scalar], depth: Int) -> String {
+    /// Reads a placeholder such as `{nodes}`; nil, without moving, for anything else.
+    private mutating func readPlaceholder() -> String? {
+        let start = source.position
+        if let content = source.read(between: "{", "}"), isQuantity(content) {
+            return content.onOneLine.asPlaceholder
+        }
+        source.position = start
+        return nil
+    }
+
+    /// Reads a character, a group such as `{a+b}`, a script such as `^2`, or a command such as
+    /// `\beta`. `previous` is the end of the output so far.
+    private mutating func readItem(after previous: [Unicode.Scalar], depth: Int) -> String {
         guard let scalar = source.currentScalar else { return "" }
         source.position += 1
         guard depth < Self.maxDepth else {
-            fail("its nesting")
+            remarkOnUnsupported("its nesting")
             return String(scalar)
         }
+
         switch scalar {
-        case "{": return list(depth: depth + 1)
-        case "^", "_":
-            let script = Self.formatScript(argument(depth: depth), isSuperscript: scalar == "^")
-            // Without a space, `x_i y` would look like one index.
-            let isOpen = script.unicodeScalars.first == scalar && script.last != ")"
-            return script + (isOpen && isBeforeOperand(skippingSpaces: false) ? " " : "")
-        case "\\": return command(after: previous, depth: depth)
-        default: return scalar.isSpace || scalar == "~" ? " " : String(scalar)
+        case "{": return readSequence(depth: depth + 1)
+        case "^", "_": return readScript(after: scalar, depth: depth)
+        case "\\": return readCommand(after: previous, depth: depth)
+        case "~": return " "
+        default: return scalar.isSpace ? " " : String(scalar)
         }
     }
 
-    private mutating func argument(depth: Int) -> String {
-        source.position = source.end(from: source.position, while: \.isSpace)
-        return item(after: [], depth: depth + 1).trimmed
+    /// Reads the argument of a command or a script, such as `{n+1}` or `2`.
+    private mutating func readArgument(depth: Int) -> String {
+        source.position = nextNonSpaceIndex
+        return readItem(after: [], depth: depth + 1).trimmed
     }
 
-    /// Returns true if a letter, a digit, a group or a symbol follows, and no operator.
-    private func isBeforeOperand(skippingSpaces: Bool) -> Bool {
-        let index = source.end(from: source.position) { skippingSpaces && $0.isSpace }
-        guard source[index] == "\\" else {
-            return source[index].isAlphanumeric || source[index] == "{"
-        }
-        let name = name(at: index + 1)
-        return name != "right" && Self.symbols[name]?.first?.isLetter ?? true
+    /// Reads the `{k+1}` of `x^{k+1}`, or the `i` of `x_i`.
+    private mutating func readScript(after sign: Unicode.Scalar, depth: Int) -> String {
+        let script = Self.formatScript(readArgument(depth: depth), isSuperscript: sign == "^")
+
+        // Without a space, `x_i y` would look like one index.
+        let hasOpenEnd = script.unicodeScalars.first == sign && script.last != ")"
+        return hasOpenEnd ? script + spaceBeforeOperand : script
     }
 
-    /// Returns the name of a command: letters, or else one other character.
-    private func name(at index: Int) -> String {
+    private mutating func remarkOnUnsupported(_ part: String) {
+        remark = remark ?? "the formula is not shown as on GitHub, because of \(part): simplify it"
+    }
+
+    // MARK: Looking ahead
+
+    private var nextNonSpaceIndex: Int { source.end(from: source.position, while: \.isSpace) }
+
+    /// A space if an operand follows at once, and so would run into the text before it.
+    private var spaceBeforeOperand: String { beginsOperand(at: source.position) ? " " : "" }
+
+    /// Returns true for a letter, a digit, a group or a command, except for `\right` and the
+    /// symbols that are no letters, such as `\le`.
+    private func beginsOperand(at index: Int) -> Bool {
+        let scalar = source[index]
+        guard scalar == "\\" else { return scalar.isAlphanumeric || scalar == "{" }
+
+        let name = commandName(at: index + 1)
+        if let symbol = Self.symbols[name]?.first { return symbol.isLetter }
+        return name != "right"
+    }
+
+    /// Returns the name of a command: letters, as in `\log`, or else one character, as in `\,`.
+    private func commandName(at index: Int) -> String {
         let end = source.end(from: index) { $0.isASCII && $0.properties.isAlphabetic }
         return end > index ? String(scalars: source.scalars[index..<end]) : String(source[index])
     }
 
-    private mutating func fail(_ part: String) {
-        remark = remark ?? "the formula is not shown as on GitHub, because of \(part): simplify it"
-    }
-
     // MARK: Commands
 
-    private mutating func command(after previous: [Unicode.Scalar], depth: Int) -> String {
-        let name = name(at: source.position)
+    /// Reads a command with its arguments after the backslash, such as `sqrt{n}`.
+    private mutating func readCommand(after previous: [Unicode.Scalar], depth: Int) -> String {
+        let name = commandName(at: source.position)
         source.position = min(source.position + name.unicodeScalars.count, source.scalars.count)
         if let symbol = Self.symbols[name] { return symbol }
-        let space = previous.last?.isAlphanumeric == true ? " " : ""
-        if let accent = Self.accents[name] { return "\(space)\(accent)(\(argument(depth: depth)))" }
-        if Self.functions.contains(name) {
-            let isTouching = isBeforeOperand(skippingSpaces: false)
-            return space + name + (isTouching ? " " : "")
+
+        // A name that is spelled out must not run into its neighbors: `n\log n` is `n log n`.
+        let followsOperand = previous.last?.isAlphanumeric ?? false
+        let space = followsOperand ? " " : ""
+        if let accent = Self.accents[name] {
+            return "\(space)\(accent)(\(readArgument(depth: depth)))"
         }
+        if Self.functions.contains(name) { return space + name + spaceBeforeOperand }
+
         switch name {
-        case "frac", "dfrac", "tfrac": return fraction(after: previous, depth: depth)
-        case "binom": return "C(\(argument(depth: depth)), \(argument(depth: depth)))"
+        case "frac", "dfrac", "tfrac": return readFraction(after: previous, depth: depth)
+        case "binom": return "C(\(readArgument(depth: depth)), \(readArgument(depth: depth)))"
         case "sqrt" where source.currentScalar != "[":
-            let root = "√" + Self.operand(argument(depth: depth))
-            return root + (isBeforeOperand(skippingSpaces: false) ? " " : "")
+            let radicand = Self.asOperand(readArgument(depth: depth))
+            return "√" + radicand + spaceBeforeOperand
+        // Of a font, only the argument is shown.
         case "text", "textrm", "textit", "textbf", "texttt", "mbox", "mathrm", "mathit", "mathbf",
             "mathsf", "mathtt", "mathcal", "mathbb", "boldsymbol", "operatorname":
-            return item(after: previous, depth: depth + 1)
+            return readItem(after: previous, depth: depth + 1)
         case "left", "right":
+            // A full stop stands for no bracket.
             _ = source.read(".")
             return ""
         case "big", "Big", "bigl", "bigr", "Bigl", "Bigr", "displaystyle", "limits", "!": return ""
         case ",", ";", ":", " ", "\n", "quad", "qquad": return " "
         case "{", "}", "%", "$", "&", "#", "_": return name
-        default:
-            fail("'\\\(name.prefix(30))'")
-            var text = "\\" + name
-            while source.currentScalar == "{" { text += "{\(argument(depth: depth))}" }
-            return text
+        default: return readUnknownCommand(name, depth: depth)
         }
     }
 
-    /// Reads a fraction, and returns it with the parentheses that it needs in one line.
-    private mutating func fraction(after previous: [Unicode.Scalar], depth: Int) -> String {
-        let (top, bottom) = (argument(depth: depth), argument(depth: depth))
-        var level = 0
-        let isSum = top.enumerated().contains { index, character in
-            level += character == "(" ? 1 : character == ")" ? -1 : 0
-            return level == 0 && index > 0 && "+-±/ ".contains(character)
-        }
-        let text = (isSum ? Self.operand(top) : top) + "/" + Self.operand(bottom)
-        let following = source[source.end(from: source.position, while: \.isSpace)]
-        let previous = previous.last { $0 != " " } ?? " "
-        let isFactor =
-            previous.isAlphanumeric || "/)\0".unicodeScalars.contains(previous)
-            || "(^/!".unicodeScalars.contains(following) || isBeforeOperand(skippingSpaces: true)
-        return isFactor ? "(\(text))" : text
+    /// Reads the arguments of a command such as `\underbrace{a}`, and returns it with its braces.
+    private mutating func readUnknownCommand(_ name: String, depth: Int) -> String {
+        remarkOnUnsupported("'\\\(name.prefix(30))'")
+        var text = "\\" + name
+        while source.currentScalar == "{" { text += "{\(readArgument(depth: depth))}" }
+        return text
     }
 
-    /// Returns `text` in parentheses, unless it is a number, a symbol, a word or a placeholder.
-    private static func operand(_ text: String) -> String {
-        let base = text.filter { !raised.values.contains($0) && !lowered.values.contains($0) }
-        let isWord = base.allSatisfy(\.isLetter) && (base.count > 3 || base.first == "d")
-        let isPlaceholder = text.split(separator: "\0").count == 1 && text.first == "\0"
-        let isAtom =
-            base.count == 1 || base.allSatisfy { $0.isNumber || $0 == "." } || isWord
-            || isPlaceholder
-        return isAtom ? text : "(\(text))"
+    // MARK: Parentheses
+
+    /// The signs that split a numerator into parts: `a+b`, `a/b`, `log n`.
+    private static let numeratorSeparators = "+-±/ "
+    /// The signs before a fraction that would seem to apply only to its numerator: the end of a
+    /// factor, as in `(n)(a/b)` and `{nodes}(a/b)`, or a division, as in `1/(a/b)`.
+    private static let signsBindingNextFraction: [Unicode.Scalar] = [
+        ")", InlineText.placeholderMark, "/",
+    ]
+    /// The signs after a fraction that would seem to apply only to its denominator: `(a/b)(n)`,
+    /// `(a/b)^k`, `(a/b)/2`, `(a/b)!`.
+    private static let signsBindingPreviousFraction: [Unicode.Scalar] = ["(", "^", "/", "!"]
+    /// The length from which letters count as one word, rather than as a product such as `nk`.
+    private static var minWordLength: Int { 4 }
+
+    /// Reads the `{a+b}{2c}` after `\frac`, and returns the fraction with parentheses around:
+    ///
+    /// - the numerator, if it has several parts: `(a+b)/2`, but `n(n-1)/2`;
+    /// - the denominator, unless it is a single operand: `a/(2c)`, but `a/n²`;
+    /// - the whole, if a neighbor would seem to apply only to a part of it: `1/(a/b)`.
+    private mutating func readFraction(after previous: [Unicode.Scalar], depth: Int) -> String {
+        let numerator = readArgument(depth: depth)
+        let denominator = readArgument(depth: depth)
+
+        let top = Self.hasSeveralParts(numerator) ? Self.asOperand(numerator) : numerator
+        let fraction = top + "/" + Self.asOperand(denominator)
+
+        let needsParentheses = Self.bindsNextFraction(previous) || nextItemBindsFraction
+        return needsParentheses ? "(\(fraction))" : fraction
     }
+
+    /// Returns true if `numerator` has a separator outside all parentheses, other than the
+    /// leading sign of `-a`.
+    private static func hasSeveralParts(_ numerator: String) -> Bool {
+        var depth = 0
+        for (offset, character) in numerator.enumerated() {
+            if character == "(" { depth += 1 }
+            if character == ")" { depth -= 1 }
+            if depth == 0, offset > 0, numeratorSeparators.contains(character) { return true }
+        }
+        return false
+    }
+
+    private static func bindsNextFraction(_ previous: [Unicode.Scalar]) -> Bool {
+        guard let last = previous.last(where: { $0 != " " }) else { return false }
+        return last.isAlphanumeric || signsBindingNextFraction.contains(last)
+    }
+
+    private var nextItemBindsFraction: Bool {
+        let next = nextNonSpaceIndex
+        return Self.signsBindingPreviousFraction.contains(source[next]) || beginsOperand(at: next)
+    }
+
+    /// Returns `text` in parentheses, unless it is a symbol, a number, a word, a differential such
+    /// as `dt`, or a placeholder. Small exponents and indices do not count: `n²` is a symbol.
+    private static func asOperand(_ text: String) -> String {
+        let base = text.filter {
+            !superscripts.values.contains($0) && !subscripts.values.contains($0)
+        }
+        let isSymbol = base.count == 1
+        let isNumber = base.allSatisfy { $0.isNumber || $0 == "." }
+        let isOnlyLetters = base.allSatisfy(\.isLetter)
+        let isWord = isOnlyLetters && base.count >= minWordLength
+        let isDifferential = isOnlyLetters && base.first == "d"
+
+        let mark = Character(InlineText.placeholderMark)
+        let isPlaceholder = text.first == mark && text.split(separator: mark).count == 1
+
+        let isSingleOperand = isSymbol || isNumber || isWord || isDifferential || isPlaceholder
+        return isSingleOperand ? text : "(\(text))"
+    }
+
+    // MARK: Tables
+
+    private static let superscripts = Dictionary(
+        uniqueKeysWithValues: zip("0123456789+-()ni", "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁽⁾ⁿⁱ"))
+    private static let subscripts = Dictionary(
+        uniqueKeysWithValues: zip("0123456789", "₀₁₂₃₄₅₆₇₈₉"))
 
     private static let functions: Set = [
         "log", "ln", "lg", "exp", "min", "max", "lim", "sup", "inf", "Pr", "deg", "det", "gcd",
