@@ -3,191 +3,159 @@ import Maelstrom
 import Text
 import Workloads
 
-/// Observations about requests that got no reply, and about nodes that no longer answer.
+/// Observations about requests that got no reply, or an error, such as
+/// `3 of 40 add requests of clients never got a reply`.
+///
+/// A request is *open* until a reply names its `msg_id` as `in_reply_to`. `Diagnosis+Stalls`
+/// reports the nodes that have stopped answering for good.
 extension Diagnosis {
-    /// A node that stopped answering some type of request, and did not recover before the run
-    /// ended.
-    struct Stall {
-        let node: String
-        /// The unanswered requests, of which at least one has timed out.
-        let requests: [Message]
-        /// The node's last message, if the node has been silent for at least the client time-out.
-        let lastMessage: Message?
-
-        var since: Instant { lastMessage?.sentAt ?? requests[0].sentAt }
-    }
+    // MARK: Requests of clients
 
     /// The requests of clients that timed out at a running node, and never got a reply.
     var unansweredRequests: [Message] {
         trafficLog.messages.filter { $0.hasTimedOut && $0.answerIndex == nil }
     }
 
-    // MARK: Nodes that no longer answer
-
-    /// Returns the stalls among `candidates`, the earliest first.
-    func stalls(among candidates: [String]) -> [Stall] {
-        let timing = trafficLog.timing
-        return candidates.compactMap { node in
-            let types = Dictionary(grouping: trafficLog.requests(to: node), by: \.type).values
-            let streaks = types.map {
-                Array($0.reversed().prefix { $0.answerIndex == nil }.reversed())
-            }
-            .filter { $0.contains(where: \.hasTimedOut) }
-            guard let first = streaks.min(by: { $0[0].sendOrder < $1[0].sendOrder }) else {
-                return nil
-            }
-            let last =
-                trafficLog.messages.last { $0.sender == node }
-                ?? trafficLog.latestMessages[node]
-            let isSilent = last.map { (timing.end - $0.sentAt) * 10 >= timing.timeout * 9 } ?? false
-            return Stall(node: node, requests: first, lastMessage: isSilent ? last : nil)
-        }.sorted { $0.since < $1.since }
-    }
-
-    /// Returns one observation for the nodes that are silent, and one for those that only leave a
-    /// type of request unanswered.
-    func observations(of stalls: [Stall]) -> [Observation] {
-        let groups = [
-            stalls.filter { $0.lastMessage != nil }, stalls.filter { $0.lastMessage == nil },
-        ]
-        return groups.compactMap { group in
-            guard let first = group.first else { return nil }
-            var text = "\(first.node) has answered no \(first.requests[0].type) request"
-            var messages: [Message?] = []
-            if let last = first.lastMessage {
-                text = "\(first.node) has sent nothing"
-                let arrivals = trafficLog.arrivals(at: first.node)
-                // The last request that the node handled, and the first that it did not.
-                let requests = arrivals.filter { $0.inReplyTo == nil }
-                let handled = requests.last { $0.arrivalOrder ?? 0 < last.sendOrder }
-                messages = [
-                    handled, last, trafficLog.answer(to: last),
-                    requests.first { $0.arrivalOrder ?? 0 > last.sendOrder },
-                ]
-            }
-            let others = group.dropFirst().map { stall in
-                let type = stall.requests[0].type
-                let isAlike = stall.lastMessage != nil || type == first.requests[0].type
-                return
-                    "\(stall.node) \(isAlike ? "" : "no \(type) ")since \(stall.since.secondsText)"
-            }
-            let all = ["\(text) since \(first.since.secondsText)"] + others
-            return Observation(
-                .silence, at: first.since, all.listed(atMost: 4, separator: ", "),
-                evidence: Message.timeline(messages), isDefect: group.contains(where: isHung))
-        }
-    }
-
-    /// True if neither a fault nor mere slowness explains a stall.
-    private func isHung(_ stall: Stall) -> Bool {
-        let timing = trafficLog.timing
-        let requests = trafficLog.requests(to: stall.node)
-        guard let last = requests.last(where: { $0.hasTimedOut && $0.answerIndex == nil }) else {
-            return false
-        }
-        // Before the final reads, nodes have already had a recovery period.
-        let grace: TimeSpan = workload.hasFinalReads ? .zero : .seconds(10)
-        if let fault = timing.lastFault, last.sentAt <= fault + grace { return false }
-        if workload.hasFinalReads, let start = timing.finalReadsStart, last.sentAt >= start {
-            return true
-        }
-        return timing.end - stall.requests[0].sentAt >= .seconds(3)
-            && (stall.requests.count > 1 || stall.lastMessage != nil)
-    }
-
-    // MARK: Requests of clients
-
-    /// Returns the numbers of unanswered requests, and what the node did after the first one.
+    /// Counts the unanswered requests, and shows what the node did after the first: `3 of 40 add
+    /// and 1 of 12 read requests of clients never got a reply; the first, and what n0 sent after
+    /// it`.
     func observationOfOpenClientCalls() -> Observation? {
-        let open = unansweredRequests
-        guard let first = open.first else { return nil }
-        let all = nodeNames.flatMap { trafficLog.requests(to: $0) }
-        let counts = Dictionary(grouping: open, by: \.type).sorted { $0.key < $1.key }.map {
-            type, requests in
-            "\(requests.count) of \(all.count { $0.type == type }) \(type)"
+        let unanswered = unansweredRequests
+        guard let first = unanswered.first else { return nil }
+
+        let allRequests = nodeNames.flatMap { trafficLog.requests(to: $0) }
+        let unansweredByType = Dictionary(grouping: unanswered, by: \.type)
+        var counts: [String] = []
+        for (type, requests) in unansweredByType.sorted(by: { $0.key < $1.key }) {
+            let total = allRequests.count { $0.type == type }
+            counts.append("\(requests.count) of \(total) \(type)")
         }
+
+        var text =
+            "\(counts.joined(separator: " and ")) requests of clients never got a reply; the first"
+        let followUp = followUp(to: first)
+        if followUp != nil { text += ", and what \(first.destination) sent after it" }
+        return Observation(
+            .openRequests, at: first.sentAt, text,
+            evidence: Message.timeline([first, followUp, followUp.flatMap(trafficLog.answer)]))
+    }
+
+    /// Returns a message that a node sent to a peer or a service soon after a client's request. A
+    /// message whose reply never arrived is preferred, since the node may be waiting for it.
+    private func followUp(to request: Message) -> Message? {
         let later = nonClientMessages.filter {
-            $0.sender == first.destination && $0.sendOrder > first.sendOrder && $0.inReplyTo == nil
+            $0.sender == request.destination && $0.sendOrder > request.sendOrder
+                && $0.inReplyTo == nil
         }
-        let waiting = later.prefix(nodeNames.count + 2).first {
+        let stillOpen = later.prefix(nodeNames.count + 2).first {
             $0.id != nil && trafficLog.answer(to: $0)?.arrivalOrder == nil
         }
-        let next = waiting ?? later.first
-        return Observation(
-            .openRequests, at: first.sentAt,
-            "\(counts.joined(separator: " and ")) requests of clients never got a reply; the "
-                + "first\(next == nil ? "" : ", and what \(first.destination) sent after it")",
-            evidence: Message.timeline([first, next, next.flatMap(trafficLog.answer)]))
+        return stillOpen ?? later.first
     }
 
-    /// Returns a node that answers its final read, or all requests of a type, with an error,
-    /// although no fault explains it. Nodes with keys may refer clients to their leader.
+    /// Finds a node that answers with errors although no fault explains it:
+    /// `n0 answered its final read with an error`, or `… all 12 read requests with an error`.
     func observationOfRefusals() -> Observation? {
-        let timing = trafficLog.timing
+        // Nodes with keys may refer clients to their leader.
         guard !workload.hasKeys else { return nil }
+
+        let endOfFaults = trafficLog.timing.lastFault ?? .zero
         for node in nodeNames {
-            let all = trafficLog.requests(to: node).filter { $0.sentAt > timing.lastFault ?? .zero }
-            for (type, requests) in Dictionary(grouping: all, by: \.type).sorted(by: {
-                $0.key < $1.key
-            }) {
-                let replies = requests.map(trafficLog.answer)
-                let count = replies.reversed().prefix { $0?.type == "error" }.count
-                guard let last = requests.last, count > 0 else { continue }
-                let isFinal = timing.finalReadsStart.map { last.sentAt >= $0 } ?? false
-                let isAlways = count == requests.count && count >= 3 && timing.lastFault == nil
-                guard isFinal || isAlways else { continue }
-                let which = isAlways ? "all \(count) \(type) requests" : "its final read"
-                return Observation(
-                    .openRequests, at: last.sentAt, "\(node) answered \(which) with an error",
-                    evidence: Message.timeline([last, trafficLog.answer(to: last)]), isDefect: true)
+            let afterFaults = trafficLog.requests(to: node).filter { $0.sentAt > endOfFaults }
+            let requestsByType = Dictionary(grouping: afterFaults, by: \.type)
+            for (_, requests) in requestsByType.sorted(by: { $0.key < $1.key }) {
+                if let found = refusal(of: requests, by: node) { return found }
             }
         }
         return nil
     }
 
+    /// Judges the `requests` of one type that a node got after the last fault.
+    private func refusal(of requests: [Message], by node: String) -> Observation? {
+        let timing = trafficLog.timing
+        let replies = requests.map(trafficLog.answer)
+        let finalErrorCount = replies.reversed().prefix { $0?.type == "error" }.count
+        guard let last = requests.last, finalErrorCount > 0 else { return nil }
+
+        let refused: String
+        if finalErrorCount == requests.count, requests.count >= 3, timing.lastFault == nil {
+            refused = "all \(requests.count) \(last.type) requests"
+        } else if let finalReadsStart = timing.finalReadsStart, last.sentAt >= finalReadsStart {
+            refused = "its final read"
+        } else {
+            return nil
+        }
+
+        return Observation(
+            .openRequests, at: last.sentAt, "\(node) answered \(refused) with an error",
+            evidence: Message.timeline([last, trafficLog.answer(to: last)]), isDefect: true)
+    }
+
     // MARK: Requests between nodes
 
-    /// Returns the type of request between nodes that most often arrived and got no reply.
+    /// Finds the type of request between nodes that most often arrived and got no reply:
+    /// `8 of 90 gossip messages between nodes arrived, and no reply named their msg_id`.
     func observationOfOpenPeerRequests() -> Observation? {
-        let start = trafficLog.timing.end - .seconds(1)
-        let requests = peerMessages.filter {
-            $0.id != nil && !$0.isReply && $0.arrivedAt ?? start < start
-                && !trafficLog.wasKilled($0.destination, from: $0.sendOrder, to: .max)
-        }
-        let strays = peerMessages.filter {
-            $0.requestIndex == nil && ($0.isOk || $0.inReplyTo != nil)
-        }
-        // Some programs set `msg_id` on messages that need no reply.
+        let requests = answerablePeerRequests
+
+        // Some programs set `msg_id` on messages that need no reply. So a type that never gets a
+        // reply counts only if a client was left waiting, or a node keeps retransmitting.
         let isReplyMissed = !unansweredRequests.isEmpty || retransmission != nil
         let open = requests.filter {
             $0.answerIndex == nil && (isReplyMissed || answeredTypes.contains($0.type))
         }
-        guard
-            let most = Dictionary(grouping: open, by: \.type).values.max(by: {
-                ($0.count, $1[0].sendOrder) < ($1.count, $0[0].sendOrder)
-            }), let first = most.first
-        else { return nil }
-        let stray = strays.first {
-            $0.source == first.destination && $0.sendOrder > first.sendOrder
+
+        // In a tie, the type with the earliest open request wins.
+        let commonest = Dictionary(grouping: open, by: \.type).values.max { left, right in
+            if left.count != right.count { return left.count < right.count }
+            return left[0].sendOrder > right[0].sendOrder
         }
+        guard let commonest, let first = commonest.first else { return nil }
+
+        let total = requests.count { $0.type == first.type }
         return Observation(
             .openRequests, at: first.sentAt,
-            "\(most.count) of \(requests.count { $0.type == first.type }) \(first.type) messages "
+            "\(commonest.count) of \(total) \(first.type) messages "
                 + "between nodes arrived, and no reply named their msg_id",
-            evidence: Message.timeline([first, stray]))
+            evidence: Message.timeline([first, strayReply(after: first)]))
     }
 
-    /// Returns the errors with which nodes have answered each other, unless the workload expects
-    /// errors.
+    /// The requests between nodes that arrived before the last second, and whose receiver was not
+    /// killed after they were sent.
+    private var answerablePeerRequests: [Message] {
+        let deadline = trafficLog.timing.end - .seconds(1)
+        return peerMessages.filter { message in
+            guard message.id != nil, !message.isReply, let arrival = message.arrivedAt else {
+                return false
+            }
+            return arrival < deadline
+                && !trafficLog.wasKilled(message.destination, from: message.sendOrder, to: .max)
+        }
+    }
+
+    /// Returns the next reply of a request's receiver that matches no request.
+    private func strayReply(after request: Message) -> Message? {
+        peerMessages.first { message in
+            let isStray = message.requestIndex == nil && (message.isOk || message.inReplyTo != nil)
+            return isStray && message.source == request.destination
+                && message.sendOrder > request.sendOrder
+        }
+    }
+
+    /// Counts the errors between nodes, except those that correct nodes also return:
+    /// `the nodes answered each other with an error 4 times; the first`.
     func observationOfPeerErrors() -> Observation? {
-        let errors = peerMessages.filter {
-            $0.type == "error"
-                && !workload.expectedErrorCodes.contains($0.body["code"]?.integer ?? -1)
+        let errors = peerMessages.filter { message in
+            guard message.type == "error" else { return false }
+            let code = message.body["code"]?.integer ?? -1
+            return !workload.expectedErrorCodes.contains(code)
         }
         guard let first = errors.first else { return nil }
+
+        let request = first.requestIndex.map { trafficLog.messages[$0] }
         return Observation(
             .openRequests, at: first.sentAt,
             "the nodes answered each other with an error \(errors.count.times); the first",
-            evidence: Message.timeline([first.requestIndex.map { trafficLog.messages[$0] }, first]))
+            evidence: Message.timeline([request, first]))
     }
 }

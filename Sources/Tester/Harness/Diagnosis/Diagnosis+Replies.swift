@@ -3,21 +3,35 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// Rules about register replies that do not match what clients wrote.
+/// Rules about replies that do not match what clients wrote to a key, such as a read that returns
+/// `"3"` after a write of `3`.
+///
+/// A *change* is a `write`, a `cas` (compare-and-set) or an append. The `start` and `end` of an
+/// operation are positions in the traffic log. Several rules judge only the requests during which
+/// the key's value is certain; `unambiguousLastChange(of:for:)` decides that.
 extension Diagnosis {
-    /// Transactions that a node echoes without executing them.
+    // MARK: Wrong values in reads
+
+    /// Finds a node that echoes transactions without executing them.
+    ///
+    /// - Symptom: every read is a step of a transaction, and returns null.
+    /// - Evidence: at least ten reads came after a change of their key at the same node.
+    /// - Ruled out: for a read whose node was killed since that change.
     func findEchoedTransaction() -> Mistake? {
         let reads = keyOperations.reads
         guard reads.allSatisfy({ $0.value == .null && $0.call.request.type == "txn" }) else {
             return nil
         }
-        let blind = reads.filter { read in
-            keyOperations.changes[read.key]?.contains {
-                $0.node == read.node && $0.end < read.start
-                    && !trafficLog.wasKilled(read.node, from: $0.start, to: read.end)
-            } ?? false
+
+        let readsOfWrittenKeys = reads.filter { read in
+            let changes = keyOperations.changes[read.key] ?? []
+            return changes.contains { change in
+                change.node == read.node && change.end < read.start
+                    && !trafficLog.wasKilled(read.node, from: change.start, to: read.end)
+            }
         }
-        guard blind.count >= 10, let last = blind.last else { return nil }
+        guard readsOfWrittenKeys.count >= 10, let last = readsOfWrittenKeys.last else { return nil }
+
         return last.call.mistake(
             .changedValue,
             "answered all reads with null, also those of keys that it had written",
@@ -25,61 +39,111 @@ extension Diagnosis {
             advice: "In the reply, each read must have the value of its key in place of null.")
     }
 
-    /// Values that come back as strings, or with a fraction.
+    /// Finds values that come back as strings, or with a fraction:
+    /// `n0 gave "3" in a read of key 7, where 3 had been written`.
+    ///
+    /// - Symptom: a read returns a value that no successful change gave its key.
+    /// - Evidence: a change of that key has the same value in another form.
     func findChangedValueType() -> Mistake? {
         for read in keyOperations.reads.prefix(5_000) {
             let changes = keyOperations.changes[read.key] ?? []
-            let values = Set(changes.map(\.value))
-            let found = if case .array(let list) = read.value { list } else { [read.value] }
-            for value in found where value != .null && !values.contains(value) {
-                let written = changes.first {
-                    $0.value.plainText == value.plainText
-                        || $0.value.wholeNumber != nil && $0.value.wholeNumber == value.wholeNumber
-                }
-                guard let written else { continue }
+            let writtenValues = Set(changes.map(\.value))
+            let readValues = if case .array(let list) = read.value { list } else { [read.value] }
+            for value in readValues where value != .null && !writtenValues.contains(value) {
+                let original = changes.first { $0.value.equalsIgnoringForm(value) }
+                guard let original else { continue }
+
                 return read.call.mistake(
                     .changedValue,
-                    "gave \(value) in a read of key \(read.key), where \(written.value) had been written",
-                    shownBy: [written.call.request, read.call.answer],
+                    "gave \(value) in a read of key \(read.key), where \(original.value) had been "
+                        + "written",
+                    shownBy: [original.call.request, read.call.answer],
                     advice: "Give back each value exactly as it came, a number as a number.")
             }
         }
         return nil
     }
 
-    /// Lists that have their newest element first.
+    /// Finds a node that prepends instead of appending: `n0 put 2 in front of an older element of
+    /// key 7: all lists have their newest element first`.
+    ///
+    /// - Symptom: a list has an element directly before one whose append had completed earlier.
+    /// - Evidence: the elements of at least three transactions are misplaced in that way.
+    /// - Ruled out: if any list has an element directly after one whose append had completed
+    ///   earlier.
     func findPrependedElements() -> Mistake? {
         guard isListAppendWorkload else { return nil }
-        let appends = keyOperations.changes.mapValues {
-            Dictionary($0.map { ($0.value, $0) }) { first, _ in first }
+        let appendsByKeyAndValue = keyOperations.changes.mapValues { appends in
+            Dictionary(appends.map { ($0.value, $0) }, uniquingKeysWith: { first, _ in first })
         }
-        var reversed: [(read: KeyOperation, newer: KeyOperation)] = []
+
+        var example: (read: KeyOperation, element: JSONValue)?
+        var startsOfMisplaced: Set<Int> = []
         for read in keyOperations.reads {
-            let steps = read.value.arrayOrEmpty.compactMap { appends[read.key]?[$0] }
-            for (left, right) in zip(steps, steps.dropFirst()) {
-                if left.end < right.start { return nil }
-                if right.end < left.start { reversed.append((read, left)) }
+            let appends = read.value.arrayOrEmpty.compactMap { appendsByKeyAndValue[read.key]?[$0] }
+            for (left, right) in zip(appends, appends.dropFirst()) {
+                let isNewestFirst = right.end < left.start
+                if isNewestFirst {
+                    example = example ?? (read, left.value)
+                    startsOfMisplaced.insert(left.start)
+                }
+
+                let isOldestFirst = left.end < right.start
+                if isOldestFirst { return nil }
             }
         }
-        guard Set(reversed.map(\.newer.start)).count >= 3, let (read, newer) = reversed.first else {
-            return nil
-        }
+        guard startsOfMisplaced.count >= 3, let (read, element) = example else { return nil }
+
         return read.call.mistake(
             .changedValue,
-            "put \(newer.value) in front of an older element of key \(read.key): all lists have "
-                + "their newest element first", shownBy: [read.call.answer],
+            "put \(element) in front of an older element of key \(read.key): all lists have "
+                + "their newest element first",
+            shownBy: [read.call.answer],
             advice: "Append each element at the end of its list.")
     }
 
-    /// A `cas` that is refused although the expected value matches.
+    /// Finds a node that shares one value among all keys: `n0 mixes up keys: a read of key 7 gave
+    /// 3, which was written to another key, and every read gives the latest write to any key`.
+    ///
+    /// - Symptom: at least five reads do not return the latest value of their key.
+    /// - Evidence: every read that has a value returns the latest value of all keys together.
+    /// - Ruled out: if the outcome of any change is unknown. This cheap test comes first.
+    func findRegisterSharedByKeys() -> Mistake? {
+        guard keyOperations.indeterminateChanges.isEmpty, workload.replyFieldsByType["cas"] != nil
+        else { return nil }
+
+        let allChanges = keyOperations.changes.values.joined().sorted { $0.start < $1.start }
+        let changesByKey = Dictionary(grouping: allChanges, by: \.key)
+        let reads = keyOperations.reads.filter { $0.value != .null }
+        let wrongReads = reads.filter { !$0.returnsLatestValue(of: changesByKey[$0.key] ?? []) }
+        guard wrongReads.count >= 5, let read = wrongReads.first else { return nil }
+
+        guard reads.allSatisfy({ $0.returnsLatestValue(of: allChanges) }) else { return nil }
+
+        return read.call.mistake(
+            .miscount,
+            "mixes up keys: a read of key \(read.key) gave \(read.value), which was "
+                + "written to another key, and every read gives the latest write to any key",
+            advice: "Keep a value for each key.")
+    }
+
+    // MARK: Wrong errors
+
+    /// Finds a `cas` that should have succeeded:
+    /// `n0 refused to change key 7 from 2, although that value was there`.
+    ///
+    /// - Symptom: a `cas` fails with error 22.
+    /// - Evidence: the key certainly had the expected value.
     func findSpuriousCASFailure() -> Mistake? {
-        for call in completedCalls("cas") where call.answer.body["code"] == 22 {
+        for call in completedCalls("cas") where call.registerError == .preconditionFailed {
             guard let last = unambiguousLastChange(of: call.key, for: call),
                 last.value == call.request.body["from"]
             else { continue }
+
             return call.mistake(
                 .ignoredComparison,
-                "refused to change key \(last.key) from \(last.value), although that value was there",
+                "refused to change key \(last.key) from \(last.value), although that value was "
+                    + "there",
                 shownBy: [last.call.request, call.request, call.answer],
                 advice: "Error 22 says that the key has another value than 'from'. Give it only "
                     + "then.")
@@ -87,82 +151,117 @@ extension Diagnosis {
         return nil
     }
 
-    /// A node that reports an existing key as missing.
+    /// Finds a node that reports an existing key as missing:
+    /// `n0 says that key 7 does not exist, although 0 was written to it before`.
+    ///
+    /// - Symptom: a read or a `cas` fails with error 20.
+    /// - Evidence: the key certainly had a value.
     func findKeyReportedMissing() -> Mistake? {
         if keyOperations.changes.isEmpty { return nil }
-        let denials = completedCalls("read", "cas").filter { $0.answer.body["code"] == 20 }
-            .compactMap { call in
-                unambiguousLastChange(of: call.key, for: call).map { (call, $0.value) }
-            }
+
+        var denials: [(call: CompletedCall, storedValue: JSONValue)] = []
+        for call in completedCalls("read", "cas") where call.registerError == .keyDoesNotExist {
+            guard let last = unambiguousLastChange(of: call.key, for: call) else { continue }
+            denials.append((call, last.value))
+        }
         guard let (call, value) = denials.first else { return nil }
-        let isOnlyZero = denials.count >= 3 && denials.allSatisfy { $1 == 0 }
+
+        let isOnlyZeroDenied = denials.count >= 3 && denials.allSatisfy { $0.storedValue == 0 }
         return call.mistake(
             .missingKey,
             "says that key \(call.key) does not exist, although \(value) was written to it before",
-            advice: isOnlyZero
+            advice: isOnlyZeroDenied
                 ? "That happens only with 0. Test if the key is there, and not its value: 0 counts "
                     + "as nothing in some languages."
                 : "Error 20 is only for a key that was never written.")
     }
 
-    /// A node that shares one value among all keys.
-    func findRegisterSharedByKeys() -> Mistake? {
-        guard keyOperations.indeterminateChanges.isEmpty, workload.replyFieldsByType["cas"] != nil
-        else { return nil }
-        let all = keyOperations.changes.values.joined().sorted { $0.start < $1.start }
-        /// Returns true if one of the latest `changes`, which are in order, has the read's value.
-        func explains(_ changes: [KeyOperation], _ read: KeyOperation) -> Bool {
-            let past = changes.between(-1, and: read.end, by: \.start).suffix(100)
-            let settled = past.last { $0.end < read.start }?.start ?? -1
-            return past.contains { $0.end > settled && $0.value == read.value }
-        }
-        let byKey = Dictionary(grouping: all, by: \.key)
-        let reads = keyOperations.reads.filter { $0.value != .null }
-        let foreign = reads.filter { !explains(byKey[$0.key] ?? [], $0) }
-        guard foreign.count >= 5, reads.allSatisfy({ explains(all, $0) }) else { return nil }
-        return foreign[0].call.mistake(
-            .miscount,
-            "mixes up keys: a read of key \(foreign[0].key) gave \(foreign[0].value), which was "
-                + "written to another key, and every read gives the latest write to any key",
-            advice: "Keep a value for each key.")
+    // MARK: A missing comparison
+
+    /// A successful `cas` that expected another value than its key had.
+    struct WronglyAcceptedCAS {
+        let cas: KeyOperation
+        /// The change that had given the key its value.
+        let previous: KeyOperation
     }
 
-    /// A node that never refuses a `cas` because of the value.
+    /// Finds a node whose `cas` never compares: `n0 changed key 7 with a cas that expected 1,
+    /// although 3 was there; no cas ever got error 22`.
+    ///
+    /// - Symptom: a `cas` succeeds although the key certainly had another value.
+    /// - Evidence: that happens at least three times.
+    /// - Ruled out: if any `cas` fails with error 22.
     func findIgnoredCASComparison() -> Mistake? {
-        let wrong = wronglyAcceptedCASes
-        guard wrong.count >= 3, let (change, before) = wrong.first,
-            !completedCalls("cas").contains(where: { $0.answer.body["code"] == 22 })
-        else { return nil }
-        return change.call.mistake(
+        let accepted = wronglyAcceptedCASes
+        guard accepted.count >= 3, let first = accepted.first else { return nil }
+
+        let hasCompared = completedCalls("cas").contains { $0.registerError == .preconditionFailed }
+        if hasCompared { return nil }
+
+        let cas = first.cas
+        return cas.call.mistake(
             .ignoredComparison,
-            "changed key \(change.key) with a cas that expected \(change.expected ?? .null), "
-                + "although \(before.value) was there; no cas ever got error 22",
-            shownBy: [before.call.request, change.call.request],
+            "changed key \(cas.key) with a cas that expected \(cas.expected ?? .null), "
+                + "although \(first.previous.value) was there; no cas ever got error 22",
+            shownBy: [first.previous.call.request, cas.call.request],
             advice: "Answer with error 22, and change nothing, if the key has another value.")
     }
 
-    /// Each successful `cas` whose expected value did not match, with the preceding change.
-    var wronglyAcceptedCASes: [(change: KeyOperation, before: KeyOperation)] {
+    var wronglyAcceptedCASes: [WronglyAcceptedCAS] {
         keyOperations.changeHistories.joined().compactMap { change in
             guard let expected = change.expected,
-                let before = unambiguousLastChange(of: change.key, for: change.call),
-                before.value != expected
+                let previous = unambiguousLastChange(of: change.key, for: change.call),
+                previous.value != expected
             else { return nil }
-            return (change, before)
+            return WronglyAcceptedCAS(cas: change, previous: previous)
         }
     }
 
-    /// Returns the change that determined a key's value during a call, if that is certain: no other
-    /// change has overlapped or followed it, and no node was killed.
+    // MARK: The value that a key certainly had
+
+    /// Returns the change that determined a key's value during a call; nil unless that is certain.
     func unambiguousLastChange(of key: JSONValue, for call: CompletedCall) -> KeyOperation? {
-        let changes = keyOperations.changes(of: key, before: call.end).reversed().lazy
-            .filter { $0.start < call.end && $0.start != call.start }.prefix(2)
-        guard let last = changes.first, last.node == call.node, last.end < call.start,
-            keyOperations.indeterminateChanges[key]?.contains(where: { $0.start < call.end })
-                != true,
-            !changes.dropFirst().contains(where: { $0.end > last.start }),
-            !nodeNames.contains(where: { trafficLog.wasKilled($0, from: last.start, to: call.end) })
-        else { return nil }
-        return last
+        // The call's own changes, which have its start, do not count.
+        let latestTwo = keyOperations.changes(of: key, before: call.end).reversed().lazy
+            .filter { $0.start < call.end && $0.start != call.start }
+            .prefix(2)
+
+        // The same node must have completed the change before the call began.
+        guard let last = latestTwo.first, last.node == call.node, last.end < call.start else {
+            return nil
+        }
+
+        // A change with an unknown outcome, or one that overlapped, may have taken effect later.
+        if keyOperations.hasIndeterminateChange(of: key, before: call.end) { return nil }
+        if latestTwo.dropFirst().contains(where: { $0.end > last.start }) { return nil }
+
+        // A node that was killed may have lost the value.
+        let wasAnyNodeKilled = nodeNames.contains {
+            trafficLog.wasKilled($0, from: last.start, to: call.end)
+        }
+        return wasAnyNodeKilled ? nil : last
+    }
+}
+
+extension KeyOperation {
+    /// Returns true if this read has the value of one of the latest `changes`, which are sorted by
+    /// their starts.
+    fileprivate func returnsLatestValue(of changes: [KeyOperation]) -> Bool {
+        let recent = changes.between(-1, and: end, by: \.start).suffix(100)
+
+        // The last change that was complete before the read has overwritten every change that
+        // ended before it began.
+        let overwrittenUntil = recent.last { $0.end < start }?.start ?? -1
+        return recent.contains { $0.end > overwrittenUntil && $0.value == value }
+    }
+}
+
+extension JSONValue {
+    /// Returns true for values with the same text or the same whole number, such as `3` and `"3"`,
+    /// or `3` and `3.0`.
+    fileprivate func equalsIgnoringForm(_ other: JSONValue) -> Bool {
+        if plainText == other.plainText { return true }
+        guard let wholeNumber else { return false }
+        return wholeNumber == other.wholeNumber
     }
 }

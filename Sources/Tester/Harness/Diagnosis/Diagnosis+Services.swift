@@ -2,180 +2,299 @@ import Checkers
 import Engine
 import Maelstrom
 
-/// Mistakes of nodes that keep a counter in a service.
+/// Rules about nodes that keep a counter in a key-value service, such as `lin-kv`.
+///
+/// For a client's `add 2`, such a node reads the stored count 3, and stores 5 with a `write` or a
+/// `cas` (compare-and-set). The number that the client adds is the *delta*, and the add is *open*
+/// until the node replies. Three rules explain a stored total that is wrong, and the last explains
+/// wrong final reads of a total that is right.
 extension Diagnosis {
-    /// A lost update: an add that reads and writes a key, with another write in between.
+    // MARK: Lost updates
+
+    /// A write that was based on a read from before another change.
+    private struct BlindWrite {
+        let read: StoreAccess
+        let lostChange: StoreAccess
+        let write: StoreAccess
+    }
+
+    /// Finds an add that reads and writes a key, with another write in between: `n1 wrote over "n"
+    /// in seq-kv without having read the change that n0 had made: a lost update`.
     ///
-    /// Every write of the run must be a value that was read plus the delta of an open add.
+    /// - Symptom: the stored total is wrong, in a way that a lost add explains.
+    /// - Evidence: a write was not based on a read of the count that it replaced.
+    /// - Ruled out: unless every change in the run writes a count that was read plus the delta of
+    ///   an open add.
     func findLostUpdate() -> Mistake? {
-        guard let (sum, stored) = wrongStore, !sum.isGrowOnly || sum.deviation(of: stored.total) < 0
-        else { return nil }
-        let reads = Dictionary(grouping: stored.accesses.filter(\.isRead), by: \.node)
-        var latest: [StoreAccess.StoreKey: StoreAccess] = [:]
-        var first: (read: StoreAccess, lost: StoreAccess, write: StoreAccess)?
-        for write in stored.accesses where write.isAcceptedChange {
-            defer { latest[write.storeKey] = write }
-            if write.attemptedValue == 0 && write.difference == 0 { continue }
-            guard write.request.type == "write", let value = write.attemptedValue?.integer else {
-                return nil
-            }
-            let sendOrder = write.request.sendOrder
-            let bases = sum.openAdds(of: write.node, at: sendOrder).flatMap { add in
-                (reads[write.node] ?? []).between(add.start, and: sendOrder) {
-                    $0.request.arrivalOrder ?? 0
-                }.filter {
-                    $0.storeKey == write.storeKey
-                        && $0.replyBody["value"]?.integer ?? 0 == value - add.delta
-                }
-            }
+        guard let counter = miscountedStore, counter.mayHaveLostAdds else { return nil }
+
+        let accesses = counter.stored.accesses
+        let readsByNode = Dictionary(grouping: accesses.filter(\.isRead), by: \.node)
+        var latestChanges: [StoreAccess.StoreKey: StoreAccess] = [:]
+        var example: BlindWrite?
+        for write in accesses where write.isAcceptedChange {
+            let previous = latestChanges.updateValue(write, forKey: write.storeKey)
+            let isInitialization = write.attemptedValue == 0 && write.difference == 0
+            if isInitialization { continue }
+
+            let bases = possibleBases(of: write, among: readsByNode[write.node] ?? [], counter)
             guard let read = bases.last else { return nil }
-            let newest = write.latestStoredValue?.integer ?? 0
-            if first == nil, let lost = latest[write.storeKey],
-                !bases.contains(where: { $0.replyBody["value"]?.integer ?? 0 == newest })
+
+            let replacedCount = write.latestCount
+            if example == nil, let previous,
+                !bases.contains(where: { $0.countInReply == replacedCount })
             {
-                first = (read, lost, write)
+                example = BlindWrite(read: read, lostChange: previous, write: write)
             }
         }
-        guard let (read, lost, write) = first else { return nil }
-        let other = lost.node == write.node ? "another add at \(lost.node)" : lost.node
-        let steps = [read, lost, write].sorted {
-            $0.request.arrivalOrder ?? 0 < $1.request.arrivalOrder ?? 0
+        return example.map(lostUpdate(by:))
+    }
+
+    /// Returns the reads from which a node may have computed a `write`: it made them during an open
+    /// add, and their count plus that add's delta is the written count.
+    private func possibleBases(
+        of write: StoreAccess, among reads: [StoreAccess], _ counter: MiscountedStore
+    ) -> [StoreAccess] {
+        guard write.request.type == "write", let writtenCount = write.attemptedValue?.integer else {
+            return []
+        }
+
+        let position = write.request.sendOrder
+        var bases: [StoreAccess] = []
+        for add in counter.failure.openAdds(of: write.node, at: position) {
+            let readsDuringAdd = reads.between(add.start, and: position) { $0.positionAtService }
+            bases += readsDuringAdd.filter {
+                $0.storeKey == write.storeKey && $0.countInReply == writtenCount - add.delta
+            }
+        }
+        return bases
+    }
+
+    private func lostUpdate(by example: BlindWrite) -> Mistake {
+        let write = example.write
+        let lost = example.lostChange
+        let victim = lost.node == write.node ? "another add at \(lost.node)" : lost.node
+        let steps = [example.read, lost, write].sorted {
+            $0.positionAtService < $1.positionAtService
         }
         return Mistake(
             .overwriting, of: write.node, at: write.request.sentAt,
             "wrote over \(write.key.summary) in \(write.store) without having read the change "
-                + "that \(other) had made: a lost update", evidence: steps.map(\.line),
+                + "that \(victim) had made: a lost update",
+            evidence: steps.map(\.line),
             advice: "Change shared values with cas, and read them again if it fails.")
     }
 
-    /// A `cas` that was retried although it had succeeded.
+    // MARK: Wrong handling of a cas
+
+    /// Finds a `cas` that was retried although it had succeeded: `n0 tried a change again after 30
+    /// ms, although the first one had worked: its reply came after 42 ms, and 2 was added twice`.
+    ///
+    /// - Symptom: the stored total is wrong, in a way that a repeated add explains.
+    /// - Evidence: a node made more changes by some delta than it got adds, and two of them during
+    ///   an add that was its only open request.
+    /// - Ruled out: if the node had the reply to the first change before it used the key again.
     func findCASAppliedTwice() -> Mistake? {
-        guard let (sum, stored) = wrongStore, let surplus = surplusOfChanges(stored, sum),
-            !sum.isGrowOnly || sum.deviation(of: stored.total) > 0
+        guard let counter = miscountedStore, counter.mayHaveRepeatedAdds,
+            let tally = CASTally(counter)
         else { return nil }
-        for add in sum.allAdds
-        where surplus[add.node]?[add.delta] ?? 0 > 0 && isOnlyOpenRequest(add.request) {
-            let own = nodeStoreAccesses(during: add)
-            let changes = own.filter { $0.isAcceptedChange && $0.difference == add.delta }
-            guard changes.count > 1, let answer = changes[0].answer,
-                let next = own.first(where: {
-                    $0.request.sendOrder > changes[0].request.sendOrder
-                        && $0.storeKey == changes[0].storeKey
-                }), next.request.sendOrder < answer.arrivalOrder ?? .max
-            else { continue }
-            let wait = next.request.sentAt - changes[0].request.sentAt
-            let late = answer.arrivedAt.map { $0 - changes[0].request.sentAt }
+
+        for add in counter.failure.allAdds {
+            guard tally.surplus(for: add) > 0, isOnlyOpenRequest(add.request) else { continue }
+            let accesses = nodeStoreAccesses(during: add)
+            let changes = accesses.filter { $0.isAcceptedChange && $0.difference == add.delta }
+            guard changes.count > 1, let reply = changes[0].answer else { continue }
+            let first = changes[0]
+            let second = changes[1]
+
+            let retry = accesses.first {
+                $0.request.sendOrder > first.request.sendOrder && $0.storeKey == first.storeKey
+            }
+            let replyArrival = reply.arrivalOrder ?? .max
+            guard let retry, retry.request.sendOrder < replyArrival else { continue }
+
+            let wait = retry.request.sentAt - first.request.sentAt
+            let replyDelay = reply.arrivedAt.map { $0 - first.request.sentAt }
+            let fate = replyDelay.map { "came after \($0.millisecondsText)" } ?? "never came"
             return Mistake(
-                .doubleChange, of: add.node, at: changes[1].request.sentAt,
-                "tried a change again after \(wait.millisecondsText), although the first one had worked: its "
-                    + (late.map { "reply came after \($0.millisecondsText)" } ?? "reply never came")
-                    + ", and \(add.delta) was added twice",
-                evidence: [add.request.line, changes[0].line, changes[1].line],
+                .doubleChange, of: add.node, at: second.request.sentAt,
+                "tried a change again after \(wait.millisecondsText), although the first one had "
+                    + "worked: its reply \(fate), and \(add.delta) was added twice",
+                evidence: [add.request.line, first.line, second.line],
                 advice: "A cas that times out may have succeeded. Wait for its reply, or make the "
                     + "retry idempotent.")
         }
         return nil
     }
 
-    /// An add that was acknowledged, although the service had refused its `cas`.
+    /// Finds a node that ignores the failure of its `cas`:
+    /// `n0 answered add 2 with ok, although lin-kv had refused the change`.
+    ///
+    /// - Symptom: the stored total is wrong, in a way that a lost add explains.
+    /// - Evidence: a node made fewer changes by some delta than it acknowledged adds, and the
+    ///   service refused every `cas` for such an add.
+    /// - Ruled out: if the node acknowledged the add before the last refusal had arrived.
     func findAcknowledgedFailedCAS() -> Mistake? {
-        guard let (sum, stored) = wrongStore, let surplus = surplusOfChanges(stored, sum),
-            !sum.isGrowOnly || sum.deviation(of: stored.total) < 0
+        guard let counter = miscountedStore, counter.mayHaveLostAdds, let tally = CASTally(counter)
         else { return nil }
-        for add in sum.allAdds where add.isAcknowledged && surplus[add.node]?[add.delta] ?? 0 < 0 {
+
+        for add in counter.failure.allAdds where add.isAcknowledged && tally.surplus(for: add) < 0 {
+            // If other requests were open, only the delta links a `cas` to this add.
             let isAlone = isOnlyOpenRequest(add.request)
-            let tries = nodeStoreAccesses(during: add).filter {
-                $0.request.type == "cas" && $0.difference != 0
-                    && (isAlone || $0.difference == add.delta)
+            let tries = nodeStoreAccesses(during: add).filter { access in
+                guard access.request.type == "cas", access.difference != 0 else { return false }
+                return isAlone || access.difference == add.delta
             }
-            guard let last = tries.last, let answer = add.answer,
-                !tries.contains(where: \.isAcceptedChange),
-                last.answer?.arrivalOrder ?? .max < add.end
+            guard let lastTry = tries.last, let acknowledgement = add.answer,
+                !tries.contains(where: \.isAcceptedChange)
             else { continue }
+
+            guard let refusalArrival = lastTry.answer?.arrivalOrder, refusalArrival < add.end else {
+                continue
+            }
+
+            let refused = tries.count > 1 && isAlone ? "all \(tries.count) tries" : "the change"
             return Mistake(
-                .okAfterFailure, of: add.node, at: answer.sentAt,
-                "answered \(add.request.body.bodySummary) with ok, although \(last.store) had refused "
-                    + (tries.count > 1 && isAlone ? "all \(tries.count) tries" : "the change"),
-                evidence: [last.summary],
+                .okAfterFailure, of: add.node, at: acknowledgement.sentAt,
+                "answered \(add.request.body.bodySummary) with ok, although \(lastTry.store) had "
+                    + "refused \(refused)",
+                evidence: [lastTry.summary],
                 advice: "Read the value and try again until the cas succeeds, and only then answer."
             )
         }
         return nil
     }
 
-    /// Final reads that are wrong only because `seq-kv` returned old values.
+    // MARK: Stale reads
+
+    /// Finds final reads that are wrong only because `seq-kv` returned old values: `n0 read an old
+    /// state of seq-kv for its last answer: "n" was 37, and is 42`.
+    ///
+    /// - Symptom: a final read is wrong, although the stored total is right.
+    /// - Evidence: for each wrong read, `seq-kv` gave the node a stale value.
+    /// - Ruled out: if the latest values would not have corrected one of these reads.
     func findStaleStoreRead() -> Mistake? {
-        guard let sum = counterFailure, let stored = storedCounter,
-            sum.deviation(of: stored.total) == 0
-        else {
-            return nil
+        guard let failure = counterFailure, let stored = storedCounter,
+            failure.deviation(of: stored.total) == 0
+        else { return nil }
+
+        var example: (finalRead: CounterFailure.Read, stale: StoreAccess)?
+        for finalRead in failure.wrongReads {
+            let readsPerKey = stored.reads(for: finalRead.call)
+            let stale = readsPerKey.joined().last { $0.isStale && $0.store == "seq-kv" }
+            guard let stale else { return nil }
+
+            let corrected = resultsWithLatestCounts(insteadOf: finalRead.value, from: readsPerKey)
+            guard corrected.contains(stored.total) else { return nil }
+
+            example = example ?? (finalRead, stale)
         }
-        var first: (read: CounterFailure.Read, stale: StoreAccess)?
-        for read in sum.wrongReads {
-            let reads = stored.reads(for: read.call)
-            // The results that the node would have returned with the latest values.
-            let corrected = reads.reduce([read.value] as Set) { sums, choices in
-                let lags = choices.map {
-                    ($0.latestStoredValue?.integer ?? 0) &- ($0.replyBody["value"]?.integer ?? 0)
-                }
-                return Set(sums.flatMap { sum in lags.map { sum &+ $0 } })
-            }
-            guard corrected.contains(stored.total),
-                let stale = reads.joined().last(where: { $0.isStale && $0.store == "seq-kv" })
-            else { return nil }
-            first = first ?? (read, stale)
-        }
-        guard let (read, stale) = first else { return nil }
-        return read.call.mistake(
+        guard let (finalRead, stale) = example else { return nil }
+
+        let staleValue = stale.replyBody["value"]?.summary ?? "missing"
+        let latestValue = stale.latestStoredValue?.summary ?? "missing"
+        return finalRead.call.mistake(
             .staleRead,
             "read an old state of seq-kv for its last answer: \(stale.key.summary) was "
-                + "\(stale.replyBody["value"]?.summary ?? "missing"), and is "
-                + (stale.latestStoredValue?.summary ?? "missing"), shownBy: [],
+                + "\(staleValue), and is \(latestValue)",
+            shownBy: [],
             advice: "seq-kv may return stale values. Use lin-kv, or before each read write a value "
                 + "that was never there, such as a random number, and wait for write_ok.")
     }
 
-    /// The counter and its keys, if the values in the service are wrong in the end; nil otherwise,
-    /// and for `lww-kv`, which loses accepted changes by itself.
-    private var wrongStore: (CounterFailure, StoredCounter)? {
-        guard let sum = counterFailure, let stored = storedCounter,
-            sum.deviation(of: stored.total) != 0,
-            !stored.cells.contains(where: { $0.store == "lww-kv" }),
-            !stored.cells.isEmpty || sum.wrongReads.allSatisfy({ $0.value == 0 })
-        else { return nil }
-        return (sum, stored)
+    /// Returns the results that a node might have returned if no read had been stale. If it read a
+    /// key several times, it may have used any of those reads.
+    private func resultsWithLatestCounts(insteadOf result: Int, from readsPerKey: [[StoreAccess]])
+        -> Set<Int>
+    {
+        var results: Set = [result]
+        for reads in readsPerKey {
+            let lags = reads.map { $0.latestCount &- $0.countInReply }
+            var corrected: Set<Int> = []
+            for result in results {
+                for lag in lags { corrected.insert(result &+ lag) }
+            }
+            results = corrected
+        }
+        return results
     }
 
-    /// Returns, for each node and delta, the surplus of accepted changes over adds, which is
-    /// negative if there are fewer changes than acknowledged adds. Nil unless each change is a
-    /// `cas` by the delta of an open add.
-    private func surplusOfChanges(_ stored: StoredCounter, _ sum: CounterFailure) -> [String: [Int:
-        Int]]?
-    {
-        var counts: [String: [Int: Int]] = [:]
-        for change in stored.changes {
-            guard change.request.type == "cas", let delta = change.difference,
-                sum.openAdds(of: change.node, at: change.request.sendOrder)
-                    .contains(where: { $0.delta == delta })
-            else { return nil }
-            counts[change.node, default: [:]][delta, default: 0] += 1
+    // MARK: The record
+
+    /// The counter, if the values in the service are wrong in the end; nil otherwise.
+    private var miscountedStore: MiscountedStore? {
+        guard let failure = counterFailure, let stored = storedCounter,
+            failure.deviation(of: stored.total) != 0
+        else { return nil }
+
+        // `lww-kv` loses accepted changes by itself.
+        if stored.cells.contains(where: { $0.store == "lww-kv" }) { return nil }
+
+        // Without keys the stored total is 0, which explains only reads of 0.
+        if stored.cells.isEmpty, failure.wrongReads.contains(where: { $0.value != 0 }) {
+            return nil
         }
-        for (node, adds) in sum.adds {
-            for (delta, adds) in Dictionary(grouping: adds, by: \.delta) where delta != 0 {
-                let count = counts[node]?[delta] ?? 0
-                counts[node, default: [:]][delta] =
-                    count - min(max(count, adds.count(where: \.isAcknowledged)), adds.count)
+        return MiscountedStore(failure: failure, stored: stored)
+    }
+
+    /// Returns the requests to services that a node sent while an add was open; at most 1,000.
+    func nodeStoreAccesses(during add: CounterFailure.Add) -> [StoreAccess] {
+        let accesses = storeAccessesByNode[add.node] ?? []
+        let duringAdd = accesses.between(add.start, and: add.end, by: \.request.sendOrder)
+        return Array(duringAdd.prefix(1_000))
+    }
+}
+
+/// A counter whose keys in a service add up to a wrong total.
+private struct MiscountedStore {
+    /// The adds and reads of clients.
+    let failure: CounterFailure
+    /// The keys in the service, with the requests for them.
+    let stored: StoredCounter
+
+    // With negative deltas, either mistake can move the total in either direction.
+    var mayHaveLostAdds: Bool { !failure.isGrowOnly || failure.deviation(of: stored.total) < 0 }
+    var mayHaveRepeatedAdds: Bool { !failure.isGrowOnly || failure.deviation(of: stored.total) > 0 }
+}
+
+/// A comparison of the accepted `cas` requests with the adds of clients, for each node and delta.
+private struct CASTally {
+    private var surplusByNodeAndDelta: [String: [Int: Int]] = [:]
+
+    /// Fails unless each change of the counter is a `cas` by the delta of an open add.
+    init?(_ counter: MiscountedStore) {
+        var changeCounts: [String: [Int: Int]] = [:]
+        for change in counter.stored.changes {
+            guard change.request.type == "cas", let delta = change.difference else { return nil }
+            let openAdds = counter.failure.openAdds(of: change.node, at: change.request.sendOrder)
+            guard openAdds.contains(where: { $0.delta == delta }) else { return nil }
+            changeCounts[change.node, default: [:]][delta, default: 0] += 1
+        }
+
+        for (node, addsOfNode) in counter.failure.adds {
+            for (delta, adds) in Dictionary(grouping: addsOfNode, by: \.delta) where delta != 0 {
+                // An add that was not acknowledged may or may not have been applied.
+                let fewestAllowed = adds.count(where: \.isAcknowledged)
+                let mostAllowed = adds.count
+                let count = changeCounts[node]?[delta] ?? 0
+                let nearestAllowed = min(max(count, fewestAllowed), mostAllowed)
+                surplusByNodeAndDelta[node, default: [:]][delta] = count - nearestAllowed
             }
         }
-        return counts
     }
 
-    /// Returns the requests to services that a node sent while an add was open.
-    func nodeStoreAccesses(during add: CounterFailure.Add) -> [StoreAccess] {
-        Array(
-            (storeAccessesByNode[add.node] ?? []).between(
-                add.start, and: add.end, by: \.request.sendOrder
-            )
-            .prefix(1_000))
+    /// Returns the number of excess changes with the node and the delta of `add`. It is negative if
+    /// there are fewer changes than acknowledged adds.
+    func surplus(for add: CounterFailure.Add) -> Int {
+        surplusByNodeAndDelta[add.node]?[add.delta] ?? 0
     }
+}
+
+extension StoreAccess {
+    /// The count that a read returned; 0 if it returned none.
+    fileprivate var countInReply: Int { replyBody["value"]?.integer ?? 0 }
+    /// The newest count of the key when the service got the request; 0 if there was none.
+    fileprivate var latestCount: Int { latestStoredValue?.integer ?? 0 }
+    /// The position in the traffic log at which the service got the request.
+    fileprivate var positionAtService: Int { request.arrivalOrder ?? 0 }
 }

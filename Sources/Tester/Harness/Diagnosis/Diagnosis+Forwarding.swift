@@ -1,0 +1,221 @@
+import Engine
+import Maelstrom
+import Text
+
+/// Rules about values of a set that do not get through, because nodes fail to forward or to resend
+/// them. For example, on a line n0 – n1 – n2, a value of n0 reaches n2 only if n1 forwards it.
+///
+/// An *incomplete read* is a node's final read that lacks values. A *carrier* is a message to a
+/// node or a service that contains values. A value's *origin* is the node at which a client added
+/// it.
+extension Diagnosis {
+    // MARK: No relay
+
+    /// Finds nodes that never forward what other nodes send: `n1 got 7 from n0, and did not forward
+    /// it to n2: in the whole run, nodes pass on only what clients send`.
+    ///
+    /// - Symptom: a final read lacks a value, although all carriers go to nodes, and none was
+    ///   dropped.
+    /// - Evidence: no node ever relays a value. The value's origin does not send to the node that
+    ///   lacks it, but a node that has the value does.
+    /// - Ruled out: if that node sent no more values there after it got the value, as it may hang.
+    func findMissingRelay() -> Mistake? {
+        guard let flow = flowBehindIncompleteReads else { return nil }
+        let isNetworkBlameless = flow.carriers.allSatisfy {
+            isNode($0.message.destination) && $0.message.dropReason == nil
+        }
+        guard isNetworkBlameless, !flow.carriers.contains(where: flow.relaysValue) else {
+            return nil
+        }
+
+        let links = Set(flow.carriers.map(\.directedLink))
+        for carrier in flow.carriers {
+            let message = carrier.message
+            let origin = message.sender
+            let relay = message.destination
+            guard let arrival = message.arrivalOrder,
+                let value = carrier.values.first(where: { flow.originNode(of: $0) == origin }),
+                !finalRead(of: relay, lacks: value)
+            else { continue }
+
+            let dependent = incompleteReads.first { read in
+                read.missingValues.contains(value)
+                    && links.contains(DirectedLink(from: relay, to: read.node))
+                    && !links.contains(DirectedLink(from: origin, to: read.node))
+            }
+            guard let dependent else { continue }
+
+            let onwardLink = DirectedLink(from: relay, to: dependent.node)
+            guard flow.hasCarrier(on: onwardLink, sentAfter: arrival) else { continue }
+
+            return Mistake(
+                .noRelay, of: relay, at: message.time,
+                "got \(value) from \(message.source), and did not forward it to "
+                    + "\(dependent.node): in the whole run, nodes pass on only what clients send",
+                evidence: [message.line],
+                advice: "Forward each value that is new, whoever sent it.")
+        }
+        return nil
+    }
+
+    private func finalRead(of node: String, lacks value: ValueID) -> Bool {
+        incompleteReads.contains { $0.node == node && $0.missingValues.contains(value) }
+    }
+
+    // MARK: No retry
+
+    /// Finds nodes that never retransmit: `n0 sent 3 to n1 only once, when the link was cut: in the
+    /// whole run, no value of a dropped message is sent again`.
+    ///
+    /// - Symptom: a final read lacks a value.
+    /// - Evidence: no dropped value is sent over its link again, and every missing value was in a
+    ///   dropped message.
+    /// - Ruled out: if the sender may be stuck waiting for the reply, which is another problem.
+    func findMissingRetry() -> Mistake? {
+        guard let flow = flowBehindIncompleteReads else { return nil }
+
+        guard let dropped = flow.droppedValuesIfNeverResent(),
+            incompleteReads.allSatisfy({ $0.missingValues.isSubset(of: dropped) })
+        else { return nil }
+
+        for carrier in flow.carriers {
+            let message = carrier.message
+            guard let reason = message.dropReason, let value = firstValueMissed(in: carrier) else {
+                continue
+            }
+
+            let mayBeStuck =
+                message.id != nil
+                && !flow.hasCarrier(on: carrier.directedLink, sentAfter: message.sendOrder)
+            if mayBeStuck { continue }
+
+            let receiver = message.destination
+            return Mistake(
+                .noRetry, of: message.sender, at: message.sentAt,
+                "sent \(value) to \(receiver) only once, when "
+                    + "\(reason.clause(about: "the message", to: receiver)): in the whole run, no "
+                    + "value of a dropped message is sent again",
+                evidence: [message.line], advice: "Repeat a message until its reply comes.")
+        }
+        return nil
+    }
+
+    /// Returns the smallest value of a carrier that the final read of its receiver lacks.
+    private func firstValueMissed(in carrier: ValueFlow.Carrier) -> ValueID? {
+        guard let read = incompleteReads.first(where: { $0.node == carrier.message.destination })
+        else { return nil }
+        return carrier.values.intersection(read.missingValues).min()
+    }
+
+    // MARK: No timer
+
+    /// Finds nodes that retry only when a request arrives: `n2 still owed 9 to n0 when the clients
+    /// stopped, and sent it only when it was read itself, 10 s later`.
+    ///
+    /// - Symptom: a final read lacks a value, and the nodes were silent while no client asked.
+    /// - Evidence: another node sent the missing value right after its own final read.
+    /// - Ruled out: if the value had arrived before the final reads.
+    func findMissingRetryTimer() -> Mistake? {
+        guard !incompleteReads.isEmpty, let flow = valueFlow,
+            let finalReadsStart = trafficLog.timing.finalReadsStart,
+            let quietTime = quietTimeWithoutTimers(before: finalReadsStart)
+        else { return nil }
+
+        for carrier in flow.carriers where carrier.message.sentAt >= finalReadsStart {
+            let message = carrier.message
+            guard let value = firstValueMissed(in: carrier),
+                let read = requestsByNode[message.sender]?.last
+            else { continue }
+            let isPromptedByRead =
+                read.sendOrder < message.sendOrder
+                && message.sentAt - read.time < .milliseconds(100)
+            guard isPromptedByRead else { continue }
+
+            let receiver = message.destination
+            if flow.hasDelivered(value, to: receiver, before: finalReadsStart) { return nil }
+
+            return Mistake(
+                .noTimer, of: message.sender, at: message.sentAt,
+                "still owed \(value) to \(receiver) when the clients stopped, and sent it only "
+                    + "when it was read itself, \(quietTime.inSeconds.fixed(0)) s later",
+                evidence: Message.timeline([read, message]),
+                advice: "Retry unacknowledged values on a timer, not only when a request arrives.")
+        }
+        return nil
+    }
+
+    /// Returns the time from the clients' last request to the final reads; nil if it is less than a
+    /// second, or if the messages in that time suggest a timer.
+    private func quietTimeWithoutTimers(before finalReadsStart: Instant) -> TimeSpan? {
+        let requestTimes = requestsByNode.values.joined().map(\.sentAt)
+        guard let lastRequest = requestTimes.filter({ $0 < finalReadsStart }).max() else {
+            return nil
+        }
+
+        // The last request may cause messages for a while, but only a timer goes on for long.
+        let quietTime = finalReadsStart - lastRequest
+        let expectedSilence = (lastRequest + quietTime / 4)..<finalReadsStart
+        let hasTimer = peerMessages.contains { expectedSilence.contains($0.sentAt) }
+        guard quietTime >= .seconds(1), !hasTimer else { return nil }
+        return quietTime
+    }
+}
+
+/// The direction from one node or service to another.
+private struct DirectedLink: Hashable {
+    let from: String
+    let to: String
+}
+
+extension ValueFlow.Carrier {
+    fileprivate var directedLink: DirectedLink {
+        DirectedLink(from: message.sender, to: message.destination)
+    }
+}
+
+extension ValueFlow {
+    fileprivate func originNode(of value: ValueID) -> String? { additions[value]?.destination }
+
+    /// Returns true if a carrier has a value that originated at neither of its ends.
+    fileprivate func relaysValue(_ carrier: Carrier) -> Bool {
+        carrier.values.contains { value in
+            // An acknowledgement may list the values that it acknowledges, so a value that returns
+            // to its origin does not count.
+            let origin = originNode(of: value)
+            return origin != carrier.message.sender && origin != carrier.message.destination
+        }
+    }
+
+    fileprivate func hasCarrier(on link: DirectedLink, sentAfter position: Int) -> Bool {
+        carriers.contains {
+            $0.message.sender == link.from && $0.message.destination == link.to
+                && $0.message.sendOrder > position
+        }
+    }
+
+    fileprivate func hasDelivered(_ value: ValueID, to node: String, before time: Instant) -> Bool {
+        carriers.contains { carrier in
+            guard carrier.message.destination == node, carrier.values.contains(value),
+                let arrival = carrier.message.arrivedAt
+            else { return false }
+            return arrival < time
+        }
+    }
+
+    /// Returns the values in dropped messages; nil if any was sent over the same link again.
+    fileprivate func droppedValuesIfNeverResent() -> ValueSet? {
+        var droppedByLink: [DirectedLink: ValueSet] = [:]
+        var allDropped = ValueSet()
+        for carrier in carriers {
+            let link = carrier.directedLink
+            let resent = carrier.values.intersection(droppedByLink[link] ?? ValueSet())
+            guard resent.isEmpty else { return nil }
+
+            if carrier.message.dropReason != nil {
+                droppedByLink[link, default: ValueSet()].formUnion(carrier.values)
+                allDropped.formUnion(carrier.values)
+            }
+        }
+        return allDropped
+    }
+}
