@@ -1,141 +1,234 @@
 import JSON
 
-/// Lists of neighbours: Maelstrom's topology, networkx's dictionaries and adjacency format, and
-/// nodes that have their neighbours among other members.
+/// Reads lists of neighbours, as in Maelstrom's topology and in networkx's dictionaries and
+/// adjacency format. Each node has an *entry*, which is either its list, or a *record* that has the
+/// list among other members:
+///
+///     {"a": ["b"], "b": ["a"]}                                        lists
+///     {"a": {"b": 1.5}, "b": {"a": 1.5}}                              lists with weights
+///     [{"id": "a", "peers": ["b"]}, {"id": "b", "peers": ["a"]}]      records
 extension GraphJSONParser {
-    /// A neighbour in a list, with the weight or the attributes of the link to it.
-    private typealias Neighbor = (node: Element, link: Element?)
-
-    private static let advice =
-        #"write {"n0": ["n1"], "n1": ["n0"]}, or an object with "nodes" and "links""#
-    private static let idKeys = ["id", "node", "node_id", "nodeid", "name", "target", "to"]
-
-    /// Returns the member of a node's entry that holds its neighbours; nil if there is none.
-    static func neighbors(in entry: Element) -> Element? {
-        entry[neighborKeys + ["links", "edges"]].flatMap { $0.isArray || $0.isObject ? $0 : nil }
+    /// One item in a list of neighbours.
+    private struct Neighbor {
+        let node: Element
+        /// The weight or the attributes of the link to the node.
+        var linkAttributes: Element?
     }
 
-    /// Returns true if the keys of `links` are nodes with their neighbours, and not ids of links.
+    private static let formatAdvice =
+        #"write {"n0": ["n1"], "n1": ["n0"]}, or an object with "nodes" and "links""#
+    /// The keys under which a record, or an item in a list, has the name of its node.
+    private static let idKeys = ["id", "node", "node_id", "nodeid", "name", "target", "to"]
+    /// A length that no key with a special meaning reaches.
+    private static var keywordLengthLimit: Int { 20 }
+
+    /// Returns the list in a record such as `{"id": "a", "peers": ["b"]}`; nil if there is none.
+    static func neighborList(in entry: Element) -> Element? {
+        guard let list = entry[neighborKeys + ["links", "edges"]], list.isContainer else {
+            return nil
+        }
+        return list
+    }
+
+    /// Returns true if the keys of `links` are nodes, as in `{"a": ["b"], "b": ["a"]}`, and false
+    /// if they are the ids of links, as in `{"e1": ["a", "b"]}`.
     static func isKeyedByNode(_ links: Element) -> Bool {
         guard let keys = links.keys, !keys.isEmpty else { return false }
+
+        // The evidence for a node is that its key also occurs in some list.
         let entries = links.children
         let lists = entries.map { $0.keys ?? $0.children.compactMap(\.nodeNameWithinLimit) }
-        let named = Set(lists.joined().map { Array($0.utf8) })
-        let count = keys.count { named.contains(Array($0.utf8)) }
-        guard entries.allSatisfy({ ends(of: $0) != nil }) else { return count > 0 }
-        return count == keys.count
-            && !zip(keys, lists).contains { $1.contains(where: $0.hasSameScalars(as:)) }
+        let mentionedNames = Set(lists.joined().map { Array($0.utf8) })
+        let mentionedKeyCount = keys.count { mentionedNames.contains(Array($0.utf8)) }
+        guard entries.allSatisfy(isLink) else { return mentionedKeyCount > 0 }
+
+        // Each entry could be a link whose id equals a node's name: {"0": [0, 1], "1": [1, 2]}.
+        // So every key must occur in a list, and no key in its own list.
+        guard mentionedKeyCount == keys.count else { return false }
+        let someKeyListsItself = zip(keys, lists).contains { key, list in
+            list.contains(where: key.hasSameScalars(as:))
+        }
+        return !someKeyListsItself
     }
 
-    /// Reads an object or an array that has a list of neighbours, or an entry with one, for each
-    /// node.
-    mutating func readNeighborLists(_ all: Element) throws(GraphFileError) {
-        let (entries, keys) = (all.children, all.keys)
+    // MARK: Reading
+
+    /// Reads an object or an array that has an entry for each node.
+    mutating func readNeighborLists(_ graph: Element) throws(GraphFileError) {
+        let entries = graph.children
+        let keys = graph.keys
+        let areRecords = Self.areRecords(entries, keys: keys)
+        let nodes = try addNodes(for: entries, keys: keys, areRecords: areRecords)
+
+        // With '--topology-format neighbor-list', the user says that every key is a neighbour.
+        if !areRecords && rowFormat != .neighborList { try checkEntriesAreLists(in: graph) }
+
+        let lists = entries.map { entry in
+            let isRecord = areRecords && !entry.isArray
+            return isRecord ? Self.neighborList(in: entry) : entry
+        }
+        try addLinks(from: nodes, to: lists, warnsOfUnlisted: areRecords)
+    }
+
+    /// Returns true if the objects among `entries` are records, as in `{"a": {"peers": ["b"]}}`.
+    /// `keys` is nil if the entries are in an array, where the objects are always records.
+    private static func areRecords(_ entries: [Element], keys: [String]?) -> Bool {
+        guard let keys else { return true }
+
         // In a dictionary of dictionaries, a node may be called 'peers'.
-        let nodeKeys = Set((keys ?? []).filter { $0.utf8.count < 20 })
-        let areRecords =
-            keys == nil
-            || nodeKeys.isDisjoint(with: Self.neighborKeys)
-                && entries.contains { Self.neighbors(in: $0) != nil }
-        var (nodes, seen): ([Int], Set<Int>) = ([], [])
+        let shortKeys = Set(keys.filter { $0.utf8.count < keywordLengthLimit })
+        guard shortKeys.isDisjoint(with: neighborKeys) else { return false }
+
+        return entries.contains { neighborList(in: $0) != nil }
+    }
+
+    /// Returns the node of each entry, adding it if it is new. Its name is the entry's key, or else
+    /// its id, or else its index.
+    private mutating func addNodes(
+        for entries: [Element], keys: [String]?, areRecords: Bool
+    ) throws(GraphFileError) -> [Int] {
+        var nodes: [Int] = []
+        var seenNodes: Set<Int> = []
         for (index, entry) in entries.enumerated() {
             let name = keys?[index] ?? entry[Self.idKeys]?.nodeName ?? "\(index)"
-            nodes.append(try findOrAddNode(name, at: entry))
-            guard seen.insert(nodes[index]).inserted else {
+            let node = try findOrAddNode(name, at: entry)
+            guard seenNodes.insert(node).inserted else {
                 throw makeError("\(name.quotedExcerpt) has a second list: merge the two", at: entry)
             }
+
             // Go writes an empty list as null.
-            guard entry.isArray || entry.isObject || entry.value == .null else {
+            guard entry.isContainer || entry.isNull else {
                 throw makeError(
                     "\(name.quotedExcerpt) is \(entry.value.summary), not a list of neighbours: "
-                        + Self.advice, at: entry)
+                        + Self.formatAdvice, at: entry)
             }
-            if areRecords { setNodeAttributes(nodes[index], from: entry, isYUpwards: false) }
+
+            if areRecords { setNodeAttributes(node, from: entry, isYUpwards: false) }
+            nodes.append(node)
         }
-        let lists = entries.map { areRecords && !$0.isArray ? Self.neighbors(in: $0) : $0 }
-        if !areRecords && rowFormat != .neighborList { try checkNames(in: all) }
-        try link(nodes, to: lists, warnsOfUnlisted: areRecords)
+        return nodes
     }
 
-    private func unknownKey(_ key: String, in name: String, at entry: Element) -> GraphFileError {
-        makeError(
-            "\(name.quotedExcerpt) has \(key.quotedExcerpt), which is not among the nodes: put each node's "
-                + "neighbours under 'neighbors', or give '--topology-format neighbor-list' if "
-                + "every key is a neighbour", at: entry)
-    }
-
-    /// Throws if the members of `all`, whose keys have become nodes, hold something other than
-    /// neighbours, such as the settings of each node.
-    private func checkNames(in all: Element) throws(GraphFileError) {
-        let members = Array(zip(all.keys ?? [], all.children))
-        let isListed = { (name: String?) in name.flatMap(builder.existingNode) != nil }
-        let objects = members.filter(\.1.isObject)
-        let namesANode = members.contains { _, list in
-            list.keys?.contains(where: isListed)
-                ?? list.children.contains {
-                    isListed(Self.neighbor($0, isListed: isListed).node.nodeName)
-                }
-        }
-        for (name, object) in objects {
-            let stranger = zip(object.keys ?? [], object.children).first { key, value in
-                !isListed(key) && (!namesANode || !value.isObject && value.number == nil)
-            }
-            if let (key, value) = stranger {
-                throw unknownKey(key, in: name, at: value)
-            }
-        }
-        if objects.count > 1, let (name, object) = objects.first,
-            let key = object.keys?.filter({ !isListed($0) }).prefix(30).first(where: { key in
-                objects.allSatisfy { $0.1.keys?.contains(where: key.hasSameScalars(as:)) == true }
-            })
-        {
-            throw unknownKey(key, in: name, at: object)
-        }
-        guard !namesANode else { return }
-        for (name, list) in members
-        where ["nodes", "vertices", "source", "from", "src"].contains(name.prefix(20).lowercased())
-            || list.children.contains(where: { $0.scalarText == nil })
-        {
-            throw makeError(
-                "\(name.quotedExcerpt) is neither a node with its neighbours nor a known key: "
-                    + Self.advice, at: list)
-        }
-    }
-
-    /// Returns the neighbour in an element of a list: a name, a name and a weight, or an object.
-    private static func neighbor(_ element: Element, isListed: (String?) -> Bool) -> Neighbor {
-        if let id = element[idKeys] { return (id, element) }
-        guard element.isArray, !isListed(element.nodeName), case let pair = element.children,
-            pair.count == 2, pair[1].number != nil || pair[1].isObject
-        else { return (element, nil) }
-        return (pair[0], pair[1])
-    }
-
-    /// Links each of `nodes` to the neighbours in its list, which is an array, or an object with
-    /// the neighbours as keys.
-    mutating func link(
-        _ nodes: [Int], to lists: [Element?], warnsOfUnlisted: Bool
+    /// Links each of `nodes` to the neighbours in its list, which is an array, such as
+    /// `["b", "c"]`, or an object with the neighbours as keys, such as `{"b": 1.5, "c": 2}`.
+    mutating func addLinks(
+        from nodes: [Int], to lists: [Element?], warnsOfUnlisted: Bool
     ) throws(GraphFileError) {
-        let count = builder.nodeNames.count
+        let listedCount = builder.nodeNames.count
         // pandas writes a matrix as an object for each node, with a number for every node.
-        let isMatrix = lists.allSatisfy { $0?.keys?.count == count } && count > 1
-        var unlisted: Element?
+        let isMatrix = listedCount > 1 && lists.allSatisfy { $0?.keys?.count == listedCount }
+
+        var firstUnlisted: Element?
         for (source, list) in zip(nodes, lists) {
-            let keys = list?.keys
-            for (index, child) in (list?.children ?? []).enumerated() {
-                if isMatrix && Self.meansNoLink(child) { continue }
-                let (end, link) =
-                    keys == nil
-                    ? Self.neighbor(child) { $0.flatMap(builder.existingNode) != nil }
-                    : (child, child)
-                let target = try findOrAddNode(keys?[index] ?? end.nodeName, at: end)
-                if target >= count { unlisted = unlisted ?? end }
-                try builder.addLink(source, target, isDirected: isDirected != false)
-                if let link { setLinkAttributes(from: link) }
+            guard let list else { continue }
+            let keys = list.keys
+            for (index, item) in list.children.enumerated() {
+                if isMatrix && item.meansNoLink { continue }
+
+                let neighbor =
+                    list.isObject ? Neighbor(node: item, linkAttributes: item) : neighbor(in: item)
+                let name = keys?[index] ?? neighbor.node.nodeName
+                let target = try findOrAddNode(name, at: neighbor.node)
+                if target >= listedCount && firstUnlisted == nil { firstUnlisted = neighbor.node }
+
+                try builder.addLink(source, target, isDirected: areListedLinksDirected)
+                if let attributes = neighbor.linkAttributes { setLinkAttributes(from: attributes) }
             }
         }
-        guard warnsOfUnlisted, let unlisted else { return }
-        let names = Array(builder.nodeNames[count...])
-        builder.warnings.append(.unlistedNodes(names, line: line(of: unlisted)))
+
+        if warnsOfUnlisted, let firstUnlisted {
+            warnOfUnlistedNodes(after: listedCount, at: firstUnlisted)
+        }
+    }
+
+    /// Returns the neighbour in an item of an array: `"b"`, `["b", 1.5]`, `["b", {"rtt": 2}]` or
+    /// `{"id": "b", "rtt": 2}`.
+    private func neighbor(in item: Element) -> Neighbor {
+        if let id = item[Self.idKeys] { return Neighbor(node: id, linkAttributes: item) }
+
+        // An array such as [0, 1] may itself be the name of a node.
+        if item.isArray && !isNode(item.nodeName) {
+            let parts = item.children
+            let isNameWithAttributes =
+                parts.count == 2 && (parts[1].number != nil || parts[1].isObject)
+            if isNameWithAttributes { return Neighbor(node: parts[0], linkAttributes: parts[1]) }
+        }
+        return Neighbor(node: item)
+    }
+
+    // MARK: Refusing other data
+
+    /// Throws if the members of `graph`, whose keys have become nodes, hold something other than
+    /// neighbours. Without this check, the keys of unrelated JSON would be read as nodes.
+    private func checkEntriesAreLists(in graph: Element) throws(GraphFileError) {
+        let entries = graph.members
+        let objects = entries.filter(\.element.isObject)
+        let someListNamesNode = entries.contains { namesSomeNode($0.element) }
+
+        try checkKeysAreNeighbors(in: objects, someListNamesNode: someListNamesNode)
+        try checkNoSettingIsShared(by: objects)
+        if !someListNamesNode { try checkKeysAreNodes(in: entries) }
+    }
+
+    private func namesSomeNode(_ list: Element) -> Bool {
+        if let keys = list.keys { return keys.contains(where: isNode) }
+        return list.children.contains { isNode(neighbor(in: $0).node.nodeName) }
+    }
+
+    /// Refuses a key that is not a node, such as `host` in `{"a": {"host": "x"}}`. The key passes
+    /// as a new neighbour if it has a weight or attributes, and some list does name a node.
+    private func checkKeysAreNeighbors(
+        in objects: [Element.Member], someListNamesNode: Bool
+    ) throws(GraphFileError) {
+        for object in objects {
+            for member in object.element.members where !isNode(member.key) {
+                let describesLink = member.element.isObject || member.element.number != nil
+                if describesLink && someListNamesNode { continue }
+                throw unknownKeyError(member.key, ofNode: object.key, at: member.element)
+            }
+        }
+    }
+
+    /// The number of the first object's unknown keys that `checkNoSettingIsShared` tries.
+    private static var maximumSettingCandidateCount: Int { 30 }
+
+    /// Refuses a key that is not a node and occurs in each of several objects, such as `port` in
+    /// `{"a": {"b": 1, "port": 80}, "b": {"a": 1, "port": 81}}`.
+    private func checkNoSettingIsShared(by objects: [Element.Member]) throws(GraphFileError) {
+        guard objects.count > 1, let first = objects.first else { return }
+
+        let unknownKeys = (first.element.keys ?? []).filter { !isNode($0) }
+        for key in unknownKeys.prefix(Self.maximumSettingCandidateCount) {
+            let isInEveryObject = objects.allSatisfy { object in
+                (object.element.keys ?? []).contains(where: key.hasSameScalars(as:))
+            }
+            if isInEveryObject { throw unknownKeyError(key, ofNode: first.key, at: first.element) }
+        }
+    }
+
+    /// Refuses a key that seems to name a part of a graph. Either it is a word such as `source`, as
+    /// in `{"source": ["a"], "target": ["b"]}`, or its list has more than strings and numbers, as
+    /// in `{"cables": [["a", "b"]]}`. The check applies only if no list names a node.
+    private func checkKeysAreNodes(in entries: [Element.Member]) throws(GraphFileError) {
+        for entry in entries {
+            let keyword = entry.key.prefix(Self.keywordLengthLimit).lowercased()
+            let isGraphTerm = ["nodes", "vertices", "source", "from", "src"].contains(keyword)
+            let hasOnlyScalars = entry.element.children.allSatisfy { $0.scalarText != nil }
+            if isGraphTerm || !hasOnlyScalars {
+                throw makeError(
+                    "\(entry.key.quotedExcerpt) is neither a node with its neighbours nor a known "
+                        + "key: \(Self.formatAdvice)", at: entry.element)
+            }
+        }
+    }
+
+    /// Returns an error such as `'a' has 'port', which is not among the nodes: …`.
+    private func unknownKeyError(
+        _ key: String, ofNode name: String, at element: Element
+    ) -> GraphFileError {
+        makeError(
+            "\(name.quotedExcerpt) has \(key.quotedExcerpt), which is not among the nodes: put "
+                + "each node's neighbours under 'neighbors', or give "
+                + "'--topology-format neighbor-list' if every key is a neighbour", at: element)
     }
 }

@@ -1,12 +1,35 @@
 import JSON
 
-/// A value in a JSON document with the way to it, from which an error finds its line.
+/// A value in a JSON document, with its path from the root.
+///
+/// A `JSONValue` does not know where it is in the file, so an error finds its line by following
+/// the path through the text. In `{"nodes": [], "links": [["a", "b"]]}`, the path of `"b"` is
+/// `[1, 0, 1]`.
 struct JSONElement {
+    /// A key of an object, with its value.
+    struct Member {
+        let key: String
+        let element: JSONElement
+    }
+
+    /// A key of an object, with the text of its string or number.
+    struct ScalarMember {
+        let key: String
+        let text: String
+    }
+
     let value: JSONValue
     /// The position in each enclosing array or object, from the outside in.
     private(set) var path: [Int] = []
 
-    /// The elements of an array, or the values of an object.
+    var isNull: Bool { if case .null = value { true } else { false } }
+    var isArray: Bool { if case .array = value { true } else { false } }
+    var isObject: Bool { if case .object = value { true } else { false } }
+    var isContainer: Bool { isArray || isObject }
+
+    // MARK: Arrays and objects
+
+    /// The elements of an array, or the values of an object; empty for any other value.
     var children: [JSONElement] {
         let values: [JSONValue] =
             switch value {
@@ -22,11 +45,23 @@ struct JSONElement {
         if case .object(let object) = value { object.members.map(\.key) } else { nil }
     }
 
-    var isArray: Bool { if case .array = value { true } else { false } }
-    var isObject: Bool { if case .object = value { true } else { false } }
+    /// The members of an object; empty for any other value.
+    var members: [Member] {
+        guard let keys else { return [] }
+        return zip(keys, children).map { key, child in Member(key: key, element: child) }
+    }
 
-    /// The value of the first of `keys` that is not null. The keys are in lower case, and match
-    /// any letter case.
+    /// The members of an object that are strings or numbers.
+    var scalarMembers: [ScalarMember] {
+        guard case .object(let object) = value else { return [] }
+        return object.members.compactMap { member in
+            guard let text = Self.text(of: member.value, arrayDepth: 0) else { return nil }
+            return ScalarMember(key: member.key, text: text)
+        }
+    }
+
+    /// The value of the first of `keys` that is present and not null, as in `link["to", "dst"]`.
+    /// The keys are in lower case, and match any letter case.
     subscript(keys: String...) -> JSONElement? { self[keys] }
 
     subscript(keys: [String]) -> JSONElement? {
@@ -42,20 +77,27 @@ struct JSONElement {
         return nil
     }
 
-    /// The members of an object that are strings or numbers.
-    var scalarMembers: [(name: String, text: String)] {
-        guard case .object(let object) = value else { return [] }
-        return object.members.compactMap { member in
-            Self.name(of: member.value, depth: 0).map { (member.key, $0) }
+    // MARK: Names and numbers
+
+    /// The limit for arrays inside each other in the name of a node.
+    private static var maximumNameDepth: Int { 16 }
+
+    /// The value as the name of a node; nil if it cannot be a name. networkx writes a tuple as an
+    /// array, so `[0, 1]` gives `(0, 1)`.
+    var nodeName: String? { Self.text(of: value, arrayDepth: Self.maximumNameDepth) }
+
+    /// The same as `nodeName`, but also nil if the name is too long for a node.
+    var nodeNameWithinLimit: String? {
+        guard let nodeName, nodeName.utf8.count <= GraphBuilder.maximumNameLength else {
+            return nil
         }
+        return nodeName
     }
 
-    /// The value as the name of a node. networkx writes a tuple as an array.
-    var nodeName: String? { Self.name(of: value, depth: 16) }
+    /// The text of a string or a number; nil for any other value. The number `7.0` gives `7`.
+    var scalarText: String? { Self.text(of: value, arrayDepth: 0) }
 
-    /// The text of a string or a number; nil for any other value.
-    var scalarText: String? { Self.name(of: value, depth: 0) }
-
+    /// The value as a number, which may be in quotes.
     var number: Double? { scalarText.flatMap { Double($0) } }
 
     /// The value as a Boolean, which may be a number or in quotes.
@@ -63,47 +105,76 @@ struct JSONElement {
         if case .bool(let flag) = value { flag } else { scalarText?.booleanValue }
     }
 
-    /// Returns a value with at most `depth` levels of arrays as text.
-    private static func name(of value: JSONValue, depth: Int) -> String? {
+    /// Returns the text of a string, a number, or at most `arrayDepth` levels of arrays of them.
+    private static func text(of value: JSONValue, arrayDepth: Int) -> String? {
         switch value {
-        case .string(let text): return text
+        case .string(let text):
+            return text
         case .number(let number):
             return number.text.hasSuffix(".0") ? String(number.text.dropLast(2)) : number.text
-        case .array(let elements) where depth > 0:
-            let parts = elements.compactMap { name(of: $0, depth: depth - 1) }
-            return parts.count == elements.count ? "(\(parts.joined(separator: ", ")))" : nil
-        default: return nil
+        case .array(let elements) where arrayDepth > 0:
+            let parts = elements.compactMap { text(of: $0, arrayDepth: arrayDepth - 1) }
+            guard parts.count == elements.count else { return nil }
+            return "(\(parts.joined(separator: ", ")))"
+        default:
+            return nil
         }
     }
 
-    /// Returns the line where the value begins, in the document at the offset `start`. O(bytes).
+    // MARK: Line
+
+    /// Returns the line where the value begins, or its key if it has one. The document begins at
+    /// the offset `start`. O(bytes).
     func line(in bytes: [UInt8], from start: Int) -> Int {
-        var offset = start
-        /// Skips one byte, or a whole string.
-        func skip() {
-            if bytes[offset].ascii == "\"" {
-                offset += 1
-                while offset < bytes.count, bytes[offset].ascii != "\"" {
-                    offset += bytes[offset].ascii == "\\" ? 2 : 1
-                }
-            }
+        var cursor = Cursor(bytes: bytes, offset: start)
+        for childIndex in path {
+            cursor.enterContainer()
+            cursor.skipChildren(count: childIndex)
+        }
+        cursor.skipBlanks()
+        return bytes.line(at: cursor.offset)
+    }
+
+    /// A position in the text of a valid JSON document.
+    private struct Cursor {
+        let bytes: [UInt8]
+        var offset: Int
+
+        /// Moves past the next `[` or `{`.
+        mutating func enterContainer() {
+            while offset < bytes.count, !"[{".utf8.contains(bytes[offset]) { skipByteOrString() }
             offset += 1
         }
-        for ordinal in path {
-            while offset < bytes.count, !"[{".utf8.contains(bytes[offset]) { skip() }
-            offset += 1
-            var (depth, commas) = (0, 0)
-            while offset < bytes.count, commas < ordinal {
+
+        /// Moves past `count` children of the container just entered, and the comma after each.
+        mutating func skipChildren(count: Int) {
+            var depth = 0
+            var skippedCount = 0
+            while offset < bytes.count, skippedCount < count {
                 switch bytes[offset].ascii {
                 case "[", "{": depth += 1
                 case "]", "}": depth -= 1
-                case ",": if depth == 0 { commas += 1 }
+                case "," where depth == 0: skippedCount += 1
                 default: break
                 }
-                skip()
+                skipByteOrString()
             }
         }
-        while offset < bytes.count, bytes[offset] <= 0x20 { offset += 1 }
-        return bytes.line(at: offset)
+
+        mutating func skipBlanks() {
+            while offset < bytes.count, bytes[offset].ascii <= " " { offset += 1 }
+        }
+
+        /// Skips a string as a whole, since the brackets and commas in it must not be counted.
+        private mutating func skipByteOrString() {
+            if bytes[offset].ascii == "\"" {
+                offset += 1
+                while offset < bytes.count, bytes[offset].ascii != "\"" {
+                    let isEscape = bytes[offset].ascii == "\\"
+                    offset += isEscape ? 2 : 1
+                }
+            }
+            offset += 1
+        }
     }
 }
