@@ -1,8 +1,12 @@
 import Text
 
-/// The nodes and links of a GML or GraphML file, which may list them in any order.
+/// The nodes and links of a GML or GraphML file, as the file gives them.
+///
+/// A file may have a link before its nodes, as in `edge [ source 1 target 2 ] node [ id 1 ] …`. So
+/// the parsers first collect everything here, and `makeBuilder()` then resolves the ids.
 struct MarkupGraph {
     struct Node {
+        /// The text by which links refer to the node.
         var id: String?
         var attributes = NodeAttributes()
         /// True for a frame around other nodes.
@@ -11,20 +15,48 @@ struct MarkupGraph {
     }
 
     struct Link {
+        struct Attribute {
+            let name: String
+            let text: String
+        }
+
+        /// The id of the node at which the link begins.
         var source: String?
+        /// The id of the node at which the link ends.
         var target: String?
         /// The link's own direction; nil for that of the graph.
         var isDirected: Bool?
-        /// The arrowheads that yEd draws; nil in the files of other programs.
-        var arrowheads: (atSource: Bool, atTarget: Bool)?
-        private(set) var attributes: [(name: String, text: String)] = []
+        /// The arrowheads that the editor yEd draws; nil in the files of other programs.
+        var arrowheads: Arrowheads?
+        private(set) var attributes: [Attribute] = []
         let line: Int
 
         init(line: Int) { self.line = line }
 
+        /// Adds an attribute, unless its name is too long.
         mutating func setAttribute(_ name: String, to text: String) {
-            if name.utf8.count <= GraphBuilder.maximumNameLength { attributes.append((name, text)) }
+            guard name.utf8.count <= GraphBuilder.maximumNameLength else { return }
+            attributes.append(Attribute(name: name, text: text))
         }
+    }
+
+    /// The ends of a link at which an arrowhead is drawn.
+    struct Arrowheads {
+        var isAtSource = false
+        var isAtTarget = false
+
+        /// True for the usual drawing of a directed link.
+        var isOnlyAtTarget: Bool { isAtTarget && !isAtSource }
+    }
+
+    /// The UTF-8 of an id, so that ids are compared byte by byte.
+    private typealias IDBytes = [UInt8]
+
+    /// The nodes that links name, although the file does not list them.
+    private struct UnlistedNodes {
+        var ids: [String] = []
+        /// The line of the first link that names such a node.
+        var firstLine: Int?
     }
 
     /// The limit for elements of XML or lists of GML inside each other.
@@ -32,6 +64,7 @@ struct MarkupGraph {
 
     var nodes: [Node] = []
     var links: [Link] = []
+    /// The direction of the links that have none of their own.
     var isDirected = false
     /// True if x and y are longitude and latitude.
     var isGeographic = false
@@ -41,142 +74,227 @@ struct MarkupGraph {
 
     /// Returns a builder with the nodes and links.
     func makeBuilder() throws(GraphFileError) -> GraphBuilder {
-        guard !nodes.isEmpty || !links.isEmpty else {
-            throw GraphFileError("the graph has no nodes")
-        }
+        if nodes.isEmpty && links.isEmpty { throw GraphFileError("the graph has no nodes") }
         var builder = GraphBuilder()
         builder.warnings = warnings
-        var ends: Set<[UInt8]> = []
+
+        let linkedIDs = try linkedIDs()
+        let realNodes = nodesWithoutFrames(linkedIDs: linkedIDs, warnings: &builder.warnings)
+        let indexByID = try Self.indexByID(of: realNodes)
+        try addNodes(realNodes, indexByID: indexByID, to: &builder)
+
+        let someLinkNamesNode = linkedIDs.contains { indexByID[$0] != nil }
+        if !realNodes.isEmpty, !someLinkNamesNode, let link = links.first {
+            throw GraphFileError(
+                "no edge names the 'id' of a node: \((link.source ?? "").quotedExcerpt) is none",
+                line: link.line)
+        }
+        try addLinks(indexByID: indexByID, to: &builder)
+        return builder
+    }
+
+    /// Returns the ids that links name. Throws if a link lacks an end.
+    private func linkedIDs() throws(GraphFileError) -> Set<IDBytes> {
+        var ids: Set<IDBytes> = []
         for link in links {
             guard let source = link.source, let target = link.target else {
                 throw GraphFileError("an edge needs a 'source' and a 'target'", line: link.line)
             }
-            ends.formUnion([Array(source.utf8), Array(target.utf8)])
+            ids.insert(IDBytes(source.utf8))
+            ids.insert(IDBytes(target.utf8))
         }
-        let isFrame = { (node: Node) in node.isGroup && !ends.contains(Array((node.id ?? "").utf8))
-        }
-        if let first = nodes.first(where: isFrame) {
-            builder.warnings.append(.unlinkedGroups(nodes.count(where: isFrame), line: first.line))
-        }
-        let indices = try Self.add(
-            nodes.filter { !isFrame($0) }, isGeographic: isGeographic, to: &builder)
-        guard indices.isEmpty || ends.isEmpty || ends.contains(where: { indices[$0] != nil }) else {
-            throw GraphFileError(
-                "no edge names the 'id' of a node: \((links[0].source ?? "").quotedExcerpt) is none",
-                line: links[0].line)
-        }
-        try addLinks(between: indices, to: &builder)
-        return builder
+        return ids
     }
 
-    /// Adds nodes, and returns their indices by id.
-    private static func add(
-        _ nodes: [Node], isGeographic: Bool, to builder: inout GraphBuilder
-    ) throws(GraphFileError) -> [[UInt8]: Int] {
-        var indices: [[UInt8]: Int] = [:]
+    // MARK: Nodes
+
+    /// Returns the nodes without the groups that have no links, and warns if there are any.
+    private func nodesWithoutFrames(
+        linkedIDs: Set<IDBytes>, warnings: inout [GraphFileError]
+    ) -> [Node] {
+        func isFrame(_ node: Node) -> Bool {
+            node.isGroup && !linkedIDs.contains(IDBytes((node.id ?? "").utf8))
+        }
+
+        guard let firstFrame = nodes.first(where: isFrame) else { return nodes }
+        warnings.append(.unlinkedGroups(nodes.count(where: isFrame), line: firstFrame.line))
+        return nodes.filter { !isFrame($0) }
+    }
+
+    /// Returns the index of each node by its id. Throws if an id is missing or repeated.
+    private static func indexByID(of nodes: [Node]) throws(GraphFileError) -> [IDBytes: Int] {
+        var indexByID: [IDBytes: Int] = [:]
         for (index, node) in nodes.enumerated() {
             guard let id = node.id else {
                 throw GraphFileError("a node needs an 'id'", line: node.line)
             }
-            guard indices.updateValue(index, forKey: Array(id.utf8)) == nil else {
+            guard indexByID.updateValue(index, forKey: IDBytes(id.utf8)) == nil else {
                 throw GraphFileError(
                     "two nodes have the id \(id.quotedExcerpt): rename one", line: node.line)
             }
         }
-        let repeatsIDs = nodes.allSatisfy { ($0.attributes.label ?? $0.id) == $0.id }
-        let labels = nodes.map { (repeatsIDs ? nil : $0.attributes.label) ?? $0.attributes.name }
-        let usesLabels = areNames(labels, ratherThan: indices)
+        return indexByID
+    }
+
+    /// Adds `nodes` with their labels and positions, at the indices that they have in the array.
+    private func addNodes(
+        _ nodes: [Node], indexByID: [IDBytes: Int], to builder: inout GraphBuilder
+    ) throws(GraphFileError) {
+        let labels = Self.labels(of: nodes)
+        let areLabelsNames = Self.shouldNameNodes(by: labels, indexByID: indexByID)
+
         for (index, node) in nodes.enumerated() {
             builder.line = node.line
-            let name = (usesLabels ? labels[index] : node.id) ?? ""
+            let name = (areLabelsNames ? labels[index] : node.id) ?? ""
             guard try builder.findOrAddNode(name) == index else {
                 throw GraphFileError(
                     "two nodes are called \(name.quotedExcerpt): rename one", line: node.line)
             }
             if let label = labels[index] { builder.setLabel(label, of: index) }
+
             var attributes = node.attributes
             if isGeographic, let x = attributes.x, let y = attributes.y {
-                (attributes.longitude, attributes.latitude) = (x, y)
+                attributes.longitude = x
+                attributes.latitude = y
             }
             attributes.applyPosition(index, in: &builder)
         }
-        return indices
+    }
+
+    /// Returns the attribute `label` of each node, or else its attribute `name`. If the labels only
+    /// repeat the ids, they are ignored.
+    private static func labels(of nodes: [Node]) -> [String?] {
+        let labelsRepeatIDs = nodes.allSatisfy { node in
+            node.attributes.label == nil || node.attributes.label == node.id
+        }
+        if labelsRepeatIDs { return nodes.map(\.attributes.name) }
+        return nodes.map { $0.attributes.label ?? $0.attributes.name }
     }
 
     /// Returns true if the labels can be names, and the ids would be mistaken for them. That
-    /// happens when a program numbers the nodes 1, 2 … from 0.
-    private static func areNames(_ labels: [String?], ratherThan indices: [[UInt8]: Int]) -> Bool {
+    /// happens when a program gives the nodes 1, 2 … the ids 0, 1 …:
+    ///
+    ///     node [ id 0 label "1" ] node [ id 1 label "2" ]
+    private static func shouldNameNodes(by labels: [String?], indexByID: [IDBytes: Int]) -> Bool {
         let names = labels.compactMap(\.self).filter {
             $0.utf8.count <= GraphBuilder.maximumNameLength
         }
-        return Set(names).count == labels.count
-            && names.indices.contains { indices[Array(names[$0].utf8)] ?? $0 != $0 }
+        let hasEachNodeUniqueName = Set(names).count == labels.count
+        guard hasEachNodeUniqueName else { return false }
+
+        return names.enumerated().contains { index, name in
+            guard let nodeWithThatID = indexByID[IDBytes(name.utf8)] else { return false }
+            return nodeWithThatID != index
+        }
     }
 
+    // MARK: Links
+
     private func addLinks(
-        between indices: [[UInt8]: Int], to builder: inout GraphBuilder
+        indexByID: [IDBytes: Int], to builder: inout GraphBuilder
     ) throws(GraphFileError) {
+        // Each link gets a copy of the defaults, so a small file could need very much memory.
         guard links.count * defaultLink.attributes.count <= 2 * GraphBuilder.maximumLinkCount else {
             throw GraphFileError("there are too many default attributes for so many edges")
         }
-        var (unlisted, redrawn): ([(name: String, line: Int)], [Link]) = ([], [])
+
+        var unlisted = UnlistedNodes()
+        var linksReadAsDrawn: [Link] = []
         for link in links {
             builder.line = link.line
-            var ends: [Int] = []
-            for id in [link.source ?? "", link.target ?? ""] {
-                let count = builder.nodeNames.count
-                let listed = indices[Array(id.utf8)]
-                let node = if let listed { listed } else { try builder.findOrAddNode(id) }
-                guard listed != nil || node >= indices.count else {
-                    throw GraphFileError(
-                        "an edge names \(id.quotedExcerpt), which is a node's label: give its 'id'",
-                        line: link.line)
-                }
-                if node == count && !indices.isEmpty { unlisted.append((id, link.line)) }
-                ends.append(node)
-            }
+            var source = try Self.findOrAddNode(
+                id: link.source ?? "", indexByID: indexByID, in: &builder, unlisted: &unlisted)
+            var target = try Self.findOrAddNode(
+                id: link.target ?? "", indexByID: indexByID, in: &builder, unlisted: &unlisted)
+
+            // If the drawing of a directed link disagrees with its direction, the drawing wins.
             var isOneWay = link.isDirected ?? isDirected
-            if isOneWay, let arrowheads = link.arrowheads, arrowheads != (false, true) {
-                redrawn.append(link)
-                isOneWay = arrowheads.atSource != arrowheads.atTarget
-                if isOneWay { ends.reverse() }
+            if isOneWay, let arrowheads = link.arrowheads, !arrowheads.isOnlyAtTarget {
+                linksReadAsDrawn.append(link)
+                isOneWay = arrowheads.isAtSource != arrowheads.isAtTarget
+                if isOneWay { swap(&source, &target) }
             }
+
             if isOneWay { builder.isDeclaredDirected = true }
-            try builder.addLink(ends[0], ends[1], isDirected: isOneWay)
-            let own = defaultLink.attributes.isEmpty ? [] : Set(link.attributes.map(\.name))
-            for (name, text) in defaultLink.attributes.filter({ !own.contains($0.name) })
-                + link.attributes
-            {
-                builder.setLinkAttribute(name, to: text)
+            try builder.addLink(source, target, isDirected: isOneWay)
+            setAttributes(of: link, in: &builder)
+        }
+
+        if let line = unlisted.firstLine {
+            builder.warnings.append(.unlistedNodes(unlisted.ids, line: line))
+        }
+        if let first = linksReadAsDrawn.first {
+            builder.warnings.append(
+                Self.readAsDrawnWarning(linkCount: linksReadAsDrawn.count, line: first.line))
+        }
+    }
+
+    /// Returns the node at one end of the link in `builder.line`, adding it if it is not listed.
+    private static func findOrAddNode(
+        id: String, indexByID: [IDBytes: Int], in builder: inout GraphBuilder,
+        unlisted: inout UnlistedNodes
+    ) throws(GraphFileError) -> Int {
+        if let listed = indexByID[IDBytes(id.utf8)] { return listed }
+
+        let countBefore = builder.nodeNames.count
+        let node = try builder.findOrAddNode(id)
+        let isListedUnderOtherID = node < indexByID.count
+        if isListedUnderOtherID {
+            throw GraphFileError(
+                "an edge names \(id.quotedExcerpt), which is a node's label: give its 'id'",
+                line: builder.line)
+        }
+
+        // In a file that lists no nodes, it is normal that the links introduce them.
+        let isNew = node == countBefore
+        if isNew && !indexByID.isEmpty {
+            unlisted.ids.append(id)
+            unlisted.firstLine = unlisted.firstLine ?? builder.line
+        }
+        return node
+    }
+
+    /// Gives the link that was added last the defaults that `link` does not override, and then the
+    /// attributes of `link`.
+    private func setAttributes(of link: Link, in builder: inout GraphBuilder) {
+        if !defaultLink.attributes.isEmpty {
+            let ownNames = Set(link.attributes.map(\.name))
+            for attribute in defaultLink.attributes where !ownNames.contains(attribute.name) {
+                builder.setLinkAttribute(attribute.name, to: attribute.text)
             }
         }
-        if let first = unlisted.first {
-            builder.warnings.append(.unlistedNodes(unlisted.map(\.name), line: first.line))
+        for attribute in link.attributes {
+            builder.setLinkAttribute(attribute.name, to: attribute.text)
         }
-        if let first = redrawn.first {
-            let edges = redrawn.count.groupedWithNoun(
-                "directed edge is", plural: "directed edges are")
-            let problem =
-                "\(edges) read as drawn: both ways with no arrowhead or two, and otherwise "
-                + "towards the arrowhead"
-            builder.warnings.append(GraphFileError(problem, line: first.line))
-        }
+    }
+
+    /// Returns a warning such as `2 directed edges are read as drawn: …`.
+    private static func readAsDrawnWarning(linkCount: Int, line: Int) -> GraphFileError {
+        let edges = linkCount.groupedWithNoun("directed edge is", plural: "directed edges are")
+        return GraphFileError(
+            "\(edges) read as drawn: both ways with no arrowhead or two, and otherwise "
+                + "towards the arrowhead", line: line)
     }
 }
 
 extension String {
     /// The value of `true`, `false`, `1` or `0`, in any letter case; nil for any other text.
     var booleanValue: Bool? {
-        switch utf8.count < 20 ? trimmed.lowercased() : "" {
-        case "true", "1": true
-        case "false", "0": false
-        default: nil
+        let isShort = utf8.count < 20
+        guard isShort else { return nil }
+
+        switch trimmed.lowercased() {
+        case "true", "1": return true
+        case "false", "0": return false
+        default: return nil
         }
     }
 
-    /// True if the text names a coordinate reference system with degrees, as osmnx's `crs` does.
+    /// True if the text names a coordinate reference system with degrees, as osmnx's `crs` does
+    /// with `epsg:4326`.
     var isGeographicCRS: Bool {
-        utf8.count < 200
-            && (lowercased().contains("epsg:4326") || contains("+proj=longlat"))
+        let isShort = utf8.count < 200
+        guard isShort else { return false }
+        return lowercased().contains("epsg:4326") || contains("+proj=longlat")
     }
 }

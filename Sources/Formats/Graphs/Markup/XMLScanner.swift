@@ -2,16 +2,20 @@ import Text
 
 /// Reads the elements of an XML document one by one, without validating them.
 ///
+/// An element is *open* from its start tag to its end tag. In `<graph><node id="a"/></graph>`, four
+/// calls of `nextChild()` return `graph`, `node`, nil for the end of `node`, and nil for the end of
+/// `graph`. So the caller must read each child to its end before it asks for the next child.
+///
 /// Names lose their namespace prefix. A document type declaration is skipped, so no entity is ever
 /// fetched or expanded: a reference to one is an error.
 ///
 /// The scanner is our own, because on Linux we import only FoundationEssentials, which has no XML
 /// parser.
 struct XMLScanner {
-    /// The start tag of an element.
+    /// The start tag of an element, such as `<node id="a">`.
     struct Tag {
         let name: String
-        var attributes: [(name: String, text: String)] = []
+        var attributes: [Attribute] = []
         let line: Int
 
         /// The value of an attribute; nil if there is none. O(attributes).
@@ -20,43 +24,63 @@ struct XMLScanner {
         }
     }
 
+    struct Attribute {
+        let name: String
+        let text: String
+    }
+
+    private struct OpenElement {
+        let name: String
+        /// The line of the start tag.
+        let line: Int
+    }
+
     private let bytes: [UInt8]
     private var position = 0
     private var line = 1
     /// The open elements, from the outside in.
-    private var open: [(name: String, line: Int)] = []
+    private var openElements: [OpenElement] = []
     /// True if the innermost open element is an empty-element tag, such as `<node/>`.
     private var isInEmptyElement = false
 
     init(_ bytes: [UInt8]) { self.bytes = bytes }
 
-    /// Returns true if a file that begins with `head`, in lower case, is XML or HTML. A name in an
-    /// edge list may be in angle brackets too.
+    /// Returns true if a file that begins with `head`, in lower case, is XML or HTML, such as
+    /// `<?xml version="1.0"?>` or `<html lang="en">`.
     static func recognizes(_ head: String) -> Bool {
-        ["<?", "<!", "<graphml"].contains(where: head.hasPrefix)
-            || head.hasPrefix("<") && (head.contains("</") || head.contains("=\""))
+        if ["<?", "<!", "<graphml"].contains(where: head.hasPrefix) { return true }
+        guard head.hasPrefix("<") else { return false }
+
+        // The names in an edge list may be in angle brackets too: `<a> <b>`.
+        let hasEndTagOrAttribute = head.contains("</") || head.contains("=\"")
+        return hasEndTagOrAttribute
     }
 
     /// Opens and returns the next child of the innermost open element. At the end of that element,
     /// closes it and returns nil.
     mutating func nextChild() throws(GraphFileError) -> Tag? {
         var text = ""
-        return try nextChild(after: &text)
+        return try nextChild(collectingTextIn: &text)
     }
 
     /// Returns the next child like `nextChild()`, and appends the text before it to `text`.
-    mutating func nextChild(after text: inout String) throws(GraphFileError) -> Tag? {
+    private mutating func nextChild(
+        collectingTextIn text: inout String
+    ) throws(GraphFileError) -> Tag? {
         if isInEmptyElement {
             isInEmptyElement = false
-            open.removeLast()
+            openElements.removeLast()
             return nil
         }
+
         while true {
             text += try readText { $0 == "<" }
             guard position < bytes.count else {
-                guard let (name, line) = open.last else { return nil }
-                throw GraphFileError("<\(name)> is not closed: add </\(name)>", line: line)
+                guard let element = openElements.last else { return nil }
+                throw GraphFileError(
+                    "<\(element.name)> is not closed: add </\(element.name)>", line: element.line)
             }
+
             if take("<!--") {
                 _ = try read(through: "-->")
             } else if take("<![CDATA[") {
@@ -76,50 +100,68 @@ struct XMLScanner {
 
     /// Reads the rest of the innermost open element, and returns its text without that of its
     /// descendants. `visit` gets each descendant at its end, with its own text.
-    @discardableResult
     mutating func readContent(
         visit: (Tag, _ text: String) -> Void = { _, _ in }
     ) throws(GraphFileError) -> String {
         var text = ""
-        while let child = try nextChild(after: &text) {
-            visit(child, try readContent(visit: visit))
+        while let child = try nextChild(collectingTextIn: &text) {
+            let childText = try readContent(visit: visit)
+            visit(child, childText)
         }
         return text
     }
 
+    /// Skips the rest of the innermost open element.
+    mutating func skipContent() throws(GraphFileError) { _ = try readContent() }
+
     // MARK: Tags
 
+    /// Reads `<node id="a">` or `<node id="a"/>`, and opens the element.
     private mutating func readStartTag() throws(GraphFileError) -> Tag {
         position += 1
-        let startLine = line
-        var tag = Tag(name: try readName("the name of an element after '<'"), line: startLine)
-        guard open.count < MarkupGraph.maximumDepth else {
+        let name = try readName(expected: "the name of an element after '<'")
+        var tag = Tag(name: name, line: line)
+
+        guard openElements.count < MarkupGraph.maximumDepth else {
             throw GraphFileError(
                 "elements may be nested at most \(MarkupGraph.maximumDepth) deep", line: line)
         }
-        open.append((tag.name, tag.line))
+        openElements.append(OpenElement(name: name, line: line))
+
         while true {
             skipBlanks()
             isInEmptyElement = take("/>")
             if isInEmptyElement || take(">") { return tag }
-            let name = try readName("an attribute, or '>' to end <\(tag.name)")
-            skipBlanks()
-            guard take("=") else { throw unexpected("'=' after '\(name)'") }
-            skipBlanks()
-            let quote: Unicode.Scalar? = take("\"") ? "\"" : take("'") ? "'" : nil
-            guard let quote else { throw unexpected("the value of '\(name)' in straight quotes") }
-            tag.attributes.append((name, try readText { $0 == quote || $0 == "<" }))
-            guard take(String(quote)) else {
-                throw unexpected("the closing quote of '\(name)' (inside a value, write &lt;)")
-            }
+            tag.attributes.append(try readAttribute(ofElement: name))
         }
     }
 
+    /// Reads `id="a"` or `id = 'a'`.
+    private mutating func readAttribute(
+        ofElement element: String
+    ) throws(GraphFileError) -> Attribute {
+        let name = try readName(expected: "an attribute, or '>' to end <\(element)")
+        skipBlanks()
+        guard take("=") else { throw unexpected("'=' after '\(name)'") }
+        skipBlanks()
+
+        guard let quote = takeQuote() else {
+            throw unexpected("the value of '\(name)' in straight quotes")
+        }
+        let text = try readText { $0 == quote || $0 == "<" }
+        guard take(String(quote)) else {
+            throw unexpected("the closing quote of '\(name)' (inside a value, write &lt;)")
+        }
+        return Attribute(name: name, text: text)
+    }
+
+    /// Reads the rest of `</node>` after its `</`, and closes the element.
     private mutating func readEndTag() throws(GraphFileError) {
-        let name = try readName("the name of an element after '</'")
+        let name = try readName(expected: "the name of an element after '</'")
         skipBlanks()
         guard take(">") else { throw unexpected("'>' to end </\(name)") }
-        guard let start = open.popLast() else {
+
+        guard let start = openElements.popLast() else {
             throw GraphFileError("</\(name)> closes no element", line: line)
         }
         guard start.name == name else {
@@ -129,15 +171,16 @@ struct XMLScanner {
         }
     }
 
-    /// Skips a declaration up to its `>`, or up to the `[` before the declarations inside it.
+    /// Skips the rest of a declaration such as `<!DOCTYPE graphml SYSTEM "g.dtd">`, up to its `>`,
+    /// or up to the `[` before the declarations inside it.
     private mutating func skipDeclaration() throws(GraphFileError) {
         let startLine = line
         while !take(">") && !take("[") {
             guard position < bytes.count else {
                 throw GraphFileError("the declaration is not closed: add '>'", line: startLine)
             }
-            if let quote = ["\"", "'"].first(where: { take($0) }) {
-                _ = try read(through: quote)
+            if let quote = takeQuote() {
+                _ = try read(through: String(quote))
             } else {
                 advance()
             }
@@ -147,15 +190,15 @@ struct XMLScanner {
     // MARK: Characters
 
     private mutating func advance() {
-        if bytes[position] == 0x0A { line += 1 }
+        if bytes[position].ascii == "\n" { line += 1 }
         position += 1
     }
 
     private mutating func skipBlanks() {
-        while position < bytes.count, bytes[position] <= 0x20 { advance() }
+        while position < bytes.count, bytes[position].ascii <= " " { advance() }
     }
 
-    /// Skips `text`, which has no line break, and returns true if it is next.
+    /// Skips `text` and returns true if it is next. It must not contain a line break.
     private mutating func take(_ text: String) -> Bool {
         guard position < bytes.count, bytes[position] == text.utf8.first,
             bytes[position...].starts(with: text.utf8)
@@ -164,9 +207,17 @@ struct XMLScanner {
         return true
     }
 
+    /// Skips and returns a double or single quote, if one is next.
+    private mutating func takeQuote() -> Unicode.Scalar? {
+        if take("\"") { return "\"" }
+        if take("'") { return "'" }
+        return nil
+    }
+
     /// Skips the next `end`, and returns the bytes before it.
     private mutating func read(through end: String) throws(GraphFileError) -> ArraySlice<UInt8> {
-        let (start, startLine) = (position, line)
+        let start = position
+        let startLine = line
         while !take(end) {
             guard position < bytes.count else {
                 throw GraphFileError("the closing \(end) is missing", line: startLine)
@@ -176,46 +227,65 @@ struct XMLScanner {
         return bytes[start..<position - end.utf8.count]
     }
 
-    /// Reads a name, and returns it without its prefix.
+    /// Reads a name such as `y:NodeLabel`, and returns it without its prefix: `NodeLabel`.
     private mutating func readName(
-        _ expected: @autoclosure () -> String
+        expected: @autoclosure () -> String
     ) throws(GraphFileError) -> String {
         var start = position
-        scan: while position < bytes.count, position - start < GraphBuilder.maximumNameLength {
-            switch bytes[position].ascii {
-            case ":": start = position + 1
-            case "a"..."z", "A"..."Z", "0"..."9", "_", "-", ".", "\u{80}"...: break
-            default: break scan
+        while position < bytes.count, position - start < GraphBuilder.maximumNameLength {
+            let character = bytes[position].ascii
+            if character == ":" {
+                start = position + 1
+            } else if !Self.isNameCharacter(character) {
+                break
             }
             position += 1
         }
+
         guard position > start else { throw unexpected(expected()) }
         return String(decoding: bytes[start..<position], as: UTF8.self).terminalEscaped
     }
 
-    /// Reads text up to a delimiter or the end of the file, and decodes its references.
+    private static func isNameCharacter(_ character: Unicode.Scalar) -> Bool {
+        switch character {
+        case "a"..."z", "A"..."Z", "0"..."9", "_", "-", ".": true
+        default: !character.isASCII
+        }
+    }
+
+    /// Reads text such as `Z&#xFC;rich &amp; Bern` up to a delimiter or the end of the file, and
+    /// decodes its references. Throws at an entity that XML does not predefine, such as `&nbsp;`.
     private mutating func readText(
         until isDelimiter: (Unicode.Scalar) -> Bool
     ) throws(GraphFileError) -> String {
-        let (start, startLine) = (position, line)
+        let start = position
+        let startLine = line
         while position < bytes.count, !isDelimiter(bytes[position].ascii) { advance() }
-        var entity: String?
-        let text = String(decoding: bytes[start..<position], as: UTF8.self).replacingReferences {
+
+        var unknownEntity: String?
+        let rawText = String(decoding: bytes[start..<position], as: UTF8.self)
+        let text = rawText.replacingReferences { name in
             let isPredefined =
-                $0.hasPrefix("#") || ["lt", "gt", "amp", "quot", "apos"].contains($0)
-            if !isPredefined { entity = entity ?? $0 }
-            return Unicode.Scalar(reference: $0)
+                name.hasPrefix("#") || ["lt", "gt", "amp", "quot", "apos"].contains(name)
+            if !isPredefined && unknownEntity == nil { unknownEntity = name }
+            return Unicode.Scalar(reference: name)
         }
-        guard let entity else { return text }
-        throw GraphFileError(
-            "the entity \("&\(entity);".quotedExcerpt) is not expanded: write its text in its place",
-            line: startLine + bytes[start..<position].prefix { $0 != 0x26 }.count { $0 == 0x0A })
+
+        if let unknownEntity {
+            let reference = "&\(unknownEntity);"
+            let beforeFirstAmpersand = bytes[start..<position].prefix { $0.ascii != "&" }
+            throw GraphFileError(
+                "the entity \(reference.quotedExcerpt) is not expanded: write its text in its place",
+                line: startLine + beforeFirstAmpersand.count { $0.ascii == "\n" })
+        }
+        return text
     }
 
+    /// Returns an error such as `it is not valid XML: expected '=' after 'id', found '/>'`.
     private func unexpected(_ expected: String) -> GraphFileError {
-        let rest = String(
-            decoding: bytes[position...].prefix(20).prefix { $0 != 0x0A }, as: UTF8.self)
-        let found = position == bytes.count ? "the end of the file" : rest.quotedExcerpt
+        let excerptBytes = bytes[position...].prefix(20).prefix { $0.ascii != "\n" }
+        let excerpt = String(decoding: excerptBytes, as: UTF8.self)
+        let found = position == bytes.count ? "the end of the file" : excerpt.quotedExcerpt
         return GraphFileError(
             "it is not valid XML: expected \(expected), found \(found)", line: line)
     }
