@@ -1,85 +1,112 @@
 import Lessons
 
-/// The heading of a column, or a label in a list, with the meaning of its words.
+/// The heading of a column, or a label in a list, classified by its words.
 ///
-/// A heading has a meaning only if all its words are known, so that "Name one weakness" and
-/// "Student A" are no headings of names.
+/// Teachers word their own forms, so "Your full name" and "Nombre" must both be recognized as the
+/// heading of the students' names. Most tests require that all words are known, so that "Name one
+/// weakness" and "Student A" are no headings of names.
 struct ColumnHeading {
-    /// The words in lower case, without a remark in parentheses.
+    /// The words in lower case, up to a remark in parentheses: `["full", "name"]` for
+    /// `Full name (required)`.
     let words: [String]
 
     init(_ text: String) {
         let start = text.prefix(200)
-        let main = start.first == "(" ? start : start.prefix { $0 != "(" }
-        words = main.lowercased().split { !$0.isLetter && !$0.isNumber }.map(String.init)
+        let withoutRemark = start.first == "(" ? start : start.prefix { $0 != "(" }
+        words = withoutRemark.lowercased().split { !$0.isLetter && !$0.isNumber }.map(String.init)
     }
 
-    /// True for a name, or a part of it.
+    // MARK: Students
+
+    /// True for a name or a part of it, such as "Student" or "First name".
     var isName: Bool { consists(of: Self.names.union(Self.surnames).union(Self.forenames)) }
 
-    /// True for a first name or a last name, which another column completes.
+    /// True for "First name" or "Surname", which another column completes, but not for "First and
+    /// last name".
     var isPartOfName: Bool {
-        isName
-            && has(Self.forenames.union(["first", "given", "middle"]))
-                != has(Self.surnames.union(["last", "family"]))
+        guard isName else { return false }
+
+        let hasForename = hasAny(of: Self.forenames.union(["first", "given", "middle"]))
+        let hasSurname = hasAny(of: Self.surnames.union(["last", "family"]))
+        return hasForename != hasSurname
     }
 
-    /// True for a question that asks for the name among other things.
+    /// True for a question that asks for the name among other things, such as "Name and group".
     var asksForName: Bool {
         words.contains(["who", "are", "you"]) || words.contains(["your", "name"])
-            || words.contains(["full", "name"])
-            || words.first == "name" && words.dropFirst().first == "and"
+            || words.contains(["full", "name"]) || words.starts(with: ["name", "and"])
     }
 
-    /// True for an e-mail address.
+    /// True for a heading such as "E-mail address".
     var isEmailAddress: Bool {
-        consists(of: ["email", "mail", "correo", "courriel"], and: Self.ofIDs)
+        consists(of: ["email", "mail", "correo", "courriel"], allowing: Self.idQualifiers)
     }
 
-    /// True for a login or a student number.
-    var isID: Bool { consists(of: Self.ids, and: Self.ofIDs) }
+    /// True for a login or a student number, such as "NetID" or "Registration number".
+    var isID: Bool { consists(of: Self.ids, allowing: Self.idQualifiers) }
+
+    // MARK: Solutions and other text
 
     /// True for a label of a solution, such as "My answer" or "Puzzle 2".
     var isSolution: Bool {
-        has(Self.solutions)
-            && words.allSatisfy {
-                Self.solutions.contains($0) || Self.fillers.contains($0) || Int($0) != nil
+        hasAny(of: Self.solutions)
+            && words.allSatisfy { word in
+                Self.solutions.contains(word) || Self.fillers.contains(word) || Int(word) != nil
             }
     }
 
     /// True for a label of a later attempt, such as "Final" or "Corrected version".
     var isRevision: Bool { !words.isEmpty && words.allSatisfy(Self.revisions.contains) }
 
-    /// True for a column of remarks or dates.
+    /// True for a column of remarks or dates, such as "Your comments".
     var isComment: Bool { consists(of: Self.comments) }
 
-    /// True for the text of a question, as learning platforms put it beside each response.
+    /// True for the text of a question, which learning platforms put beside each response:
+    /// "Question 1".
     var isQuestion: Bool {
         ["question", "frage", "pregunta"].contains(words.first)
             && words.dropFirst().allSatisfy { $0 == "text" || Int($0) != nil }
     }
 
-    /// True for a column that the teacher fills: the feedback, or the right answer.
+    /// True for a column that the teacher fills, such as "Feedback" or "Right answer 1".
     var isFilledByTeacher: Bool {
-        words.first == "feedback" || words.last == "feedback"
-            || ["right", "correct", "sample", "model", "richtige"].contains(words.first)
-                && words.dropFirst().first.map(Self.solutions.contains) == true
+        if words.first == "feedback" || words.last == "feedback" { return true }
+
+        return words.count > 1
+            && ["right", "correct", "sample", "model", "richtige"].contains(words[0])
+            && Self.solutions.contains(words[1])
     }
 
-    /// True for the title of a list, or for a row that sums a table up.
+    /// True for text that stands where a student's name could, but is none:
+    ///
+    /// - a title or a row that sums a table up: "Homework 3", "Overall average", "Points possible";
+    /// - headings above a list: "Student name", "Name, Solution".
     var isTitle: Bool {
-        has(Self.titles) || words.count > 1 && isName
-            || words.first == "name" && has(Self.solutions) || words == ["points", "possible"]
+        if hasAny(of: Self.titles) || words == ["points", "possible"] { return true }
+
+        return (words.count > 1 && isName) || (words.first == "name" && hasAny(of: Self.solutions))
     }
 
-    private func has(_ keywords: Set<String>) -> Bool { words.contains(where: keywords.contains) }
+    // MARK: Matching words
 
-    /// Returns true if one word is a keyword, and the others are keywords or add nothing.
-    private func consists(of keywords: Set<String>, and others: Set<String> = []) -> Bool {
-        // Microsoft Forms numbers a repeated heading: "Name2".
-        let stems = words.map { $0.last?.isNumber == true ? String($0.dropLast()) : $0 }
-        return stems.contains(where: keywords.contains)
-            && stems.allSatisfy { [keywords, others, Self.fillers].contains(containing: $0) }
+    private func hasAny(of keywords: Set<String>) -> Bool {
+        words.contains(where: keywords.contains)
+    }
+
+    /// Returns true if one word is a keyword, and all others are keywords, qualifiers or fillers.
+    private func consists(of keywords: Set<String>, allowing qualifiers: Set<String> = []) -> Bool {
+        let stems = words.map(Self.withoutFinalDigit)
+        guard stems.contains(where: keywords.contains) else { return false }
+
+        return stems.allSatisfy { stem in
+            keywords.contains(stem) || qualifiers.contains(stem) || Self.fillers.contains(stem)
+        }
+    }
+
+    /// Removes the digit with which Microsoft Forms numbers a repeated heading: "Name2".
+    private static func withoutFinalDigit(_ word: String) -> String {
+        guard let last = word.last, last.isNumber else { return word }
+        return String(word.dropLast())
     }
 
     // MARK: Vocabulary
@@ -100,7 +127,8 @@ struct ColumnHeading {
         id netid userid studentid uid login username user identifier number matriculation \
         matrikelnummer benutzername
         """)
-    private static let ofIDs = set(
+    /// Words that may accompany the keyword of an ID or an e-mail address.
+    private static let idQualifiers = set(
         "e address adresse dirección electrónico student sis school university roll registration")
     private static let solutions = set(
         """
@@ -114,6 +142,7 @@ struct ColumnHeading {
         homework assignment exercise solutions submissions answers due deadline average total \
         mittelwert gesamtdurchschnitt
         """)
+    /// Words that do not change the kind of a heading, as in "Please enter your name".
     private static let fillers = set(
         """
         your you my the what is are please enter type write paste here s of and to for full first \
@@ -124,8 +153,4 @@ struct ColumnHeading {
     private static func set(_ words: String) -> Set<String> {
         Set(words.split(separator: " ").map(String.init))
     }
-}
-
-extension [Set<String>] {
-    fileprivate func contains(containing word: String) -> Bool { contains { $0.contains(word) } }
 }

@@ -2,7 +2,15 @@ import Files
 import Lessons
 import Text
 
-/// An e-mail as a mail program saves it, in an `.eml` file or in an mbox (RFC 5322 and MIME).
+/// The sender and the text of an e-mail as a mail program saves it, in an `.eml` file or in an mbox
+/// (RFC 5322 and MIME).
+///
+///     From: Ada <ada@example.org>
+///     Content-Transfer-Encoding: base64
+///
+///     bGluayBuMCBuNg==
+///
+/// The text of this message is `link n0 n6`.
 struct MailMessage {
     /// The number of the first line of the header, from 1.
     let line: Int
@@ -15,6 +23,10 @@ struct MailMessage {
 
     /// The deepest nesting of parts that is read.
     private static let maxDepth = 8
+    /// The number of characters of a field that a regular expression searches.
+    private static let maxFieldLength = 1_000
+    /// The fields that a mail program shows on the screen.
+    private static let visibleFields = ["from", "to", "date", "subject"]
     /// The fields that tell a saved message from one that was copied from the screen.
     private static let hiddenFields = [
         "mime-version", "content-type", "content-transfer-encoding", "message-id", "received",
@@ -22,42 +34,55 @@ struct MailMessage {
     ]
 
     /// Returns the messages in `lines`, also those that are attached to another message.
+    ///
+    /// A message begins with a header that has `From` and a hidden field, and ends where the next
+    /// message begins.
     static func all(in lines: [String]) -> [MailMessage] {
-        var (starts, rest) = ([Int](), lines[...])
-        while let start = rest.firstIndex(where: beginsHeader) {
+        var starts: [Int] = []
+        var rest = lines[...]
+        while let start = rest.firstIndex(where: beginsKnownField) {
             let part = Part(rest[start...])
-            if part.fields["from"] != nil, hiddenFields.contains(where: part.fields.keys.contains) {
-                starts.append(start)
-            }
+            let hasHiddenField = hiddenFields.contains(where: part.fields.keys.contains)
+            if part.fields["from"] != nil, hasHiddenField { starts.append(start) }
             rest = lines[max(start + 1, part.body.startIndex)...]
         }
-        return zip(starts, starts.dropFirst() + [lines.count]).map { Self(lines[$0..<$1]) }
+
+        let ends = starts.dropFirst() + [lines.count]
+        return zip(starts, ends).map { start, end in Self(lines[start..<end]) }
     }
 
-    private static func beginsHeader(_ line: String) -> Bool {
+    private static func beginsKnownField(_ line: String) -> Bool {
         guard let name = Part.fieldName(in: line) else { return false }
-        return hiddenFields.contains(name) || ["from", "to", "date", "subject"].contains(name)
+        return hiddenFields.contains(name) || visibleFields.contains(name)
     }
 
     private init(_ lines: ArraySlice<String>) {
-        let part = Part(lines)
-        (line, sender) = (lines.startIndex + 1, Self.decodingWords(in: part["from"]))
-        let subject = Self.decodingWords(in: part["subject"])
+        let message = Part(lines)
+        line = lines.startIndex + 1
+        sender = Self.decodingWords(in: message["from"])
+
+        // A student may have pasted the command into the subject.
+        let subject = Self.decodingWords(in: message["subject"])
         if subject.containsBytes(SolutionScanner.solutionOption) { text = subject + "\n\n" }
-        read(part, depth: 0)
+        read(message, depth: 0)
     }
 
+    /// Adds the text of `part` and of the parts within it.
     private mutating func read(_ part: Part, depth: Int) {
-        let type = part["content-type"].prefix { $0 != ";" }.trimmed.lowercased()
-        if type.hasPrefix("multipart/"), depth < Self.maxDepth, case let parts = part.parts,
-            !parts.isEmpty
-        {
+        let type = part.mediaType
+        let isReadableMultipart = type.hasPrefix("multipart/") && depth < Self.maxDepth
+        let subparts = isReadableMultipart ? part.subparts : []
+        if subparts.isEmpty {
+            readBody(of: part)
+        } else if type == "multipart/alternative" {
             // Alternatives have the same text, and the first is the plainest.
-            for inner in parts.prefix(type == "multipart/alternative" ? 1 : .max) {
-                read(inner, depth: depth + 1)
-            }
-            return
+            read(subparts[0], depth: depth + 1)
+        } else {
+            for subpart in subparts { read(subpart, depth: depth + 1) }
         }
+    }
+
+    private mutating func readBody(of part: Part) {
         let body = part.body.joined(separator: "\n")
         let bytes =
             switch part["content-transfer-encoding"].lowercased() {
@@ -65,26 +90,37 @@ struct MailMessage {
             case "quoted-printable": Self.decodingQuotedPrintable(body)
             default: Array(body.utf8)
             }
-        let own = String(decoding: bytes.decodedFromWindows1252, as: UTF8.self)
-        guard !own.isBinaryOrRichText else { return unreadTypes.append(type) }
-        text += (type == "text/html" ? own.withoutHTML : own) + "\n\n"
+        let content = String(decoding: bytes.decodedFromWindows1252, as: UTF8.self)
+
+        if content.isBinaryOrRichText {
+            unreadTypes.append(part.mediaType)
+        } else {
+            let plainText = part.mediaType == "text/html" ? content.withoutHTML : content
+            text += plainText + "\n\n"
+        }
     }
 
     // MARK: Encodings
 
-    /// Returns a field with its encoded words decoded (RFC 2047).
+    /// Returns a field with its encoded words decoded (RFC 2047): `=?utf-8?q?J=C3=BCrgen?=` becomes
+    /// `Jürgen`. The white space between two encoded words is dropped.
     private static func decodingWords(in field: String) -> String {
-        field.prefix(1_000).replacing(#/=\?[^?]+\?([BbQq])\?([^?]*)\?=(?:\s+(?==\?))?/#) { word in
+        let encodedWord = #/=\?[^?]+\?(?<encoding>[BbQq])\?(?<content>[^?]*)\?=(?:\s+(?==\?))?/#
+        let decoded = field.prefix(maxFieldLength).replacing(encodedWord) { word in
+            let content = String(word.content)
             let bytes =
-                word.1.lowercased() == "b"
-                ? decodingBase64(String(word.2))
-                : decodingQuotedPrintable(String(word.2).replacingBytes(of: "_", with: " "))
+                word.encoding.lowercased() == "b"
+                ? decodingBase64(content)
+                : decodingQuotedPrintable(content.replacingBytes(of: "_", with: " "))
             return String(decoding: bytes.decodedFromWindows1252, as: UTF8.self)
-        }.trimmed
+        }
+        return decoded.trimmed
     }
 
+    /// Decodes text such as `J=C3=BCrgen`. An `=` at the end of a line joins it to the next.
     private static func decodingQuotedPrintable(_ text: String) -> [UInt8] {
-        var (bytes, rest) = ([UInt8](), Array(text.replacingBytes(of: "=\n", with: "").utf8)[...])
+        var bytes: [UInt8] = []
+        var rest = Array(text.replacingBytes(of: "=\n", with: "").utf8)[...]
         while let byte = rest.popFirst() {
             if byte == UInt8(ascii: "="), rest.count > 1,
                 let value = UInt8(String(decoding: rest.prefix(2), as: UTF8.self), radix: 16)
@@ -102,15 +138,25 @@ struct MailMessage {
         uniqueKeysWithValues: zip(
             "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8, 0..<64))
 
-    /// Decodes the first paragraph of `text`; in an mbox, the start of the next message follows it.
+    /// Decodes text such as `bGluayBuMCBuNg==`, up to its first blank line. In an mbox, the start
+    /// of the next message follows that line.
     private static func decodingBase64(_ text: String) -> [UInt8] {
-        var (bytes, bits, bitCount) = ([UInt8](), 0, 0)
-        let digits = text.trimmed.utf8.split(separator: "\n\n".utf8, maxSplits: 1).first
-        for value in digits?.compactMap({ base64Values[$0] }) ?? [] {
-            (bits, bitCount) = ((bits & 0xFF) << 6 | value, bitCount + 6)
-            guard bitCount >= 8 else { continue }
-            bitCount -= 8
-            bytes.append(UInt8(truncatingIfNeeded: bits >> bitCount))
+        let paragraphs = text.trimmed.utf8.split(separator: "\n\n".utf8, maxSplits: 1)
+        guard let digits = paragraphs.first else { return [] }
+
+        // Each digit adds six bits to `bits`, whose lowest `pendingBitCount` are in no byte yet.
+        var bytes: [UInt8] = []
+        var bits = 0
+        var pendingBitCount = 0
+        for digit in digits {
+            guard let value = base64Values[digit] else { continue }
+            bits = ((bits & 0xFF) << 6) | value
+            pendingBitCount += 6
+
+            if pendingBitCount >= 8 {
+                pendingBitCount -= 8
+                bytes.append(UInt8(truncatingIfNeeded: bits >> pendingBitCount))
+            }
         }
         return bytes
     }
@@ -119,39 +165,48 @@ struct MailMessage {
 extension MailMessage {
     /// A message or one of its parts: a header and a body.
     private struct Part {
-        /// The unfolded values, by their names in lower case.
+        /// The values of the header's fields, each on one line, by their names in lower case.
         private(set) var fields: [String: String] = [:]
         private(set) var body: ArraySlice<String>
 
+        /// Reads fields such as `Subject: Homework 3`. The body begins at the first other line.
         init(_ lines: ArraySlice<String>) {
             body = lines
             while let line = body.first, let name = Self.fieldName(in: line) {
-                let folds = body.dropFirst().prefix { $0.first == " " || $0.first == "\t" }
-                fields[name] = (line.dropFirst(name.count + 1) + folds.joined()).trimmed
-                body = body[folds.endIndex...]
+                // A long field is folded: its further lines begin with white space.
+                let foldedLines = body.dropFirst().prefix { $0.first == " " || $0.first == "\t" }
+                fields[name] = (line.dropFirst(name.count + 1) + foldedLines.joined()).trimmed
+                body = body[foldedLines.endIndex...]
             }
         }
 
         /// The value of a field; empty if it is missing.
         subscript(name: String) -> String { fields[name] ?? "" }
 
-        /// The parts of a multipart body.
-        var parts: [Part] {
-            let type = self["content-type"].prefix(1_000)
-            guard let match = type.firstMatch(of: #/(?i)boundary=(?:"([^"]+)"|([^\s;]+))/#)
-            else { return [] }
-            let boundary = "--" + (match.1 ?? match.2 ?? "")
-            let own = body.prefix { $0.trimmed != boundary + "--" }
-            return own.split(omittingEmptySubsequences: false) { $0.trimmed == boundary }
-                .dropFirst().map(Part.init)
+        /// The type without its parameters: `text/html` for `Content-Type: text/HTML; charset=x`.
+        var mediaType: String { self["content-type"].prefix { $0 != ";" }.trimmed.lowercased() }
+
+        /// The parts of a multipart body. With `Content-Type: multipart/mixed; boundary="b"`, a
+        /// line `--b` begins each part, and `--b--` ends the last.
+        var subparts: [Part] {
+            let contentType = self["content-type"].prefix(MailMessage.maxFieldLength)
+            let boundaryParameter = #/(?i)boundary=(?:"(?<quoted>[^"]+)"|(?<bare>[^\s;]+))/#
+            guard let boundary = contentType.firstMatch(of: boundaryParameter) else { return [] }
+
+            let delimiter = "--" + (boundary.quoted ?? boundary.bare ?? "")
+            let lines = body.prefix { $0.trimmed != delimiter + "--" }
+            let sections = lines.split(omittingEmptySubsequences: false) { $0.trimmed == delimiter }
+            // The text before the first delimiter is a preamble, not a part.
+            return sections.dropFirst().map(Part.init)
         }
 
-        /// Returns the name of the field that `line` begins, in lower case; nil if it begins none.
+        /// Returns `subject` for `Subject: Homework 3`; nil if `line` begins no field.
         static func fieldName(in line: String) -> String? {
             let name = line.prefix {
                 $0.isASCII && ($0.isLetter || $0.isNumber || "-_.".contains($0))
             }
-            return !name.isEmpty && line[name.endIndex...].first == ":" ? name.lowercased() : nil
+            guard !name.isEmpty, line[name.endIndex...].first == ":" else { return nil }
+            return name.lowercased()
         }
     }
 }

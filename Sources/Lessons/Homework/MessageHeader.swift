@@ -1,7 +1,7 @@
 import Lessons
 import Text
 
-/// The start of a message in a chat log, or of an e-mail.
+/// The line that begins a message in a chat log or a copied e-mail, and names its sender.
 ///
 /// ```
 /// [20/12/2026, 10:02:11] Ada: text        10:02:11 From Ada to Everyone: text
@@ -11,23 +11,31 @@ import Text
 struct MessageHeader {
     /// The sender; empty for a notice of the chat program.
     private(set) var sender = ""
+    /// The e-mail address; empty in a chat.
     private(set) var address = ""
     private(set) var isEmail = false
     /// The text of the message in the same line.
     private(set) var text = ""
 
-    /// Reads the header at the start of `line`; nil if it has none. The time may be in `next`.
+    /// Reads the header at the start of `line`; nil if it has none. The forms are tried in order:
+    ///
+    /// 1. `From: Ada <ada@example.org>`
+    /// 2. `[10:02] Ada: text`
+    /// 3. `Ada  Today at 10:02 AM`
+    /// 4. `Ada`, if the `next` line is a time.
     init?(_ line: String, before next: String) {
         let start = line.prefix(120)
-        if let label = ["From: ", "From:\t", "Von: ", "De: ", "De : "].first(where: line.hasPrefix),
-            !line.containsBytes(SolutionScanner.solutionOption),
-            label.first == "F" || line.containsBytes("@")
-        {
+        if let label = Self.senderLabel(of: line) {
             (sender, address) = String(start.dropFirst(label.count)).nameAndAddress
             isEmail = true
-        } else if let time = Self.time(in: start), time.lowerBound == line.startIndex {
-            guard read(line[time.upperBound...].drop { " -\t".contains($0) }) else { return nil }
-        } else if let time = Self.time(in: start), time.upperBound == line.endIndex {
+            return
+        }
+
+        let time = Self.rangeOfTime(in: start)
+        if let time, time.lowerBound == line.startIndex {
+            let afterTime = line[time.upperBound...].drop { " -\t".contains($0) }
+            guard readSenderAndText(afterTime) else { return nil }
+        } else if let time, time.upperBound == line.endIndex {
             sender = String(line[..<time.lowerBound]).withoutQuotesAndBullets
             guard sender.mayBeStudentName else { return nil }
         } else {
@@ -36,37 +44,68 @@ struct MessageHeader {
         }
     }
 
-    /// Reads the line after its time. Returns false if it is a row of a table.
-    private mutating func read(_ rest: Substring) -> Bool {
-        if rest.first == "<", let end = rest.firstIndex(of: ">") {
-            (sender, text) = (String(rest[..<end].dropFirst()), rest[end...].dropFirst().trimmed)
+    /// Returns the label of a line such as `From: Ada` or `Von: Ada <ada@example.org>`; nil for
+    /// other lines. A label in another language counts only with an address.
+    private static func senderLabel(of line: String) -> String? {
+        let labels = ["From: ", "From:\t", "Von: ", "De: ", "De : "]
+        guard let label = labels.first(where: line.hasPrefix),
+            !line.containsBytes(SolutionScanner.solutionOption)
+        else { return nil }
+
+        let isEnglish = label.hasPrefix("From")
+        return isEnglish || line.containsBytes("@") ? label : nil
+    }
+
+    /// Reads what follows the time: `<ada> text`, `Ada: text` or `From Ada to Everyone: text`.
+    /// Returns false if the line is no header but, for example, a row of a table.
+    private mutating func readSenderAndText(_ rest: Substring) -> Bool {
+        if rest.first == "<", let closingBracket = rest.firstIndex(of: ">") {
+            sender = String(rest[..<closingBracket].dropFirst())
+            text = rest[closingBracket...].dropFirst().trimmed
             return true
         }
-        let (label, own) = String(rest).labelAndText ?? (String(rest), "")
-        guard !label.containsBytes(SolutionScanner.solutionOption),
-            !",;".contains(rest.first ?? ",")
-        else {
-            return false
-        }
-        var name = label[...]
-        if name.hasPrefix("From ") {
-            name = name.dropFirst("From ".count)
-            name = name[..<(name.firstRange(of: #/ [Tt]o /#)?.lowerBound ?? name.endIndex)]
-        }
-        (sender, text) = (String(name).withoutQuotesAndBullets, own)
-        if label == rest, !sender.mayBeStudentName { sender = "" }
+
+        guard let first = rest.first, first != ",", first != ";" else { return false }
+        let labeled = LabeledText(String(rest))
+        let label = labeled?.label ?? String(rest)
+        guard !label.containsBytes(SolutionScanner.solutionOption) else { return false }
+
+        sender = Self.senderName(in: label)
+        text = labeled?.text ?? ""
+
+        // A notice, such as `Ada joined`, has neither a colon nor the look of a name.
+        let isNotice = label == rest && !sender.mayBeStudentName
+        if isNotice { sender = "" }
         return true
     }
 
-    /// Returns true if `text` is a time of day, with or without a date.
-    static func isTime(_ text: String) -> Bool {
-        text.utf8.count < 60 && time(in: text[...]) == text.startIndex..<text.endIndex
+    /// Returns `Ada` for the label `Ada`, and for Zoom's `From Ada to Everyone`.
+    private static func senderName(in label: String) -> String {
+        guard label.hasPrefix("From ") else { return label.withoutQuotesAndBullets }
+
+        let names = label.dropFirst("From ".count)
+        let endOfSender = names.firstRange(of: #/ [Tt]o /#)?.lowerBound ?? names.endIndex
+        return String(names[..<endOfSender]).withoutQuotesAndBullets
     }
 
-    private static func time(in text: Substring) -> Range<String.Index>? {
+    // MARK: Times
+
+    /// Returns true if `text` is a time of day, with or without a date.
+    static func isTime(_ text: String) -> Bool {
+        text.utf8.count < 60 && rangeOfTime(in: text[...]) == text.startIndex..<text.endIndex
+    }
+
+    /// Finds the first time, such as `10:02`, `[20/12/2026, 10:02:11]` or `Today at 10:02 AM`.
+    private static func rangeOfTime(in text: Substring) -> Range<String.Index>? {
+        // Every time has a digit after a colon, so most text needs no regular expression.
         let bytes = text.utf8
-        guard zip(bytes, bytes.dropFirst()).contains(where: { $0 == 0x3A && 0x30...0x39 ~= $1 })
-        else { return nil }
+        let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
+        let hasDigitAfterColon = zip(bytes, bytes.dropFirst()).contains { byte, next in
+            byte == UInt8(ascii: ":") && digits.contains(next)
+        }
+        guard hasDigitAfterColon else { return nil }
+
+        // In this order: an optional date, the time of day, and an optional time zone.
         return text.firstRange(
             of:
                 #/
@@ -76,59 +115,4 @@ struct MessageHeader {
                 (?: Z \b | \ ? (?: GMT | UTC ) [-+:\d]* | [-+] \d\d :? \d\d | \ [A-Z]{1,2} [SD] T \b )? \]?
                 /#.wordBoundaryKind(.simple))
     }
-}
-
-/// Names among other text.
-extension String {
-    /// The text before the first colon that ends a word, and the text after it.
-    var labelAndText: (label: String, text: String)? {
-        let scalars = unicodeScalars
-        let colon = scalars.indices.first { index in
-            scalars[index] == ":"
-                && scalars[index...].dropFirst().first.map(" \t*".unicodeScalars.contains) != false
-        }
-        return colon.map {
-            (String(scalars[..<$0]).trimmed, String(scalars[$0...].dropFirst()).withoutStars)
-        }
-    }
-
-    /// The parts of `Ada <ada@example.org>`. The address stands in for a missing name.
-    var nameAndAddress: (name: String, address: String) {
-        let words = replacing("mailto:", with: "").split { " \t<>\"[]()".contains($0) }
-        let address = words.last { $0.contains("@") }.map(String.init) ?? ""
-        let name = words.filter { $0 != address }.joined(separator: " ")
-        return (name.isEmpty ? address : name, address)
-    }
-
-    private var withoutStars: String { drop { $0 == "*" }.trimmed }
-
-    /// The text without quotes, and without bullets, dashes and prompts at its ends.
-    var withoutQuotesAndBullets: String {
-        let isSign = { (scalar: Unicode.Scalar) in
-            " \t-:,*•~>%❯→\u{200E}".unicodeScalars.contains(scalar)
-        }
-        let scalars = unicodeScalars.filter { !"\"`$".unicodeScalars.contains($0) }
-            .drop(while: isSign)
-        return scalars.lastIndex { !isSign($0) }.map { String(scalars[...$0]) } ?? ""
-    }
-
-    /// True unless the text looks like a sentence or a title.
-    var mayBeStudentName: Bool {
-        let words = prefix(200).split { $0.isWhitespace || $0 == "," }
-        guard let first = words.first, words.count <= 6, !contains(where: "!?".contains),
-            !containsBytes(SolutionScanner.solutionOption),
-            contains(where: { $0.isLetter || $0.isNumber })
-        else { return false }
-        return !Self.openings.contains(first.lowercased())
-            && !words.contains(where: Self.commonWords.contains) && !ColumnHeading(self).isTitle
-    }
-
-    private static let openings: Set<String> = [
-        "i", "i'm", "hi", "hello", "dear", "thanks", "sorry", "please", "here", "here's", "ok",
-        "regards",
-    ]
-    private static let commonWords: Set<Substring> = [
-        "is", "are", "was", "my", "mine", "the", "this", "it", "not", "no", "for", "you", "to",
-        "joined", "left", "added", "wrote",
-    ]
 }

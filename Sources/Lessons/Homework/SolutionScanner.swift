@@ -1,7 +1,13 @@
 import Lessons
 import Text
 
-/// A scanner that finds solutions in text: the commands that the dashboard prints, and bare moves.
+/// A scanner that finds the solutions of a lesson's puzzles in text that students wrote.
+///
+/// A solution is a list of *moves*, such as `link n0 n6`. It comes in three forms:
+///
+/// - a command: `gossip-tui lesson lesson.md shortcut --solution 'link n0 n6'`;
+/// - bare moves: `link n0 n4, link n0 n8`;
+/// - a sentence: `my answer is link n0 n6`.
 struct SolutionScanner {
     /// A solution, with the text before its command and after it.
     struct Match {
@@ -12,8 +18,17 @@ struct SolutionScanner {
         var isUnquoted = true
     }
 
+    /// The text that precedes `--solution`.
+    private struct CommandHead {
+        /// The text before the command, which may have the student's name.
+        let textBefore: String
+        /// Nil if the command names no puzzle.
+        let puzzleName: String?
+    }
+
     static let solutionOption = "--solution"
 
+    /// The chapters that have a puzzle.
     private let chapters: [Chapter]
     private let lessonName: String
     let lessonTitle: String
@@ -22,101 +37,160 @@ struct SolutionScanner {
 
     init(for lesson: Lesson) {
         chapters = lesson.chapters.filter { $0.puzzle != nil }
-        (lessonName, lessonTitle) = (lesson.name.pathParts.name, lesson.title)
+        lessonName = lesson.name.pathParts.name
+        lessonTitle = lesson.title
         let changes = chapters.flatMap { $0.puzzle?.allowedChanges ?? [] }
         verbs = Set(changes.flatMap(\.verbs))
     }
 
+    /// Returns true if `text` has a command, or begins with a move.
+    func hasSolution(_ text: String) -> Bool {
+        beginsWithMove(text) || !commands(in: text).isEmpty
+    }
+
     // MARK: Commands
 
-    /// Returns the solution of each command in `text`. A solution that names no puzzle belongs to
-    /// the puzzle that `heading` names, or to the only one.
+    /// Returns the solution of each command in `text`, such as `shortcut --solution 'link n0 n6'`.
+    ///
+    /// A solution that names no puzzle belongs to the puzzle that `heading` names, or to the only
+    /// one.
     func commands(in text: String, below heading: String = "") -> [Match] {
+        // The dashes may not be ASCII yet: `–solution`.
         guard text.containsBytes("solution") else { return [] }
+
         // A `Character` would hide a quote before a combining mark.
         var rest = text.withASCIIPunctuation.onOneLine.unicodeScalars[...]
-        var found: [Match] = []
+        var matches: [Match] = []
         while let option = rest.firstRange(of: Self.solutionOption.unicodeScalars) {
-            let (before, word) = start(of: Substring(rest[..<option.lowerBound]).trimmed)
+            let head = commandHead(in: Substring(rest[..<option.lowerBound]).trimmed)
             rest = rest[option.upperBound...].drop { $0 == " " || $0 == "=" }
+
             // CSV doubles a double quote.
-            let quote = ["'", "\"\"", "\""].map(\.unicodeScalars).first { rest.starts(with: $0) }
-            rest = rest.dropFirst(quote?.count ?? 0)
-            let end =
-                if let quote { rest.firstRange(of: quote)?.lowerBound } else {
-                    endOfUnquotedMoves(in: rest)
-                }
-            let moves = end.map { String(rest[..<$0]).replacingBytes(of: "\"\"", with: "\"") }
-            if let end { rest = rest[end...].dropFirst(quote?.count ?? 0) }
-            found.append(
+            let quote = ["'", "\"\"", "\""].first { rest.starts(with: $0.unicodeScalars) }
+            let moves = Self.takeMoves(from: &rest, quotedBy: quote)
+
+            let puzzleName = head.puzzleName ?? defaultPuzzleName(below: heading)
+            matches.append(
                 Match(
-                    textBefore: before,
-                    solution: .init(puzzleName: word ?? puzzle(below: heading), moves: moves),
+                    textBefore: head.textBefore,
+                    solution: Submission.Solution(puzzleName: puzzleName, moves: moves),
                     textAfter: moves == nil ? "" : String(rest.prefix(400)),
                     isUnquoted: quote == nil))
         }
-        return found
+        return matches
     }
 
-    /// Returns the text before a command that `head` begins, and its word for the puzzle.
-    private func start(of head: String) -> (before: String, puzzle: String?) {
-        // The search takes quadratic time in a long word.
-        let command = head.suffix(400).firstRange(
-            of: #/[^\s,;"]*([Gg]ossip-tui|scripts/run)\S*\s+lesson\b|lesson /#
-                .matchingSemantics(.unicodeScalar))
-        let lastWord = head.reversed().prefix { $0.isLetter || $0.isNumber || "-./".contains($0) }
-        let arguments = command.map { head[$0.upperBound...] } ?? head.suffix(lastWord.count)
-        let word = arguments.split(whereSeparator: \.isWhitespace).prefix { !$0.hasPrefix("--") }
-            .last.map { String($0.filter { !"'\"".contains($0) }) }
-        let isLesson = word.map { $0 == lessonName || $0.contains(where: "./".contains) } ?? true
-        return (
-            String(head.unicodeScalars[..<(command?.lowerBound ?? arguments.startIndex)]),
-            isLesson ? nil : word
-        )
+    /// Splits `Ada: gossip-tui lesson lesson.md shortcut`, or just `Ada: shortcut`, into `Ada: `
+    /// and the name of the puzzle.
+    private func commandHead(in text: String) -> CommandHead {
+        // Matches `/usr/bin/gossip-tui lesson`, `scripts/run lesson` or just `lesson `.
+        let programPattern = #/[^\s,;"]*([Gg]ossip-tui|scripts/run)\S*\s+lesson\b|lesson /#
+            .matchingSemantics(.unicodeScalar)
+
+        let commandStart: String.Index
+        let arguments: Substring
+        // The search takes quadratic time in a long word, so it is limited to the end of the text.
+        if let program = text.suffix(400).firstRange(of: programPattern) {
+            commandStart = program.lowerBound
+            arguments = text[program.upperBound...]
+        } else {
+            let lastWord = text.reversed().prefix {
+                $0.isLetter || $0.isNumber || "-./".contains($0)
+            }
+            arguments = text.suffix(lastWord.count)
+            commandStart = arguments.startIndex
+        }
+        return CommandHead(
+            textBefore: String(text.unicodeScalars[..<commandStart]),
+            puzzleName: puzzleName(inArguments: arguments))
+    }
+
+    /// Returns the last word before any option, as `shortcut` in `lesson.md shortcut --seed 7`.
+    /// Returns nil if that word is the lesson's name or a path.
+    private func puzzleName(inArguments arguments: Substring) -> String? {
+        let words = arguments.split(whereSeparator: \.isWhitespace).prefix { !$0.hasPrefix("--") }
+        guard let lastWord = words.last else { return nil }
+
+        let name = String(lastWord.filter { !"'\"".contains($0) })
+        let isLesson = name == lessonName || name.contains(where: "./".contains)
+        return isLesson ? nil : name
+    }
+
+    /// Removes `'link n0 n6'` or `link n0 n6` from the start of `text`, and returns the moves.
+    /// If the quote is not closed, removes only the quote and returns nil.
+    private static func takeMoves(
+        from text: inout Substring.UnicodeScalarView, quotedBy quote: String?
+    ) -> String? {
+        let moves: Substring.UnicodeScalarView
+        if let quote = quote?.unicodeScalars {
+            text = text.dropFirst(quote.count)
+            guard let end = text.firstRange(of: quote)?.lowerBound else { return nil }
+            moves = text[..<end]
+            text = text[end...].dropFirst(quote.count)
+        } else {
+            let end = endOfUnquotedMoves(in: text)
+            moves = text[..<end]
+            text = text[end...]
+        }
+        return String(moves).replacingBytes(of: "\"\"", with: "\"")
     }
 
     /// Returns the end of the cell, or the start of the next command.
-    private func endOfUnquotedMoves(in text: Substring.UnicodeScalarView) -> String.Index {
-        let limit =
-            text.firstRange(of: Self.solutionOption.unicodeScalars)?.lowerBound ?? text.endIndex
-        let own = text[..<limit].prefix { $0 != "\t" && $0 != "`" && $0 != "|" }
+    private static func endOfUnquotedMoves(in text: Substring.UnicodeScalarView) -> String.Index {
+        let nextOption = text.firstRange(of: solutionOption.unicodeScalars)
+        let limit = nextOption?.lowerBound ?? text.endIndex
+        let cell = text[..<limit].prefix { $0 != "\t" && $0 != "`" && $0 != "|" }
+
         // Names of nodes have two quotes, and the end of a cell has one.
-        let isInCell = !own.count(where: { $0 == "\"" }).isMultiple(of: 2)
-        return (isInCell ? own.lastIndex(of: "\"") : nil)
-            ?? own.firstRange(of: "gossip-tui".unicodeScalars)?.lowerBound ?? own.endIndex
+        let quoteCount = cell.count { $0 == "\"" }
+        if !quoteCount.isMultiple(of: 2), let closingQuote = cell.lastIndex(of: "\"") {
+            return closingQuote
+        }
+        return cell.firstRange(of: "gossip-tui".unicodeScalars)?.lowerBound ?? cell.endIndex
     }
 
     // MARK: Bare moves
 
-    /// Returns true if `text` begins like a move that some puzzle allows, also in a list.
+    /// Returns true if `text` begins with the verb of a move that some puzzle allows, and another
+    /// word: `link n0 n6`, or `1. Link n0 n6` in a list.
     func beginsWithMove(_ text: String) -> Bool {
-        let words = String(text.prefix(100)).withoutListMarker.split {
-            $0.isWhitespace || $0 == "="
-        }
+        let start = String(text.prefix(100)).withoutListMarker
+        let words = start.split { $0.isWhitespace || $0 == "=" }
         guard words.count > 1 else { return false }
-        return verbs.contains(words[0].drop { !$0.isLetter }.lowercased())
+
+        let verb = words[0].drop { !$0.isLetter }.lowercased()
+        return verbs.contains(verb)
     }
 
     /// Returns true if some puzzle accepts `text` as its moves.
     func isAttempt(_ text: String) -> Bool {
-        let moves = Self.moves(in: text)
-        guard moves.first?.isNumber == false else { return false }
-        return chapters.contains { (try? $0.puzzle?.attempt(moves))?.moves.isEmpty == false }
+        let moves = Self.cleanedMoves(text)
+        guard let first = moves.first, !first.isNumber else { return false }
+
+        return chapters.contains { chapter in
+            guard let attempt = try? chapter.puzzle?.attempt(moves) else { return false }
+            return !attempt.moves.isEmpty
+        }
     }
 
-    /// Returns the solution in a text that has only moves, right or wrong; nil for other text.
+    /// Returns the solution in a text that has only moves, right or wrong, such as
+    /// `link n0 n4, link n0 n8`; nil for other text.
     func bareSolution(in text: String, below heading: String = "") -> Submission.Solution? {
         guard beginsWithMove(text) || isAttempt(text) else { return nil }
-        return Submission.Solution(puzzleName: puzzle(below: heading), moves: Self.moves(in: text))
+        return Submission.Solution(
+            puzzleName: defaultPuzzleName(below: heading), moves: Self.cleanedMoves(text))
     }
 
-    /// Returns the solution in a sentence, such as "my answer is link n0 n6": the text from its
+    /// Returns the solution in a sentence, such as `my answer is link n0 n6`: the text from its
     /// first move on. Returns nil if it has no move.
     func solution(inSentence text: String, below heading: String = "") -> Submission.Solution? {
-        let sentence = Self.moves(in: text.clipped)
+        let sentence = Self.cleanedMoves(text.clipped)
         let words = sentence.split(whereSeparator: \.isWhitespace)
-        let starts = zip(words, words.dropFirst()).filter { beginsWithMove("\($0) \($1)") }
-        for (verb, argument) in starts.prefix(3) {
+        let possibleMoves = zip(words, words.dropFirst()).filter { verb, argument in
+            beginsWithMove("\(verb) \(argument)")
+        }
+
+        for (verb, argument) in possibleMoves.prefix(3) {
             let moves = String(sentence[verb.startIndex...])
             // A sentence may have a word such as "link", too.
             guard argument.contains(where: \.isNumber) || isAttempt(moves) else { continue }
@@ -125,14 +199,16 @@ struct SolutionScanner {
         return nil
     }
 
-    /// Returns `text` in one line, without the markers of a list and the quotes around it.
-    private static func moves(in text: String) -> String {
-        let lines = text.lines.map(\.withASCIIPunctuation.trimmed.withoutListMarker).filter {
-            !$0.isEmpty
+    /// Returns the lines of `text` joined by commas, without list markers, backticks and the quotes
+    /// around it.
+    private static func cleanedMoves(_ text: String) -> String {
+        let items = text.lines.map(\.withASCIIPunctuation.trimmed.withoutListMarker)
+        let moves = items.filter { !$0.isEmpty }.joined(separator: ", ").filter { $0 != "`" }
+
+        guard let first = moves.first, "'\"".contains(first), moves.last == first else {
+            return moves
         }
-        let moves = lines.joined(separator: ", ").filter { $0 != "`" }
-        let isQuoted = moves.first == moves.last && moves.first.map("'\"".contains) == true
-        return isQuoted ? String(moves.dropFirst().dropLast()) : moves
+        return String(moves.dropFirst().dropLast())
     }
 
     // MARK: Puzzles
@@ -144,13 +220,15 @@ struct SolutionScanner {
     }
 
     /// Returns the name of the only puzzle, or of the only one in `heading`; otherwise "".
-    private func puzzle(below heading: String) -> String {
+    private func defaultPuzzleName(below heading: String) -> String {
         guard chapters.count > 1 else { return chapters.first?.name ?? "" }
-        let words = ColumnHeading(heading).words
-        let named = chapters.filter { chapter in
-            (chapter.names + [chapter.title]).contains { words.contains(ColumnHeading($0).words) }
+
+        let headingWords = ColumnHeading(heading).words
+        let mentioned = chapters.filter { chapter in
+            let names = chapter.names + [chapter.title]
+            return names.contains { name in headingWords.contains(ColumnHeading(name).words) }
         }
-        return named.count == 1 ? named[0].name : ""
+        return mentioned.count == 1 ? mentioned[0].name : ""
     }
 }
 
@@ -167,19 +245,25 @@ extension Puzzle.Change {
 }
 
 extension String {
-
     /// The text without the bullet or the number of an item: `-`, `•`, `1.`, `(2)` or `a)`.
     var withoutListMarker: String {
         let bullets = prefix { "-*+•◦‣▪·–—".contains($0) }
-        let start = dropFirst(first == "(" ? 1 : 0)
-        let digits = start.prefix(3).prefix(while: \.isNumber)
-        let closing = start.dropFirst(Swift.max(1, digits.count))
-        let isNumbered = closing.first == ")" || closing.first == "." && !digits.isEmpty
-        guard !bullets.isEmpty || isNumbered else { return self }
-        let rest = bullets.isEmpty ? closing.dropFirst() : self[bullets.endIndex...]
+        let afterMarker = bullets.isEmpty ? afterItemNumber : self[bullets.endIndex...]
+        guard let afterMarker, let first = afterMarker.first else { return self }
+
         // Neither `1.5` nor an option such as `--topology` begins an item.
-        let isItem =
-            rest.first?.isWhitespace == true || bullets.count < 2 && rest.first?.isLetter == true
-        return isItem ? rest.trimmed : self
+        let isItem = first.isWhitespace || (bullets.count < 2 && first.isLetter)
+        return isItem ? afterMarker.trimmed : self
+    }
+
+    /// The text after `1.`, `(2)` or `a)`; nil if it begins otherwise.
+    private var afterItemNumber: Substring? {
+        let afterParenthesis = dropFirst(first == "(" ? 1 : 0)
+        let digits = afterParenthesis.prefix(3).prefix(while: \.isNumber)
+        // Without digits, the number is one character, such as `a`.
+        let afterNumber = afterParenthesis.dropFirst(Swift.max(1, digits.count))
+
+        let isClosed = afterNumber.first == ")" || (afterNumber.first == "." && !digits.isEmpty)
+        return isClosed ? afterNumber.dropFirst() : nil
     }
 }

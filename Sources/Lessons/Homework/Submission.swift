@@ -1,4 +1,11 @@
-/// A solution as a student sends it: the command that the dashboard printed, with a name.
+/// One row of a class's grades before grading: a student's solution, and where it was found.
+///
+/// Students send the command that the dashboard printed for a puzzle, with their name:
+///
+///     Ada: gossip-tui lesson lesson.md shortcut --solution 'link n0 n4, link n0 n8'
+///
+/// Here `shortcut` names the puzzle, and the text in quotes is its two *moves*. A student without a
+/// solution also gets a submission, as does a remark, so that neither is dropped silently.
 package struct Submission: Hashable, Sendable {
     package struct Solution: Hashable, Sendable {
         /// The word for the puzzle; empty if the solution names none, and the lesson has several.

@@ -2,7 +2,13 @@ import ArgumentParser
 import Lessons
 import Text
 
-/// The meaning of the columns of a table of solutions, by their headings and their cells.
+/// The roles of the columns of a table of solutions, inferred from their headings and their cells.
+///
+/// In this table, columns 1 and 2 make up the name, 3 is the ID, and 4 has the solutions. Columns
+/// are counted from 0, except in what the teacher types and reads.
+///
+///     Time,  First name, Last name, Email,   Answer
+///     10:01, Ada,        Lovelace,  a@x.org, link n0 n6
 struct SubmissionColumns {
     /// The columns that make up a student's name.
     private(set) var nameColumns: [Int] = []
@@ -16,122 +22,191 @@ struct SubmissionColumns {
     let ignoredColumns: [Int]
 
     private let table: SubmissionTable
-    /// The cells of each column that are not empty.
+    /// The cells of each column that are not blank.
     private let cells: [[String]]
 
-    /// Throws a `ValidationError` if a chosen column does not exist.
+    /// The number of cells at the top of a column from which its kind is judged.
+    private static let sampleSize = 50
+
+    /// Finds the columns that the teacher has not `chosen`. Throws a `ValidationError` if a chosen
+    /// column does not exist.
     init(of table: SubmissionTable, chosen: SubmissionFile.Columns) throws {
         self.table = table
-        let (headings, scanner) = (table.headings, table.scanner)
-        var cells = headings.map { _ in [String]() }
+        cells = Self.filledCells(of: table)
+        ignoredColumns = Self.teacherColumns(under: table.headings)
+
+        // The order matters: solutions are looked for outside the known names, a name is guessed
+        // outside the solutions, and the ID is looked for outside the names.
+        nameColumns = try chosen.nameColumns.map(column(matching:))
+        if nameColumns.isEmpty { nameColumns = nameColumnsByHeading }
+
+        solutionColumns = likelySolutionColumns
+
+        if nameColumns.isEmpty {
+            isNameGuessed = true
+            if let guess = guessedNameColumn { nameColumns = [guess] }
+        }
+
+        idColumn = try chosen.idColumn.map(column(matching:)) ?? likelyIDColumn
+    }
+
+    private static func filledCells(of table: SubmissionTable) -> [[String]] {
+        var cells = [[String]](repeating: [], count: table.headings.count)
         for row in table.body {
             for (column, cell) in zip(cells.indices, row.cells) where !cell.isBlankCell {
                 cells[column].append(cell)
             }
         }
-        self.cells = cells
-        ignoredColumns = headings.indices.filter { column in
-            headings[column].isFilledByTeacher
-                || headings[column].isQuestion
-                    && headings.dropFirst(column + 1).first?.isSolution == true
+        return cells
+    }
+
+    /// Returns columns such as "Right answer 1", and "Question 1" if "Response 1" follows it.
+    private static func teacherColumns(under headings: [ColumnHeading]) -> [Int] {
+        headings.indices.filter { column in
+            let heading = headings[column]
+            let precedesSolution = column + 1 < headings.count && headings[column + 1].isSolution
+            return heading.isFilledByTeacher || (heading.isQuestion && precedesSolution)
         }
-        nameColumns = try chosen.nameColumns.map(column)
-        if nameColumns.isEmpty { nameColumns = headedNames }
-        let others = filled.filter { !nameColumns.contains($0) }
-        solutionColumns = others.filter { column in
-            cells[column].contains {
-                !scanner.commands(in: $0).isEmpty
-                    || scanner.beginsWithMove($0) && scanner.isAttempt($0)
-            }
-        }
-        if solutionColumns.isEmpty {
-            solutionColumns = others.filter { column in
-                cells[column].contains { scanner.bareSolution(in: $0) != nil }
-            }
-        }
-        if nameColumns.isEmpty {
-            (nameColumns, isNameGuessed) = (guessedName.map { [$0] } ?? [], true)
-        }
-        idColumn = try chosen.idColumn.map(column) ?? likelyID
     }
 
     /// The columns that students have filled.
-    private var filled: [Int] {
+    private var studentColumns: [Int] {
         cells.indices.filter { !cells[$0].isEmpty && !ignoredColumns.contains($0) }
     }
 
-    private func distinctCount(_ column: Int) -> Int { Set(cells[column]).count }
+    private func distinctCellCount(in column: Int) -> Int { Set(cells[column]).count }
 
-    /// Returns true if most cells of `column` pass `test`.
-    private func mostly(_ column: Int, _ test: (String) -> Bool) -> Bool {
-        2 * cells[column].prefix(50).count(where: test) > min(50, cells[column].count)
+    /// Returns the column with the most cells that are not blank; the first of equal ones.
+    private func fullest(of columns: [Int]) -> Int? {
+        columns.max { cells[$0].count < cells[$1].count }
+    }
+
+    private func mostCells(in column: Int, satisfy test: (String) -> Bool) -> Bool {
+        let sample = cells[column].prefix(Self.sampleSize)
+        return 2 * sample.count(where: test) > sample.count
+    }
+
+    // MARK: Solutions
+
+    /// The columns with a command or with valid moves, or else those with anything like moves.
+    private var likelySolutionColumns: [Int] {
+        let scanner = table.scanner
+        let candidates = studentColumns.filter { !nameColumns.contains($0) }
+
+        func isClearSolution(_ cell: String) -> Bool {
+            !scanner.commands(in: cell).isEmpty
+                || (scanner.beginsWithMove(cell) && scanner.isAttempt(cell))
+        }
+        let clearColumns = candidates.filter { cells[$0].contains(where: isClearSolution) }
+        if !clearColumns.isEmpty { return clearColumns }
+
+        return candidates.filter { column in
+            cells[column].contains { cell in scanner.bareSolution(in: cell) != nil }
+        }
     }
 
     // MARK: Names
 
-    /// The columns of the first and the last name, or else the fullest column of whole names.
-    private var headedNames: [Int] {
-        let named = filled.filter { table.headings[$0].isName }
-        let parts = named.filter { table.headings[$0].isPartOfName }
-        let whole = named.filter { !parts.contains($0) }.max { cells[$0].count < cells[$1].count }
-        return parts.count > 1 ? parts : (parts + [whole].compactMap(\.self)).sorted()
+    /// The columns of the first and the last name. With fewer than two such columns, the fullest
+    /// column of whole names is added.
+    private var nameColumnsByHeading: [Int] {
+        let candidates = studentColumns.filter { table.headings[$0].isName }
+        let partColumns = candidates.filter { table.headings[$0].isPartOfName }
+        if partColumns.count > 1 { return partColumns }
+
+        let wholeNameColumns = candidates.filter { !partColumns.contains($0) }
+        guard let wholeNameColumn = fullest(of: wholeNameColumns) else { return partColumns }
+        return (partColumns + [wholeNameColumn]).sorted()
     }
 
-    /// A question for the name, a login, an address, or else the text that differs most.
-    private var guessedName: Int? {
-        let texts = filled.filter { !solutionColumns.contains($0) && !mostly($0, \.isDateOrTime) }
-        let words = texts.filter { mostly($0) { $0.contains(where: \.isLetter) } }
-        return texts.first { table.headings[$0].asksForName }
-            ?? words.first { table.headings[$0].isID } ?? ids.first
-            ?? (words.isEmpty ? texts : words).max { distinctCount($0) < distinctCount($1) }
+    /// The best substitute for a column of names, by the first rule that applies:
+    ///
+    /// 1. A question that asks for the name.
+    /// 2. A login, which is an ID with letters.
+    /// 3. An e-mail address or another ID.
+    /// 4. The column with the most distinct cells, preferably of words.
+    private var guessedNameColumn: Int? {
+        let candidates = studentColumns.filter {
+            !solutionColumns.contains($0) && !mostCells(in: $0, satisfy: \.isDateOrTime)
+        }
+        let wordColumns = candidates.filter { column in
+            mostCells(in: column) { cell in cell.contains(where: \.isLetter) }
+        }
+
+        if let question = candidates.first(where: { table.headings[$0].asksForName }) {
+            return question
+        }
+        if let login = wordColumns.first(where: { table.headings[$0].isID }) { return login }
+        if let id = possibleIDColumns.first { return id }
+
+        let preferred = wordColumns.isEmpty ? candidates : wordColumns
+        return preferred.max { distinctCellCount(in: $0) < distinctCellCount(in: $1) }
     }
 
     // MARK: IDs
 
-    /// The columns of e-mail addresses, and then those of logins and student numbers.
-    private var ids: [Int] {
-        let addresses = filled.filter { mostly($0, \.isEmailAddress) }
-        // Microsoft Forms numbers the responses in a column "ID" before their time.
-        let isSerial = cells.count > 1 && mostly(1, \.isDateOrTime)
-        let headed = filled.filter {
-            table.headings[$0].isID && !($0 == 0 && isSerial && table.headings[0].words == ["id"])
+    /// The columns that may identify a student, best first: e-mail addresses with such a heading,
+    /// logins and student numbers, and then e-mail addresses with any heading.
+    private var possibleIDColumns: [Int] {
+        let addresses = studentColumns.filter { mostCells(in: $0, satisfy: \.isEmailAddress) }
+        let headedAddresses = addresses.filter { table.headings[$0].isEmailAddress }
+        let ids = studentColumns.filter { table.headings[$0].isID && !isResponseNumber($0) }
+        return headedAddresses + ids + addresses
+    }
+
+    /// Returns true for the column "ID" before the times, in which Microsoft Forms numbers the
+    /// responses.
+    private func isResponseNumber(_ column: Int) -> Bool {
+        column == 0 && table.headings[0].words == ["id"]
+            && cells.count > 1 && mostCells(in: 1, satisfy: \.isDateOrTime)
+    }
+
+    /// The fullest possible column, unless many students share a value, as that of a tutor.
+    private var likelyIDColumn: Int? {
+        let nameCount = nameColumns.map(distinctCellCount(in:)).max() ?? 0
+        let candidates = possibleIDColumns.filter {
+            !nameColumns.contains($0) && 2 * distinctCellCount(in: $0) > nameCount
         }
-        return addresses.filter { table.headings[$0].isEmailAddress } + headed + addresses
+        return fullest(of: candidates)
     }
 
-    /// The fullest of those columns, unless many students share a value, as that of a tutor.
-    private var likelyID: Int? {
-        let nameCount = nameColumns.map(distinctCount).max() ?? 0
-        return ids.filter { !nameColumns.contains($0) && 2 * distinctCount($0) > nameCount }
-            .max { cells[$0].count < cells[$1].count }
-    }
+    // MARK: What the teacher types and reads
 
-    // MARK: Text
-
-    /// Returns the column with this heading or number, or the only heading that contains `text`.
-    private func column(_ text: String) throws -> Int {
+    /// Returns the column with the heading `text`, or with that number from 1, or else the only
+    /// one whose heading contains `text`.
+    private func column(matching text: String) throws -> Int {
         let titles = table.header.cells.map { $0.lowercased() }
-        let word = text.trimmed.lowercased()
-        if let column = titles.firstIndex(of: word) { return column }
-        if let number = Int(word), number > 0, number <= titles.count { return number - 1 }
-        let matches = titles.indices.filter { titles[$0].contains(word) }
-        if matches.count == 1, Int(word) == nil { return matches[0] }
-        let all = titles.indices.map(table.displayName).listed(atMost: 20, separator: ", ")
-        throw ValidationError(
-            (matches.count > 1 ? "several columns match " : "there is no column ") + text.excerpt
-                + ": use a number from 1 to \(titles.count)"
-                + (table.header.line == 0 ? "" : ", or one of \(all)"))
+        let wanted = text.trimmed.lowercased()
+        if let column = titles.firstIndex(of: wanted) { return column }
+
+        let number = Int(wanted)
+        if let number, number > 0, number <= titles.count { return number - 1 }
+
+        let matches = titles.indices.filter { titles[$0].contains(wanted) }
+        if matches.count == 1, number == nil { return matches[0] }
+
+        // For example: "there is no column 'who': use a number from 1 to 2, or one of 'Q1', 'Q2'".
+        let problem = matches.count > 1 ? "several columns match" : "there is no column"
+        var message = "\(problem) \(text.excerpt): use a number from 1 to \(titles.count)"
+        if table.hasHeader {
+            let names = titles.indices.map(table.displayName)
+            message += ", or one of \(names.listed(atMost: 20, separator: ", "))"
+        }
+        throw ValidationError(message)
     }
 
-    /// A sentence that names the columns.
+    /// A sentence such as `Columns: names from 'Name', IDs from 'Email', solutions from 'Answer'.`
     var summary: String {
-        let parts: [(String, [Int])] = [
-            ("names", nameColumns), ("IDs", [idColumn].compactMap(\.self)),
-            ("solutions", solutionColumns),
-        ]
-        let phrases = parts.filter { !$1.isEmpty }.map { noun, columns in
-            "\(noun) from \(columns.map(table.displayName).listed(atMost: 10, separator: " and "))"
+        var phrases: [String] = []
+        if !nameColumns.isEmpty { phrases.append("names from \(displayNames(of: nameColumns))") }
+        if let idColumn { phrases.append("IDs from \(displayNames(of: [idColumn]))") }
+        if !solutionColumns.isEmpty {
+            phrases.append("solutions from \(displayNames(of: solutionColumns))")
         }
         return "Columns: \(phrases.joined(separator: ", "))."
+    }
+
+    private func displayNames(of columns: [Int]) -> String {
+        columns.map(table.displayName).listed(atMost: 10, separator: " and ")
     }
 }

@@ -3,77 +3,109 @@ import Lessons
 import Text
 
 /// Reading a folder with a file or a folder for each student, as learning platforms export it.
+///
+/// Each item at the top, such as `Ada.txt` or `Bob_13_assignsubmission_file/`, is an *entry*. Its
+/// name identifies its *author*, the student to whom its solutions belong.
 extension SubmissionFile {
+    /// The result of reading the files of one entry.
+    private struct EntryContents {
+        var rows: [Submission] = []
+        /// The reasons why files were not read, such as `'solution.pdf' is not plain text`.
+        var failures: [String] = []
+    }
+
     /// The most files and folders of one student that are read.
-    private static let maxEntryCount = 200
+    private static let maxFileCount = 200
 
     /// Reads the files in the folder at `path`. Their names, or those of their folders, name the
     /// students; mails and tables name their own.
     init(folder path: String, for lesson: Lesson) {
         self.init()
-        let scanner = SolutionScanner(for: lesson)
-        var (root, entries) = (path, Self.entries(of: path))
-        // An archive unpacks into one folder.
-        while entries.count == 1, case let inner = Self.entries(of: "\(root)/\(entries[0])"),
-            inner.count > 1
-        {
-            (root, entries) = ("\(root)/\(entries[0])", inner)
+
+        // An archive unpacks into one folder, which holds the entries.
+        var root = path
+        var entries = Self.visibleNames(in: path)
+        while entries.count == 1 {
+            let innerRoot = "\(root)/\(entries[0])"
+            let innerEntries = Self.visibleNames(in: innerRoot)
+            guard innerEntries.count > 1 else { break }
+            root = innerRoot
+            entries = innerEntries
         }
+
+        let scanner = SolutionScanner(for: lesson)
         for entry in entries { read(entry, in: root, scanner: scanner) }
     }
 
-    /// Returns the names in a folder, without hidden files.
-    private static func entries(of path: String) -> [String] {
-        Folder.entries(of: path).map(\.name).filter {
-            !$0.hasPrefix(".") && $0 != "__MACOSX"
-        }
+    private static func visibleNames(in folder: String) -> [String] {
+        Folder.entries(of: folder).map(\.name).filter { !$0.hasPrefix(".") && $0 != "__MACOSX" }
     }
+
+    // MARK: Entries
 
     private mutating func read(_ entry: String, in root: String, scanner: SolutionScanner) {
-        var author = Self.author(of: entry, isFolder: Folder.exists("\(root)/\(entry)"))
-        var (rows, failures, queue) = ([Submission](), [String](), [entry][...])
-        while queue.startIndex < Self.maxEntryCount, let name = queue.popFirst() {
-            let path = "\(root)/\(name)"
-            // A student's link could lead to the solution of another student.
-            if name != entry && FileIdentity.linkTarget(path) != nil
-                || TextFile.mayBlock(path: path)
-            {
-                failures.append("\(name.excerpt) is no regular file")
-            } else if Folder.exists(path) {
-                queue += Self.entries(of: path).map { "\(name)/\($0)" }
-            } else if let text = try? TextFile(path: path).text, !text.isBinaryOrRichText {
-                guard !text.containsBytes("```gossip") else {
-                    warnings.append("\(name.terminalEscaped) is a lesson, and is not graded.")
-                    continue
-                }
-                let own = Self(text, of: author, scanner: scanner)
-                warnings += own.warnings.map { "\(name.terminalEscaped): \($0)" }
-                rows += own.submissions.map { $0.placed(in: name.terminalEscaped) }
-            } else {
-                failures.append("\(name.pathParts.name.excerpt) is not plain text")
-            }
-        }
-        if !queue.isEmpty { failures.append("it has more than \(Self.maxEntryCount) files") }
+        let isFolder = Folder.exists("\(root)/\(entry)")
+        let author = Self.author(of: entry, isFolder: isFolder)
+        let contents = readFiles(of: entry, in: root, by: author, scanner: scanner)
+
         // A file without a solution matters only if the student has no other.
-        let isEmpty = { (row: Submission) in row.solution == nil && row.student == author.student }
-        let others = rows.filter { !isEmpty($0) }
-        submissions += others
-        if others.isEmpty {
-            author = rows.first ?? author.placed(in: entry.terminalEscaped)
-            author.readFailure = failures.first
-            if !rows.isEmpty || !failures.isEmpty || Folder.exists("\(root)/\(entry)") {
-                submissions.append(author)
-            }
+        let keptRows = contents.rows.filter { $0.solution != nil || $0.student != author.student }
+        let isFromStudent = isFolder || !contents.rows.isEmpty || !contents.failures.isEmpty
+        if !keptRows.isEmpty {
+            submissions += keptRows
+        } else if isFromStudent {
+            var row = contents.rows.first ?? author.placed(in: entry.terminalEscaped)
+            row.readFailure = contents.failures.first
+            submissions.append(row)
         }
-        if !failures.isEmpty {
-            warnings.append(
-                "Not read in \(entry.terminalEscaped): \(failures.listed(atMost: 3, separator: "; "))."
-            )
+
+        if !contents.failures.isEmpty {
+            let reasons = contents.failures.listed(atMost: 3, separator: "; ")
+            warnings.append("Not read in \(entry.terminalEscaped): \(reasons).")
         }
     }
 
+    /// Reads the file `entry`, or the files below it in breadth-first order, and adds their
+    /// warnings.
+    private mutating func readFiles(
+        of entry: String, in root: String, by author: Submission, scanner: SolutionScanner
+    ) -> EntryContents {
+        var contents = EntryContents()
+        // The start index of the slice is the number of names taken so far.
+        var queue: ArraySlice = [entry]
+        while queue.startIndex < Self.maxFileCount, let name = queue.popFirst() {
+            let path = "\(root)/\(name)"
+            let shownName = name.terminalEscaped
+            // A student's link could lead to the solution of another student.
+            let isLinkWithinEntry = name != entry && FileIdentity.linkTarget(path) != nil
+
+            if isLinkWithinEntry || TextFile.mayBlock(path: path) {
+                contents.failures.append("\(name.excerpt) is no regular file")
+            } else if Folder.exists(path) {
+                queue += Self.visibleNames(in: path).map { "\(name)/\($0)" }
+            } else if let text = try? TextFile(path: path).text, !text.isBinaryOrRichText {
+                guard !text.containsBytes("```gossip") else {
+                    warnings.append("\(shownName) is a lesson, and is not graded.")
+                    continue
+                }
+                let file = Self(text, by: author, scanner: scanner)
+                warnings += file.warnings.map { "\(shownName): \($0)" }
+                contents.rows += file.submissions.map { $0.placed(in: shownName) }
+            } else {
+                contents.failures.append("\(name.pathParts.name.excerpt) is not plain text")
+            }
+        }
+
+        if !queue.isEmpty {
+            contents.failures.append("it has more than \(Self.maxFileCount) files")
+        }
+        return contents
+    }
+
+    // MARK: Files
+
     /// Reads one file of the student `author`.
-    private init(_ text: String, of author: Submission, scanner: SolutionScanner) {
+    private init(_ text: String, by author: Submission, scanner: SolutionScanner) {
         if let mails = Self(mails: text, scanner: scanner) {
             self = mails
         } else if let table = SubmissionTable(text, scanner: scanner, isRequired: false),
@@ -82,33 +114,51 @@ extension SubmissionFile {
             self = file
         } else {
             self = SubmissionListParser(text.withoutHTML, scanner: scanner, author: author).file
-            // One name within the file is the author's, however the file is called.
-            let named = submissions.filter { $0.solution != nil && !$0.student.isEmpty }
-            let names = Set(named.map(\.student)).subtracting([author.student])
-            guard names.count == 1, let other = names.first else { return }
-            for index in submissions.indices where submissions[index].student == other {
-                (submissions[index].student, submissions[index].id) = (author.student, author.id)
-            }
-            warnings.removeAll { $0.containsBytes("counts for \(other.excerpt)") }
-            warnings.append(
-                "The solution of \(other.excerpt) counts for \(author.student.excerpt).")
+            replaceOnlyOtherName(with: author)
         }
     }
 
-    /// Returns the student whom the name of a file or a folder identifies.
+    /// Gives the solutions of one other name within the file to the author, however the file is
+    /// called. With several other names, each keeps its solutions.
+    private mutating func replaceOnlyOtherName(with author: Submission) {
+        let namedSolutions = submissions.filter { $0.solution != nil && !$0.student.isEmpty }
+        let otherNames = Set(namedSolutions.map(\.student)).subtracting([author.student])
+        guard otherNames.count == 1, let otherName = otherNames.first else { return }
+
+        for index in submissions.indices where submissions[index].student == otherName {
+            submissions[index].student = author.student
+            submissions[index].id = author.id
+        }
+
+        // The parser's warnings that a line counts for the other name no longer hold.
+        warnings.removeAll { $0.containsBytes("counts for \(otherName.excerpt)") }
+        warnings.append(
+            "The solution of \(otherName.excerpt) counts for \(author.student.excerpt).")
+    }
+
+    // MARK: Authors
+
+    /// Returns a row without a solution for the student whom the name of `entry` identifies.
     private static func author(of entry: String, isFolder: Bool) -> Submission {
-        let moodle = #/(.+)_(\d+)_assignsubmission_/#
-        let canvas = #/([^_\s]+)_(?:LATE_|late_)?(\d{3,})_(?:\d{3,}_|text\.|link\.)/#
-        let blackboard = #/.+_([^_]+)_attempt_\d/#
-        let (name, id): (Substring, Substring) =
-            if let match = entry.prefixMatch(of: moodle) ?? entry.prefixMatch(of: canvas) {
-                (match.1, match.2)
-            } else if let match = entry.prefixMatch(of: blackboard) {
-                (match.1, "")
-            } else {
-                (entry[..<((isFolder ? nil : entry.lastIndex(of: ".")) ?? entry.endIndex)], "")
-            }
-        return Submission(line: 1, student: String(name).terminalEscaped, id: String(id))
+        func row(name: Substring, id: Substring = "") -> Submission {
+            Submission(line: 1, student: String(name).terminalEscaped, id: String(id))
+        }
+
+        // Ada_12_assignsubmission_file
+        let moodle = #/(?<name>.+)_(?<id>\d+)_assignsubmission_/#
+        // Ada_101_5555_solution.txt or Bob_LATE_102_text.html
+        let canvas = #/(?<name>[^_\s]+)_(?:LATE_|late_)?(?<id>\d{3,})_(?:\d{3,}_|text\.|link\.)/#
+        if let match = entry.prefixMatch(of: moodle) ?? entry.prefixMatch(of: canvas) {
+            return row(name: match.name, id: match.id)
+        }
+
+        // HW3_Ada_attempt_2026-12-20-10-00-00_a.txt
+        let blackboard = #/.+_(?<name>[^_]+)_attempt_\d/#
+        if let match = entry.prefixMatch(of: blackboard) { return row(name: match.name) }
+
+        // Ada.txt
+        if !isFolder, let dot = entry.lastIndex(of: ".") { return row(name: entry[..<dot]) }
+        return row(name: entry[...])
     }
 }
 

@@ -1,6 +1,5 @@
 import ArgumentParser
 import Files
-import Formats
 import JSON
 package import Lessons
 import Text
@@ -8,7 +7,11 @@ import Text
 /// The answers of a class: a table from a form or a spreadsheet, a list, a chat log or e-mails.
 ///
 /// Exports differ too much for a fixed list of formats. The file is therefore read heuristically,
-/// and doubts become `warnings`.
+/// and doubts become `warnings`. The first reader that accepts the text is used:
+///
+/// 1. `MailMessage`, for saved e-mails;
+/// 2. `SubmissionTable`, for rows such as `Ada,a@x.org,link n0 n6` below a header;
+/// 3. `SubmissionListParser`, for lines such as `Ada: link n0 n6`, and for all other text.
 package struct SubmissionFile: Sendable {
     /// The columns that the teacher has chosen, each by its heading or its number.
     package struct Columns: Sendable {
@@ -16,13 +19,15 @@ package struct SubmissionFile: Sendable {
         let idColumn: String?
 
         package init(names: [String] = [], id: String? = nil) {
-            (self.nameColumns, self.idColumn) = (names, id)
+            nameColumns = names
+            idColumn = id
         }
 
         var isEmpty: Bool { nameColumns.isEmpty && idColumn == nil }
     }
 
-    /// Only blank lines, comments, headers and the other lines of a message are left out.
+    /// The rows to grade. Only blank lines, comments, headers and the other lines of a message are
+    /// left out.
     package internal(set) var submissions: [Submission] = []
     /// A sentence that names the columns that were read; nil unless the file is a table.
     package internal(set) var columnSummary: String?
@@ -57,87 +62,70 @@ package struct SubmissionFile: Sendable {
         guard (try? JSONValue(parsing: Array(text.utf8)[...])) == nil else {
             throw ValidationError("it is JSON: export the answers as CSV, or as plain text")
         }
+
         let scanner = SolutionScanner(for: lesson)
-        if columns.isEmpty, let mails = Self(mails: text, scanner: scanner) {
+        let isTableRequired = !columns.isEmpty
+        if !isTableRequired, let mails = Self(mails: text, scanner: scanner) {
             self = mails
-        } else if let table = SubmissionTable(text, scanner: scanner, isRequired: !columns.isEmpty)
-        {
+        } else if let table = SubmissionTable(text, scanner: scanner, isRequired: isTableRequired) {
             self = try table.makeSubmissionFile(with: columns)
-        } else if columns.isEmpty {
+        } else if !isTableRequired {
             self = SubmissionListParser(text, scanner: scanner).file
         } else {
             throw ValidationError("it is no table with solutions, so it has no columns to choose")
         }
+
         let nameless = submissions.filter { $0.student.isEmpty && $0.id.isEmpty && !$0.isRemark }
         for line in Set(nameless.map(\.line)).sorted() { warn(line, "has no name") }
     }
+
+    // MARK: E-mails
 
     /// Reads saved e-mails; nil if `text` has none. A solution has the first line of its message.
     init?(mails text: String, scanner: SolutionScanner) {
         let lines = text.lines
         let messages = MailMessage.all(in: lines)
-        guard let first = messages.first else { return nil }
-        let preface = SubmissionListParser(
-            lines[..<(first.line - 1)].joined(separator: "\n"), scanner: scanner)
-        self = preface.file.submissions.contains { $0.solution != nil } ? preface.file : Self()
+        guard let firstMessage = messages.first else { return nil }
+
+        // The text above the first message counts only if it has a solution.
+        let prefaceText = lines[..<(firstMessage.line - 1)].joined(separator: "\n")
+        let preface = SubmissionListParser(prefaceText, scanner: scanner).file
+        self = preface.submissions.contains { $0.solution != nil } ? preface : Self()
+
         for message in messages {
-            let (name, address) = message.sender.nameAndAddress
-            let author = Submission(
-                line: message.line, student: name.terminalEscaped, id: address.terminalEscaped)
-            var own = SubmissionListParser(
-                message.text, scanner: scanner, author: author, line: message.line
-            ).file
-            if let type = message.unreadTypes.first {
-                let failure = "an attachment, \(type.excerpt), that is not plain text"
-                own.warn(message.line, "begins a message with \(failure)")
-                if let index = own.submissions.firstIndex(where: {
-                    $0.solution == nil && $0.id == author.id
-                }) {
-                    own.submissions[index].readFailure = "the message has \(failure)"
-                }
-            }
-            submissions += own.submissions
-            warnings += own.warnings
+            let contents = Self(message, scanner: scanner)
+            submissions += contents.submissions
+            warnings += contents.warnings
         }
     }
 
+    /// Reads the text of one e-mail as the work of its sender.
+    private init(_ message: MailMessage, scanner: SolutionScanner) {
+        let (name, address) = message.sender.nameAndAddress
+        let author = Submission(
+            line: message.line, student: name.terminalEscaped, id: address.terminalEscaped)
+        let parser = SubmissionListParser(
+            message.text, scanner: scanner, author: author, line: message.line)
+        self = parser.file
+
+        // The solution may be in an attachment that could not be read.
+        guard let unreadType = message.unreadTypes.first else { return }
+        let attachment = "an attachment, \(unreadType.excerpt), that is not plain text"
+        warn(message.line, "begins a message with \(attachment)")
+        if let index = submissions.firstIndex(where: { $0.solution == nil && $0.id == author.id }) {
+            submissions[index].readFailure = "the message has \(attachment)"
+        }
+    }
+
+    // MARK: Warnings
+
+    /// Adds a warning such as `Line 2 has no name.`, whose `predicate` is `has no name`.
     mutating func warn(_ line: Int, _ predicate: String) {
         warnings.append("Line \(line) \(predicate).")
     }
 
     mutating func warn(_ line: Int, ofSentenceWith solution: Submission.Solution) {
-        warn(line, "is graded as \((solution.moves ?? "").excerpt), which is part of a sentence")
+        let moves = solution.moves ?? ""
+        warn(line, "is graded as \(moves.excerpt), which is part of a sentence")
     }
-}
-
-extension String {
-
-    /// True for the contents of a binary file, a PDF or rich text.
-    var isBinaryOrRichText: Bool {
-        ["%PDF", "{\\rtf", "PK\u{3}"].contains { utf8.starts(with: $0.utf8) }
-            || utf8.prefix(16).contains(0)
-    }
-
-    /// The text without the HTML of a mail, a chat program or a learning platform. Blocks become
-    /// lines, and a quotation begins with `>`.
-    var withoutHTML: String {
-        guard utf8.contains(where: "<&".utf8.contains) else { return self }
-        var depth = 0
-        let text = replacing(#/<(/?)([A-Za-z][\w:]{0,9})(?:\s[^<>]{0,1000})?/?>|\n/#) { tag in
-            let name = tag.2?.lowercased() ?? "br"
-            if Self.inlineTags.contains(name) { return "" }
-            guard Self.blockTags.contains(name) else { return String(tag.0) }
-            if name == "blockquote" { depth = max(0, depth + (tag.1 == "/" ? -1 : 1)) }
-            return depth > 0 ? "\n> " : "\n"
-        }
-        return text.decodingCharacterReferences
-    }
-
-    private static let inlineTags: Set = [
-        "span", "code", "strong", "em", "font", "a", "b", "i", "u", "tt", "o:p", "wbr",
-    ]
-    private static let blockTags: Set = [
-        "p", "br", "div", "li", "pre", "ul", "ol", "blockquote", "html", "head", "title", "meta",
-        "body", "h1", "h2", "h3", "h4",
-    ]
 }

@@ -3,6 +3,13 @@ import Lessons
 import Text
 
 /// A table of solutions, as a form, a learning platform or a spreadsheet exports it.
+///
+///     Homework 3,,                    a title
+///     Time,Name,Answer                the header
+///     10:00,Ada,link n0 n6            the body
+///
+/// This type finds the separator and the header, and repairs rows in which an unquoted comma has
+/// split a cell. `SubmissionColumns` decides what each column means.
 struct SubmissionTable {
     struct Row {
         let line: Int
@@ -12,226 +19,221 @@ struct SubmissionTable {
         subscript(column: Int) -> String { column < cells.count ? cells[column] : "" }
     }
 
-    /// The header, whose cells are empty if the table has none.
+    /// The rows above the header.
+    let titles: [Row]
+    /// The header. If the table has none, its line is 0 and its cells are empty.
     let header: Row
+    /// The meaning of each cell of the header.
     let headings: [ColumnHeading]
     private(set) var body: [Row] = []
     let scanner: SolutionScanner
-    /// The rows above the header.
-    private let titles: [Row]
 
     /// The number of rows in which a header is looked for.
     private static let headerDepth = 20
+    /// The size in bytes from which a cell is not joined with further cells.
+    private static let maxJoinedCellSize = 10_000
+
+    var hasHeader: Bool { header.line != 0 }
 
     /// Reads the table with the separator that gives the clearest header; nil if the text is no
     /// table. If a table `isRequired`, it needs no header.
     init?(_ text: String, scanner: SolutionScanner, isRequired: Bool) {
-        // The semicolon of an entity separates no cells.
-        let entities = [("&gt;", ">"), ("&#39;", "'"), ("&#x27;", "'"), ("&apos;", "'")]
-        let text = entities.reduce(text) { $0.replacingBytes(of: $1.0, with: $1.1) }
-        let tables = TableRow.candidateParses(ofCSV: text).compactMap { rows in
-            let rows = rows.map { Row(line: $0.line, cells: $0.fields) }
+        // The semicolon of an HTML entity separates no cells.
+        var text = text.replacingBytes(of: "&gt;", with: ">")
+        for apostrophe in ["&#39;", "&#x27;", "&apos;"] {
+            text = text.replacingBytes(of: apostrophe, with: "'")
+        }
+
+        let tables = TableRow.candidateParses(ofCSV: text).compactMap { parse in
+            let rows = parse.map { Row(line: $0.line, cells: $0.fields) }
             return Self(rows, scanner: scanner, isRequired: isRequired)
         }
-        guard let best = tables.max(by: { Self.score(of: $0.header) < Self.score(of: $1.header) })
-        else { return nil }
-        self = best
+        let clearest = tables.max {
+            Self.headerScore(of: $0.header) < Self.headerScore(of: $1.header)
+        }
+        guard let clearest else { return nil }
+        self = clearest
     }
 
     private init?(_ rows: [Row], scanner: SolutionScanner, isRequired: Bool) {
-        let start = Self.headerIndex(in: rows, scanner: scanner)
-        guard start != nil || isRequired else { return nil }
-        let width = rows.map(\.cells.count).max() ?? 0
-        var header =
-            start.map { rows[$0] } ?? Row(line: 0, cells: .init(repeating: "", count: width))
-        while start != nil, header.cells.last == "" { header.cells.removeLast() }
-        (self.header, self.scanner) = (header, scanner)
-        (headings, titles) = (header.cells.map(ColumnHeading.init), Array(rows[..<(start ?? 0)]))
-        // A file may have several exports, and a table in Markdown has a rule below its header.
-        body = rows.dropFirst(start.map { $0 + 1 } ?? 0).filter { row in
-            !row.cells.starts(with: header.cells)
-                && !row.cells.allSatisfy { $0.allSatisfy("-: `".contains) }
-        }.map(rejoining)
-        let isKnown = Self.score(of: header) > 0
-        let answers = body.filter { row in
-            row.cells.contains { scanner.hasSolution($0) || isKnown && scanner.isAttempt($0) }
+        var header: Row
+        let rowsBelowHeader: ArraySlice<Row>
+        if let headerIndex = Self.headerIndex(in: rows, scanner: scanner) {
+            titles = Array(rows[..<headerIndex])
+            header = rows[headerIndex]
+            while header.cells.last == "" { header.cells.removeLast() }
+            rowsBelowHeader = rows.dropFirst(headerIndex + 1)
+        } else if isRequired {
+            let width = rows.map(\.cells.count).max() ?? 0
+            titles = []
+            header = Row(line: 0, cells: Array(repeating: "", count: width))
+            rowsBelowHeader = rows[...]
+        } else {
+            return nil
         }
-        let tabular = answers.count { row in
-            // In a list, the name is in the same cell as the command.
-            row.cells.count > 1 && (isKnown || isRequired || row.cells.count >= header.cells.count)
-                && (isKnown
-                    || !row.cells.contains {
-                        scanner.commands(in: $0).first?.textBefore.labelAndText != nil
-                    })
-        }
-        guard 2 * tabular > answers.count else { return nil }
-    }
 
-    // MARK: The header
-
-    /// Returns the number of headings that identify a student, doubled; one more if another names
-    /// the solutions.
-    private static func score(of row: Row) -> Int {
-        let headings = row.cells.prefix(100).map(ColumnHeading.init)
-        let count = headings.count { $0.isName || $0.isEmailAddress || $0.isID }
-        return count == 0 ? 0 : 2 * count + (headings.contains(where: \.isSolution) ? 1 : 0)
-    }
-
-    /// Returns the index of the row with the most known headings, or else of the fullest row above
-    /// the first solution that has no data.
-    private static func headerIndex(in rows: [Row], scanner: SolutionScanner) -> Int? {
-        let filled = { (index: Int) in rows[index].cells.count { !$0.isEmpty } }
-        let candidates = rows.indices.prefix(headerDepth).filter {
-            filled($0) > 1 && !rows[$0][0].hasPrefix("# ")
-        }
-        let scores = candidates.map { score(of: rows[$0]) }
-        if let best = scores.max(), best > 0 {
-            return scores.firstIndex(of: best).map { candidates[$0] }
-        }
-        let first = rows.firstIndex { $0.cells.contains(where: scanner.hasSolution) } ?? 0
-        return candidates.filter { index in
-            index < first && !ColumnHeading(rows[index][0]).isTitle
-                && !rows[index].cells.contains { $0.isEmailAddress || $0.isDateOrTime }
-        }.max { filled($0) < filled($1) }
-    }
-
-    // MARK: Rows
-
-    /// Returns `row` as plain text, with the cells joined that a comma between moves has split.
-    private func rejoining(_ row: Row) -> Row {
-        var source = row.cells.map(\.withoutHTML.trimmed)
-        while source.count > headings.count, source.last == "" { source.removeLast() }
-        var (cells, surplus) = ([String](), source.count - headings.count)
-        for cell in source {
-            guard let last = cells.last, last.utf8.count < 10_000,
-                continues(
-                    last, with: cell, hasSurplus: surplus > 0 || isMisplaced(cell, in: cells.count))
-            else {
-                cells.append(cell)
-                continue
-            }
-            cells[cells.count - 1] += ", " + cell
-            surplus -= 1
-        }
-        return Row(line: row.line, cells: cells)
-    }
-
-    /// Returns true if `cell` is a move in a column that is for other text.
-    private func isMisplaced(_ cell: String, in column: Int) -> Bool {
-        guard let heading = headings.dropFirst(column).first else { return false }
-        return (heading.isComment || heading.isName || heading.isEmailAddress || heading.isID)
-            && scanner.beginsWithMove(cell) && scanner.isAttempt(cell)
-    }
-
-    private func continues(_ last: String, with cell: String, hasSurplus: Bool) -> Bool {
-        let isMove = scanner.beginsWithMove(cell)
-        guard isMove || hasSurplus, !cell.isEmpty, scanner.commands(in: cell).isEmpty else {
-            return false
-        }
-        let command = scanner.commands(in: last).last
-        if command != nil, command?.solution.moves == nil { return true }
-        return hasSurplus && (command?.isUnquoted ?? scanner.beginsWithMove(last))
-            && (isMove || scanner.isAttempt("\(command?.solution.moves ?? last), \(cell)"))
-    }
-
-    /// Returns `row` with the cells joined that a comma in the name has split.
-    private func rejoiningName(in row: Row, column: Int) -> Row {
-        let usual = headings.firstIndex(where: \.isSolution) ?? headings.count - 1
-        guard let own = row.cells.firstIndex(where: scanner.hasSolution), column < usual,
-            case let shift = min(own - usual, row.cells.count - headings.count), shift > 0
-        else { return row }
-        var row = row
-        let parts = column...(column + shift)
-        row.cells.replaceSubrange(parts, with: [row.cells[parts].joined(separator: ", ")])
-        return row
-    }
-
-    // MARK: Submissions
-
-    /// Returns the submissions. Throws a `ValidationError` if a chosen column does not exist.
-    func makeSubmissionFile(with chosen: SubmissionFile.Columns) throws -> SubmissionFile {
-        var table = self
-        if let first = try SubmissionColumns(of: self, chosen: chosen).nameColumns.first {
-            table.body = body.map { rejoiningName(in: $0, column: first) }
-        }
-        let columns = try SubmissionColumns(of: table, chosen: chosen)
-        var file = SubmissionFile()
-        (file.columnSummary, file.isNameGuessed) = (columns.summary, columns.isNameGuessed)
-        for row in titles where row.cells.contains(where: scanner.hasSolution) {
-            file.warn(row.line, "is above the header, and is not graded")
-        }
-        for column in columns.ignoredColumns
-        where body.contains(where: { scanner.hasSolution($0[column]) }) {
-            file.warnings.append(
-                "Column \(displayName(ofColumn: column)) is the teacher's, and is not graded.")
-        }
-        for row in table.body { read(row, columns, into: &file) }
-        return file
-    }
-
-    private func read(_ row: Row, _ columns: SubmissionColumns, into file: inout SubmissionFile) {
-        // A row that was typed as in a list has its name before the command.
-        let names = columns.nameColumns.map {
-            scanner.commands(in: row[$0]).first?.textBefore.withoutQuotesAndBullets ?? row[$0]
-        }
-        let student = names.filter { !$0.isBlankCell }.joined(separator: " ").onOneLine
-            .terminalEscaped
-        var own = Submission(line: row.line, student: student)
-        own.id =
-            columns.idColumn.map { row[$0].isBlankCell ? "" : row[$0].onOneLine.terminalEscaped }
-            ?? ""
-        var (solutions, columnOfPuzzle) = ([Submission.Solution](), [String: Int]())
-        for column in row.cells.indices where !columns.ignoredColumns.contains(column) {
-            let cell = row[column]
-            var found = scanner.commands(in: cell, below: header[column]).map(\.solution)
-            if found.isEmpty, columns.solutionColumns.contains(column), !cell.isBlankCell {
-                found = [scanner.bareSolution(in: cell, below: header[column])].compactMap(\.self)
-                if found.isEmpty,
-                    let inner = scanner.solution(inSentence: cell, below: header[column])
-                {
-                    found = [inner]
-                    file.warn(row.line, ofSentenceWith: inner)
-                }
-                if found.isEmpty, own.textInsteadOfSolution.isEmpty {
-                    own.textInsteadOfSolution = cell
-                }
-            }
-            for puzzle in found.map(\.puzzleName) where !puzzle.isEmpty {
-                let other = columnOfPuzzle.updateValue(column, forKey: puzzle) ?? column
-                guard other != column else { continue }
-                file.warn(
-                    row.line,
-                    "has solutions of one puzzle in \(displayName(ofColumn: other)) and \(displayName(ofColumn: column))"
-                )
-            }
-            solutions += found
-        }
-        if row.cells.count > headings.count {
-            file.warn(row.line, "has more cells than the header")
-        }
-        guard !solutions.isEmpty else {
-            own.isRemark =
-                ColumnHeading(student).isTitle || student.hasPrefix("#") && own.id.isEmpty
-            return file.submissions.append(own)
-        }
-        if !own.textInsteadOfSolution.isEmpty {
-            file.warn(row.line, "has no moves in \(own.textInsteadOfSolution.excerpt)")
-        }
-        file.submissions += solutions.map {
-            Submission(line: row.line, student: student, id: own.id, solution: $0)
-        }
+        self.header = header
+        self.scanner = scanner
+        headings = header.cells.map(ColumnHeading.init)
+        body = rowsBelowHeader.filter(hasContent).map(rejoiningMoves)
+        guard hasMostlyTabularAnswers(isRequired: isRequired) else { return nil }
     }
 
     /// Returns the heading of `column` in quotes, or else its number.
     func displayName(ofColumn column: Int) -> String {
         header[column].isEmpty ? "\(column + 1)" : header[column].excerpt
     }
-}
 
-extension SolutionScanner {
-    /// Returns true if `cell` has a command, or begins with a move.
-    fileprivate func hasSolution(_ cell: String) -> Bool {
-        beginsWithMove(cell) || !commands(in: cell).isEmpty
+    // MARK: The header
+
+    /// Returns twice the number of headings that identify a student, and one more if a heading
+    /// names the solutions: 5 for `Name,Email,Answer`. Returns 0 if none identifies a student.
+    private static func headerScore(of row: Row) -> Int {
+        let headings = row.cells.prefix(100).map(ColumnHeading.init)
+        let identifyingCount = headings.count { $0.isName || $0.isEmailAddress || $0.isID }
+        guard identifyingCount > 0 else { return 0 }
+
+        let solutionBonus = headings.contains(where: \.isSolution) ? 1 : 0
+        return 2 * identifyingCount + solutionBonus
+    }
+
+    /// Returns the index of the row with the best score. If no heading is known, as in `Q1,Q2`,
+    /// returns that of the fullest row above the first solution that is neither a title nor data.
+    private static func headerIndex(in rows: [Row], scanner: SolutionScanner) -> Int? {
+        func filledCellCount(_ index: Int) -> Int { rows[index].cells.count { !$0.isEmpty } }
+
+        let candidates = rows.indices.prefix(headerDepth).filter { index in
+            let isComment = rows[index][0].hasPrefix("# ")
+            return filledCellCount(index) > 1 && !isComment
+        }
+        let scores = candidates.map { headerScore(of: rows[$0]) }
+        if let best = scores.max(), best > 0, let position = scores.firstIndex(of: best) {
+            return candidates[position]
+        }
+
+        let firstAnswer = rows.firstIndex { $0.cells.contains(where: scanner.hasSolution) }
+        guard let firstAnswer else { return nil }
+        let possibleHeaders = candidates.filter { $0 < firstAnswer && !isTitleOrData(rows[$0]) }
+        return possibleHeaders.max { filledCellCount($0) < filledCellCount($1) }
+    }
+
+    private static func isTitleOrData(_ row: Row) -> Bool {
+        ColumnHeading(row[0]).isTitle || row.cells.contains { $0.isEmailAddress || $0.isDateOrTime }
+    }
+
+    // MARK: The body
+
+    /// Returns false for an empty row, the header of a further export in the same file, and the
+    /// rule below a header in Markdown: `|---|---|`.
+    private func hasContent(_ row: Row) -> Bool {
+        let repeatsHeader = row.cells.starts(with: header.cells)
+        let isEmptyOrRule = row.cells.allSatisfy { $0.allSatisfy("-: `".contains) }
+        return !repeatsHeader && !isEmptyOrRule
+    }
+
+    /// Returns true if most rows with a solution look like rows of this table. A list can be split
+    /// at its commas, too: `Ada: link n0 n4, link n0 n8`.
+    private func hasMostlyTabularAnswers(isRequired: Bool) -> Bool {
+        let isHeaderKnown = Self.headerScore(of: header) > 0
+
+        func isAnswer(_ cell: String) -> Bool {
+            scanner.hasSolution(cell) || (isHeaderKnown && scanner.isAttempt(cell))
+        }
+
+        func isTabular(_ row: Row) -> Bool {
+            guard row.cells.count > 1 else { return false }
+            if isHeaderKnown { return true }
+            guard isRequired || row.cells.count >= header.cells.count else { return false }
+            // In a list, the name is in the same cell as the command.
+            return !row.cells.contains(where: hasLabelBeforeCommand)
+        }
+
+        let answers = body.filter { $0.cells.contains(where: isAnswer) }
+        return 2 * answers.count(where: isTabular) > answers.count
+    }
+
+    private func hasLabelBeforeCommand(_ cell: String) -> Bool {
+        guard let command = scanner.commands(in: cell).first else { return false }
+        return LabeledText(command.textBefore) != nil
+    }
+
+    // MARK: Cells that a comma has split
+
+    /// Returns `row` as plain text, with the cells joined that a comma between moves has split, as
+    /// in `Ada,link n0 n4, link n0 n8` below `Name,Solution`.
+    private func rejoiningMoves(in row: Row) -> Row {
+        var pieces = row.cells.map(\.withoutHTML.trimmed)
+        while pieces.count > headings.count, pieces.last == "" { pieces.removeLast() }
+
+        var cells: [String] = []
+        var surplusCount = pieces.count - headings.count
+        for piece in pieces {
+            let isOutOfPlace = surplusCount > 0 || isMisplacedMove(piece, inColumn: cells.count)
+            if let last = cells.last, last.utf8.count < Self.maxJoinedCellSize,
+                continues(last, with: piece, isOutOfPlace: isOutOfPlace)
+            {
+                cells[cells.count - 1] += ", " + piece
+                surplusCount -= 1
+            } else {
+                cells.append(piece)
+            }
+        }
+        return Row(line: row.line, cells: cells)
+    }
+
+    /// Returns true if `piece` is a move in a column that is for other text.
+    private func isMisplacedMove(_ piece: String, inColumn column: Int) -> Bool {
+        guard column < headings.count else { return false }
+
+        let heading = headings[column]
+        let isForOtherText =
+            heading.isComment || heading.isName || heading.isEmailAddress || heading.isID
+        return isForOtherText && scanner.beginsWithMove(piece) && scanner.isAttempt(piece)
+    }
+
+    /// Returns true if `piece` continues the solution in `cell`.
+    ///
+    /// - Parameter isOutOfPlace: True if the row has too many cells, or if `piece` is a move in a
+    ///   column for other text.
+    private func continues(_ cell: String, with piece: String, isOutOfPlace: Bool) -> Bool {
+        let isMove = scanner.beginsWithMove(piece)
+        guard isMove || isOutOfPlace else { return false }
+        guard !piece.isEmpty, scanner.commands(in: piece).isEmpty else { return false }
+
+        // A command whose quote is still open goes on.
+        let command = scanner.commands(in: cell).last
+        if let command, command.solution.moves == nil { return true }
+
+        // Moves without quotes go on only if `piece` cannot be a cell of its own.
+        let endsInUnquotedMoves = command?.isUnquoted ?? scanner.beginsWithMove(cell)
+        guard isOutOfPlace, endsInUnquotedMoves else { return false }
+
+        let movesSoFar = command?.solution.moves ?? cell
+        return isMove || scanner.isAttempt("\(movesSoFar), \(piece)")
+    }
+
+    /// Returns the table with the cells joined that a comma in a name has split, as in
+    /// `Lovelace, Ada,link n0 n6` below `Name,Solution`.
+    func rejoiningNames(inColumn nameColumn: Int) -> SubmissionTable {
+        var table = self
+        table.body = body.map { rejoiningName(in: $0, column: nameColumn) }
+        return table
+    }
+
+    private func rejoiningName(in row: Row, column nameColumn: Int) -> Row {
+        let expectedColumn = headings.firstIndex(where: \.isSolution) ?? headings.count - 1
+        guard nameColumn < expectedColumn,
+            let actualColumn = row.cells.firstIndex(where: scanner.hasSolution)
+        else { return row }
+
+        // Each comma in the name adds a cell, and moves the solution one column to the right.
+        let commaCount = min(actualColumn - expectedColumn, row.cells.count - headings.count)
+        guard commaCount > 0 else { return row }
+
+        var row = row
+        let parts = nameColumn...(nameColumn + commaCount)
+        row.cells.replaceSubrange(parts, with: [row.cells[parts].joined(separator: ", ")])
+        return row
     }
 }
 
@@ -240,10 +242,10 @@ extension String {
     /// True for an empty cell, or the word that an export has in its place.
     var isBlankCell: Bool { ["", "-", "anonymous", "n/a"].contains(lowercased()) }
 
-    /// True for an e-mail address.
+    /// True for an e-mail address, such as `a@x.org`.
     var isEmailAddress: Bool { dropFirst().contains("@") && !contains(where: \.isWhitespace) }
 
-    /// True if the text has a date or a time of day in digits.
+    /// True if the text has a date or a time of day in digits, such as `12/20/26` or `10:00`.
     var isDateOrTime: Bool {
         contains(where: \.isNumber) && prefix(60).contains(#/\d:\d\d|\d[./-]\d\d?[./-]\d/#)
     }

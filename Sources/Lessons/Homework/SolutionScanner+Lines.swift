@@ -1,0 +1,102 @@
+import Lessons
+import Text
+
+/// Taking apart one line of a list: `1. Ada - link n0 n6` has the name `Ada` and a solution.
+extension SolutionScanner {
+    /// The length of the start of a line that is searched for names and labels before bare moves.
+    private static let maxLengthBeforeMoves = 200
+
+    // MARK: Solutions
+
+    /// Returns the commands in `line`, or else its bare moves.
+    func solutions(inLine line: String) -> [Match] {
+        let commands = commands(in: line)
+        guard commands.isEmpty, let moves = bareMoves(inLine: line) else { return commands }
+        return [moves]
+    }
+
+    /// Returns the moves that make up the line, or that follow a name or a label, as in
+    /// `Ada link n0 n6` and `Ada: final: link n0 n6`.
+    func bareMoves(inLine line: String) -> Match? {
+        // The last label counts, because it may name the puzzle.
+        var label = ""
+        var moves = line
+        while let labeled = LabeledText(moves),
+            line.utf8.count - moves.utf8.count < Self.maxLengthBeforeMoves
+        {
+            label = labeled.label
+            moves = labeled.text
+        }
+
+        if label.isEmpty {
+            guard let unlabeledMoves = movesAfterOptionalName(in: line) else { return nil }
+            moves = unlabeledMoves
+        }
+
+        // A sentence may have a word such as "link", too.
+        guard moves.contains(where: \.isNumber) || isAttempt(moves) else { return nil }
+        guard let solution = bareSolution(in: moves, below: label) else { return nil }
+
+        let startOfMoves = line.firstRange(of: moves)?.lowerBound ?? line.startIndex
+        return Match(textBefore: String(line[..<startOfMoves]), solution: solution, textAfter: "")
+    }
+
+    /// Returns the text from the first move to the end of its cell: `link n0 n6` for
+    /// `| Ada | link n0 n6 |`. Returns nil if there is no move, or if a sentence precedes it.
+    private func movesAfterOptionalName(in line: String) -> String? {
+        let candidates = line.indices.prefix(Self.maxLengthBeforeMoves)
+        guard let start = candidates.first(where: { isStartOfMove($0, in: line) }) else {
+            return nil
+        }
+
+        let name = studentName(in: String(line[..<start]))
+        guard name.isEmpty || name.mayBeStudentName else { return nil }
+        return line[start...].prefix { $0 != "|" && $0 != "\t" }.trimmed
+    }
+
+    private func isStartOfMove(_ index: String.Index, in line: String) -> Bool {
+        if let previous = line[..<index].last {
+            let beginsWord = previous.isWhitespace || ",;|".contains(previous)
+            guard beginsWord else { return false }
+        }
+
+        let rest = String(line[index...].prefix(100))
+        guard beginsWithMove(rest) else { return false }
+        // Within the line, a number is part of the name: "Group 1. link n0 n6".
+        return index == line.startIndex || rest.withoutListMarker == rest
+    }
+
+    // MARK: Names and labels
+
+    /// Returns true if `label` names a solution, a puzzle or the lesson, and so no student.
+    func isLabelOfSolution(_ label: String) -> Bool {
+        let heading = ColumnHeading(label)
+        return heading.isSolution || heading.isRevision || puzzleName(matching: label) != nil
+            || label.lowercased() == lessonTitle.lowercased()
+    }
+
+    /// Returns the name in `text`: its cells joined by commas, without times and labels. It is
+    /// `Ada` for each of `Ada: too hard`, `Name: Ada`, `1. Ada` and `10:02;Ada;Answer`.
+    func studentName(in text: String) -> String {
+        var name = text
+        if let labeled = LabeledText(text) {
+            let isNameAfterColon = ColumnHeading(labeled.label).isName && !labeled.text.isEmpty
+            if isNameAfterColon {
+                name = LabeledText(labeled.text)?.label ?? labeled.text
+            } else {
+                name = labeled.label
+            }
+        }
+
+        // The number of an item is no part of the name.
+        let afterNumber = String(name.drop(while: \.isNumber))
+        if afterNumber != name, afterNumber.hasPrefix(". ") || afterNumber.hasPrefix(") ") {
+            name = String(afterNumber.dropFirst(2))
+        }
+
+        let cells = name[...].split(atScalars: ",;\t|".unicodeScalars.contains)
+        return cells.map { String($0).withoutQuotesAndBullets }
+            .filter { !$0.isEmpty && !MessageHeader.isTime($0) && !isLabelOfSolution($0) }
+            .joined(separator: ", ")
+    }
+}

@@ -1,0 +1,134 @@
+import Lessons
+import Text
+
+/// A reader of the lines of a list or a message, which joins the lines of one solution.
+///
+/// A command may be wrapped, and a student may put each move on its own line. These two lines are
+/// read as `link n0 n4, link n0 n8`:
+///
+///     link n0 n4
+///     link n0 n8
+struct SubmissionLineReader {
+    struct Line {
+        let number: Int
+        /// The text without HTML, typographic punctuation and the marks of a quotation.
+        var text: String
+        /// True if the line begins with `>`, as in a reply.
+        let isQuoted: Bool
+
+        fileprivate init(_ source: String, number: Int) {
+            let plain = source.withoutHTML.onOneLine.withASCIIPunctuation.trimmed.unicodeScalars
+            self.number = number
+            // U+200E is the invisible left-to-right mark.
+            text = String(plain.drop { "> \u{200E}".unicodeScalars.contains($0) })
+            isQuoted = plain.first == ">"
+        }
+    }
+
+    /// The way in which a line continues the solution above it.
+    private enum Continuation {
+        /// The line is the next part of a wrapped command.
+        case command
+        /// The line has further moves.
+        case moves
+    }
+
+    private let scanner: SolutionScanner
+    private var unread: ArraySlice<Line>
+
+    /// The most lines that are joined to the first line of a solution.
+    private static let maxContinuationCount = 20
+
+    /// Prepares to read `text`. Its lines are numbered from 1, unless all get a `fixedNumber`.
+    init(_ text: String, scanner: SolutionScanner, skipsBlankLines: Bool, fixedNumber: Int?) {
+        var lines = text.lines.enumerated().map { index, source in
+            Line(source, number: fixedNumber ?? index + 1)
+        }
+        if skipsBlankLines { lines.removeAll(where: \.text.isEmpty) }
+
+        self.scanner = scanner
+        unread = lines[...]
+    }
+
+    /// The text of the first unread line; empty at the end.
+    var upcomingText: String { unread.first?.text ?? "" }
+
+    /// Returns the next line, joined with the lines that continue its solution; nil at the end.
+    /// Warns if those lines could also be something else.
+    mutating func next(addingWarningsTo file: inout SubmissionFile) -> Line? {
+        guard let first = unread.popFirst() else { return nil }
+
+        var joined = first
+        var firstWrappedLine: Line?
+        var firstDoubtfulMoves: Line?
+        for line in unread.prefix(Self.maxContinuationCount) {
+            guard let continuation = continuation(of: joined, in: line) else { break }
+            unread.removeFirst()
+
+            switch continuation {
+            case .command:
+                // A shell continues a line after a backslash.
+                if joined.text.hasSuffix("\\") { joined.text.removeLast() }
+                joined.text = joined.text.trimmed + " " + line.text
+                firstWrappedLine = firstWrappedLine ?? line
+            case .moves:
+                let endsInSeparator = joined.text.hasSuffix(",") || joined.text.hasSuffix(";")
+                let isDoubtful = !endsInSeparator && !isFurtherItem(line.text, below: first.text)
+                if isDoubtful { firstDoubtfulMoves = firstDoubtfulMoves ?? line }
+                joined.text += (endsInSeparator ? " " : ", ") + line.text.withoutListMarker
+            }
+        }
+
+        if let line = firstDoubtfulMoves {
+            file.warn(
+                line.number,
+                "adds \(line.text.excerpt) to the moves above it, but may be another solution")
+        }
+        if let line = firstWrappedLine, !endsInFinishedCommand(joined.text) {
+            file.warn(line.number, "adds \(line.text.excerpt) to the unfinished command above it")
+        }
+        return joined
+    }
+
+    /// Returns the way in which `next` continues the solution in `line`; nil if it does not.
+    private func continuation(of line: Line, in next: Line) -> Continuation? {
+        let beginsQuotation = next.isQuoted && !line.isQuoted
+        guard !line.text.isEmpty, !next.text.isEmpty, !beginsQuotation else { return nil }
+
+        let hasOwnCommandOrLabel =
+            next.text.containsBytes("gossip-tui") || next.text.containsBytes(": ")
+        guard !hasOwnCommandOrLabel else { return nil }
+
+        let nextHasOption = next.text.containsBytes(SolutionScanner.solutionOption)
+        if let command = scanner.commands(in: line.text).last {
+            guard !nextHasOption else { return nil }
+
+            // The line ends within the quotes or before them: `… --solution 'link n0 n4,`.
+            let lacksMoves =
+                command.solution.moves == nil || line.text.hasSuffix(SolutionScanner.solutionOption)
+            if lacksMoves { return .command }
+            return command.isUnquoted && scanner.beginsWithMove(next.text) ? .moves : nil
+        }
+
+        // The line ends before the option: `gossip-tui lesson lesson.md`.
+        let beginsCommand =
+            line.text.containsBytes("gossip-tui")
+            || (line.text.containsBytes("lesson ") && nextHasOption)
+        if beginsCommand { return .command }
+
+        guard !nextHasOption, scanner.beginsWithMove(next.text) else { return nil }
+        return scanner.bareMoves(inLine: line.text) == nil ? nil : .moves
+    }
+
+    /// Returns true if `text` is a further item of a list of moves that begins with `first`, as
+    /// `2. link n0 n8` is below `1. link n0 n4`. The number 1 begins another list.
+    private func isFurtherItem(_ text: String, below first: String) -> Bool {
+        let beginsListOfMoves = scanner.beginsWithMove(first) && first.withoutListMarker != first
+        let isItem = text.withoutListMarker != text
+        return beginsListOfMoves && isItem && text.prefix(while: \.isNumber) != "1"
+    }
+
+    private func endsInFinishedCommand(_ text: String) -> Bool {
+        scanner.commands(in: text).last?.solution.moves != nil
+    }
+}
