@@ -1,6 +1,10 @@
 package import Engine
 
 /// A chapter of a lesson: a run with a text, and optionally a question or a puzzle.
+///
+/// A chapter simulates one cluster, or several side by side. Each cluster is a `Scene`: a scenario
+/// with timed commands, its `Cue`s, such as `broadcast n0@0.3`. Playback shows the `introduction`
+/// from `start`, stops at the `question`, and continues to `end`, where the `explanation` appears.
 package struct Chapter: Hashable, Sendable {
     /// A command that a scene runs at a set time.
     package struct Cue: Hashable, Sendable {
@@ -9,7 +13,8 @@ package struct Chapter: Hashable, Sendable {
         package let command: LiveCommand
 
         package init(time: TimeSpan, command: LiveCommand) {
-            (self.time, self.command) = (time, command)
+            self.time = time
+            self.command = command
         }
 
         package var instant: Instant { .zero + time }
@@ -24,7 +29,9 @@ package struct Chapter: Hashable, Sendable {
         package var cues: [Cue]
 
         package init(name: String, scenario: Scenario, cues: [Cue] = []) {
-            (self.name, self.scenario, self.cues) = (name, scenario, cues)
+            self.name = name
+            self.scenario = scenario
+            self.cues = cues
         }
     }
 
@@ -33,7 +40,7 @@ package struct Chapter: Hashable, Sendable {
         case map, spread, messages, nodes, statistics, log
         /// The map with one pane beside it.
         case values, latency, membership
-        /// The spread, beside the parts of each hop to the last node.
+        /// The spread (broadcast tree), beside the parts of each hop to the last node.
         case path
         /// The share of the nodes that have the value, over time.
         case curves
@@ -51,6 +58,7 @@ package struct Chapter: Hashable, Sendable {
     /// for each. The question replaces the introduction on the screen. It should therefore repeat
     /// the situation, and leave the mechanism to the explanation.
     package struct Question: Hashable, Sendable {
+        /// One of the answers: ``- [x] after 600 ms `max = 600ms` ``.
         package struct Choice: Hashable, Sendable {
             package let text: Prose
             /// The conditions under which the choice is right; empty if it never is.
@@ -98,8 +106,9 @@ package struct Chapter: Hashable, Sendable {
 
     /// All texts of the chapter.
     var texts: [Prose] {
-        [introduction, explanation, furtherReadingOrHint]
-            + (question.map { [$0.text] + $0.choices.map(\.text) } ?? [])
+        let sections = [introduction, explanation, furtherReadingOrHint]
+        guard let question else { return sections }
+        return sections + [question.text] + question.choices.map(\.text)
     }
 
     /// The width and the height of the text on a screen of 80x24.
@@ -110,9 +119,13 @@ package struct Chapter: Hashable, Sendable {
 }
 
 extension [Chapter.Cue] {
-    /// Returns these cues and `others` in order of time; at equal times, these come first.
-    func merging(_ others: [Chapter.Cue]) -> [Chapter.Cue] {
-        (self + others).enumerated()
-            .sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }.map(\.element)
+    /// Returns the cues in order of time; cues with equal times keep their order.
+    func sortedByTime() -> [Chapter.Cue] {
+        enumerated()
+            .sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }
+            .map(\.element)
     }
+
+    /// Returns these cues and `others` in order of time; at equal times, these come first.
+    func merging(_ others: [Chapter.Cue]) -> [Chapter.Cue] { (self + others).sortedByTime() }
 }

@@ -22,15 +22,15 @@ package struct Lesson: Hashable, Sendable {
     /// The key under which progress is stored.
     package var id: String { path ?? name }
 
-    /// Returns the index of the chapter with this name or number.
+    /// Returns the index of the chapter with this name or number: `two-links`, or `3`.
     ///
     /// Throws a `ValidationError` that lists all chapters.
     package func index(of text: String) throws -> Int {
+        if let number = Int(text), number > 0, number <= chapters.count { return number - 1 }
+
         let word = text.lowercased()
-        let number = Int(text).flatMap { $0 > 0 && $0 <= chapters.count ? $0 - 1 : nil }
-        if let index = number ?? chapters.firstIndex(where: { $0.names.contains(word) }) {
-            return index
-        }
+        if let index = chapters.firstIndex(where: { $0.names.contains(word) }) { return index }
+
         let names = chapters.map(\.name)
         let suggestion = word.closestMatch(among: names).map { "; perhaps '\($0)'?" } ?? ":"
         throw ValidationError(
@@ -38,7 +38,8 @@ package struct Lesson: Hashable, Sendable {
                 + "\(names.count), or \(names.joined(separator: ", "))")
     }
 
-    /// Returns the arguments of `gossip-tui` that open a puzzle with a solution.
+    /// Returns the arguments of `gossip-tui` that open a puzzle with a solution, as in
+    /// `lesson puzzles first-link --solution 'link n0 n5'`.
     package func arguments(for attempt: Attempt, at chapter: Chapter) -> [String] {
         // An absolute path means nothing to the receiver.
         let file = name.hasPrefix("/") ? String(name.split(separator: "/").last ?? "") : name

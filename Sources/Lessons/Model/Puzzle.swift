@@ -3,12 +3,16 @@ import Formats
 import Text
 
 /// The rules of a chapter in which the learner changes the cluster until it meets a goal.
+///
+/// For example, the learner may change `links`, must reach `max <= 400ms`, and is ranked by
+/// `added-links`. Each change, such as `link n0 n24`, is a *move*; the moves form an `Attempt`.
 package struct Puzzle: Hashable, Sendable {
     /// A kind of change that a puzzle can allow.
     package enum Change: Hashable, Sendable {
         case links
         case drops
         case crashes
+        /// A setting, by its canonical name: `batch-interval`.
         case setting(String)
 
         /// The word in a lesson.
@@ -28,6 +32,7 @@ package struct Puzzle: Hashable, Sendable {
         case crashes(Int)
         /// Each link in turn is cut at the start.
         case cutLink
+        /// These commands run. The text is their source: `kill n1@0 kill n3@0.1`.
         case commands(String, [Chapter.Cue])
     }
 
@@ -38,7 +43,9 @@ package struct Puzzle: Hashable, Sendable {
 
         /// Returns true if `value` is a better score than `other`.
         package func isBetter(_ value: Double, than other: Double) -> Bool {
-            value != other && abs(value - other) > 1e-9 && (value < other) == isMinimized
+            let tolerance = 1e-9
+            guard abs(value - other) > tolerance else { return false }
+            return isMinimized ? value < other : value > other
         }
     }
 
@@ -47,6 +54,7 @@ package struct Puzzle: Hashable, Sendable {
     /// True if each node in turn gets the broadcasts.
     let triesEveryOrigin: Bool
     package let allowedChanges: [Change]
+    /// The conditions that an attempt must meet in all its runs.
     package let goal: [Condition]
     var faultRequirements: [FaultRequirement] = []
     /// The number of consecutive seeds with which the goal must be met.
@@ -62,9 +70,9 @@ package struct Puzzle: Hashable, Sendable {
 
     /// The commands of all faults to survive.
     var faultCues: [Chapter.Cue] {
-        faultRequirements.flatMap {
-            if case .commands(_, let cues) = $0 { cues } else { [Chapter.Cue]() }
-        }
+        var all: [Chapter.Cue] = []
+        for case .commands(_, let cues) in faultRequirements { all += cues }
+        return all
     }
 
     /// True if a drag between two nodes drops a message, because it cannot change a link.
@@ -72,7 +80,8 @@ package struct Puzzle: Hashable, Sendable {
         allowedChanges.contains(.drops) && !allowedChanges.contains(.links)
     }
 
-    /// The reason for refusing a move that the puzzle does not allow.
+    /// The reason for refusing a move that the puzzle does not allow: "this puzzle lets you change
+    /// only links, drops".
     package var disallowedMoveMessage: String {
         let names = allowedChanges.map { Setting.usualName(of: $0.name) }
         return "this puzzle lets you change only \(names.joined(separator: ", "))"
@@ -103,6 +112,7 @@ package struct Attempt: Hashable, Sendable {
 }
 
 extension LiveCommand {
+    /// Returns the command that crashes `node`.
     package static func kill(_ node: NodeID) -> LiveCommand {
         .strike(.kill(.nodes(.nodes(NodeSet([node])))))
     }

@@ -4,7 +4,17 @@ import Files
 import Formats
 import Text
 
-/// The clusters of a chapter, and the time at which it ends.
+/// Builds the clusters of a chapter, its *scenes*, and finds the time at which it ends.
+///
+///     scenario: --node-count 16
+///     compare grid:
+///     compare heap: --topology heap
+///     do: broadcast n0@0.3
+///     do heap: kill n1@0
+///
+/// These lines give two scenes. Each has the options of `scenario` and of its own `compare` line,
+/// and the commands of each `do` line that has no label or the scene's name. A chapter without
+/// `compare` has one scene.
 extension ChapterFields {
     private static let maxNodeCount = 2_000
     private static let maxSceneCount = 4
@@ -12,10 +22,11 @@ extension ChapterFields {
 
     /// The scenario that `scenario:` changes: a grid of 25 nodes, exactly 100 ms apart, without
     /// clients or a time limit.
-    private static var base: Scenario {
+    private static var baseScenario: Scenario {
         var scenario = Scenario()
         scenario.network.delivery = .ideal
-        (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
+        scenario.workload.rate = 0
+        scenario.workload.timeLimit = nil
         return scenario
     }
 
@@ -23,54 +34,69 @@ extension ChapterFields {
     static let anyOriginCommand = "broadcast any"
 
     func scenes() throws(LessonError) -> [Chapter.Scene] {
-        let rivals = allFields("compare")
-        for (index, rival) in rivals.enumerated() {
-            guard !rival.label.isEmpty,
-                !rivals[..<index].contains(where: { $0.label == rival.label })
-            else {
-                throw rival.error("give each cluster its own name: 'compare heap: --topology heap'")
-            }
-            guard rivals.count > 1, index < Self.maxSceneCount else {
-                throw rival.error("a chapter compares 2 to \(Self.maxSceneCount) clusters")
-            }
-        }
-        if let stray = allFields("do").first(where: {
-            !([""] + rivals.map(\.label)).contains($0.label)
-        }) {
-            throw stray.error(
-                "no cluster is called '\(stray.label)': write 'do:', or add 'compare \(stray.label):'"
-            )
-        }
+        let comparisons = allFields("compare")
+        try checkLabels(of: comparisons)
+        guard !comparisons.isEmpty else { return [try scene(for: nil)] }
+
         var scenes: [Chapter.Scene] = []
-        for rival in rivals.isEmpty ? [nil] : rivals.map(Optional.some) {
-            let scenario = try scenario(from: allFields("scenario") + [rival].compactMap(\.self))
-            var scene = Chapter.Scene(name: rival?.label.terminalEscaped ?? "", scenario: scenario)
-            var commands: [Chapter.Cue] = []
-            for field in allFields("do") where field.label.isEmpty || field.label == rival?.label {
-                commands += try cues(in: field, over: scenario)
-            }
-            scene.cues = commands.merging([])
-            scenes.append(scene)
-        }
+        for comparison in comparisons { scenes.append(try scene(for: comparison)) }
         return scenes
     }
 
+    /// Throws unless the `compare` lines have distinct labels and an allowed count, and each label
+    /// of a `do` line is one of theirs.
+    private func checkLabels(of comparisons: [Field]) throws(LessonError) {
+        var labels: [String] = []
+        for field in comparisons {
+            guard !field.label.isEmpty, !labels.contains(field.label) else {
+                throw field.error("give each cluster its own name: 'compare heap: --topology heap'")
+            }
+            labels.append(field.label)
+            guard comparisons.count > 1, labels.count <= Self.maxSceneCount else {
+                throw field.error("a chapter compares 2 to \(Self.maxSceneCount) clusters")
+            }
+        }
+
+        for field in allFields("do") where !field.label.isEmpty && !labels.contains(field.label) {
+            let label = field.label
+            throw field.error(
+                "no cluster is called '\(label)': write 'do:', or add 'compare \(label):'")
+        }
+    }
+
+    /// Returns the scene of a `compare` line, or the only scene if `comparison` is nil.
+    private func scene(for comparison: Field?) throws(LessonError) -> Chapter.Scene {
+        var optionFields = allFields("scenario")
+        if let comparison { optionFields.append(comparison) }
+        let scenario = try scenario(from: optionFields)
+
+        let label = comparison?.label ?? ""
+        var sceneCues: [Chapter.Cue] = []
+        for field in allFields("do") where field.label.isEmpty || field.label == label {
+            sceneCues += try cues(in: field, over: scenario)
+        }
+        return Chapter.Scene(
+            name: label.terminalEscaped, scenario: scenario, cues: sceneCues.sortedByTime())
+    }
+
+    /// Combines the options in fields such as `scenario: --topology ring --node-count 12`.
     private func scenario(from fields: [Field]) throws(LessonError) -> Scenario {
         var given = GivenSettings()
         for (index, field) in fields.enumerated() {
-            given = given.adding(
-                try field.parse { text in
-                    let words = try text.shellWords()
-                    // Adding settings copies the faults so far.
-                    try budget.spend(Self.optionsWork + index + Self.work(ofFilesIn: words))
-                    guard !words.contains("--do") else {
-                        throw ValidationError("put the commands into a line of their own, 'do: …'")
-                    }
-                    return try GivenSettings(arguments: Setting.arguments(for: words))
-                })
+            let settings = try field.parse { text in
+                let words = try text.shellWords()
+                // Adding settings copies the faults so far, so each further field costs more.
+                try budget.spend(Self.optionsWork + index + Self.work(ofFilesIn: words))
+                guard !words.contains("--do") else {
+                    throw ValidationError("put the commands into a line of their own, 'do: …'")
+                }
+                return try GivenSettings(arguments: Setting.arguments(for: words))
+            }
+            given = given.adding(settings)
         }
+
         return try LessonError.attributingToLine(fields.last?.line ?? 0) {
-            let scenario = try given.interactiveScenario(base: Self.base)
+            let scenario = try given.interactiveScenario(base: Self.baseScenario)
             guard scenario.nodeCount <= Self.maxNodeCount else {
                 throw ValidationError("a lesson has at most \(Self.maxNodeCount.grouped) nodes")
             }
@@ -78,18 +104,22 @@ extension ChapterFields {
         }
     }
 
-    /// Returns the commands in `field`, which are written as for `--do`.
+    // MARK: Commands
+
+    /// Returns the commands in `field`, which are written as for `--do`:
+    /// `do: broadcast n0@0.3 kill n3@1`.
     func cues(in field: Field, over scenario: Scenario) throws(LessonError) -> [Chapter.Cue] {
         try field.parse { text in
-            let isQuoted =
-                text.count > 1 && text.first == text.last && "'\"".contains(text.prefix(1))
-            let words = (isQuoted ? text.dropFirst().dropLast() : text[...]).split(separator: " ")
+            let words = Self.unquoted(text).split(separator: " ")
             guard !words.contains("crash") else {
                 throw ValidationError("the command for a crash is 'kill'")
             }
+
+            // n0 stands in for 'any', until a puzzle's runs replace it with each origin.
+            let standIn = scenario.disambiguatingNodeNames("broadcast n0")
             let commands = words.joined(separator: " ")
-                .replacing(
-                    Self.anyOriginCommand, with: scenario.disambiguatingNodeNames("broadcast n0"))
+                .replacing(Self.anyOriginCommand, with: standIn)
+
             try spendWork(ofCommands: commands, over: scenario)
             let script = try Session.parseScript(commands, in: scenario)
             guard script.end == nil else {
@@ -99,76 +129,124 @@ extension ChapterFields {
                 throw ValidationError(
                     "add and remove nodes in 'scenario', as in '--topology grid=25~n7'")
             }
-            return try script.entries.map {
-                Chapter.Cue(
-                    time: try Self.limited($0.moment.instant).sinceStart, command: $0.liveCommand)
+
+            return try script.entries.map { entry in
+                let instant = entry.moment.instant
+                try Self.checkIsWithinLimit(instant)
+                return Chapter.Cue(time: instant.sinceStart, command: entry.liveCommand)
             }
         }
     }
 
+    /// Returns `text` without quotes around all of it, as in `'kill n3@1'`.
+    private static func unquoted(_ text: String) -> Substring {
+        let isQuoted = text.count > 1 && text.first == text.last && "'\"".contains(text.prefix(1))
+        return isQuoted ? text.dropFirst().dropLast() : text[...]
+    }
+
     // MARK: Work
+
+    // Parsing counts against the lesson's `WorkBudget`, in the same unit as a run: events.
 
     /// The work of parsing a list of options.
     private static let optionsWork = 2_000
+    /// The work of parsing a line of commands, in addition to that of its words.
+    private static let commandLineWork = 1_000
+    /// The number of a file's bytes that count as one unit of work.
+    private static let fileBytesPerWork = 4
 
-    /// Counts the work of parsing `commands`. An edit of the topology builds all links.
+    /// Counts the work of parsing `commands`: their words, the settings that they change, the files
+    /// that they name, and their edits of the topology.
     private func spendWork(ofCommands commands: String, over scenario: Scenario) throws {
         let words = commands.split { $0.isWhitespace || $0 == "@" || $0 == "," }.map(String.init)
-        let changes = words.filter { word in
+        let settingWords = words.filter { word in
             Overlay.isFilelessTopology(word) || Setting(word: word) != nil
         }
-        let count = scenario.nodeCount
         let editCount = words.count(where: { Scenario.editVerbs.contains($0) })
-        try budget.spend(1_000 + words.count * (20 + count / 20))
-        try budget.spend(changes.count * Self.optionsWork)
-        guard !changes.isEmpty || editCount > 0 else { return }
-        let quoted = commands.replacing("@", with: " ")
-        try budget.spend(Self.work(ofFilesIn: (try? quoted.shellWords()) ?? words))
-        guard editCount > 0 else { return }
-        let isSwitched = changes.contains { $0 == "topology" || Overlay.isFilelessTopology($0) }
-        let linkWork = isSwitched ? count * count / 10 : scenario.overlay.work(nodeCount: count)
-        try budget.spend(editCount * (2 * linkWork + editCount))
+        let nodeCount = scenario.nodeCount
+
+        let workPerWord = 20 + nodeCount / 20
+        try budget.spend(Self.commandLineWork + words.count * workPerWord)
+        try budget.spend(settingWords.count * Self.optionsWork)
+
+        if !settingWords.isEmpty || editCount > 0 {
+            // The name of a file may be in quotes, and a time may follow it.
+            let shellWords = try? commands.replacing("@", with: " ").shellWords()
+            try budget.spend(Self.work(ofFilesIn: shellWords ?? words))
+        }
+
+        // An edit builds all links. If the commands switch to another topology, its links are not
+        // known here, and are estimated from the pairs of nodes.
+        if editCount > 0 {
+            let switchesTopology = settingWords.contains {
+                $0 == "topology" || Overlay.isFilelessTopology($0)
+            }
+            let linkWork =
+                switchesTopology
+                ? nodeCount * nodeCount / 10 : scenario.overlay.work(nodeCount: nodeCount)
+            try budget.spend(editCount * (2 * linkWork + editCount))
+        }
     }
 
     /// Returns the work of reading the files that `words` name, with or without edits.
     private static func work(ofFilesIn words: [String]) -> Int {
         guard case .folder(let folder) = FileScope.current else { return 0 }
-        let names = words.filter { !$0.hasPrefix("--") || $0.contains("=") }.flatMap {
-            word -> Set<Substring> in
-            let name = word.hasPrefix("--") ? word.drop { $0 != "=" }.dropFirst() : word[...]
-            return [name, name.prefix { $0 != "+" && $0 != "~" }]
+
+        var work = 0
+        for name in words.flatMap(possibleFileNames(in:)) {
+            let size = FileVersion(path: "\(folder)/\(name)")?.size ?? 0
+            work += Int(size) / fileBytesPerWork
         }
-        return names.reduce(0) { $0 + Int(FileVersion(path: "\(folder)/\($1)")?.size ?? 0) / 4 }
+        return work
+    }
+
+    /// Returns the files that `word` may name. For `--topology=towns.txt+n0-n3`, these are
+    /// `towns.txt+n0-n3`, and `towns.txt` without the edit.
+    private static func possibleFileNames(in word: String) -> Set<Substring> {
+        var value = word[...]
+        if word.hasPrefix("--") {
+            guard word.contains("=") else { return [] }
+            value = word.drop { $0 != "=" }.dropFirst()
+        }
+        return [value, value.prefix { $0 != "+" && $0 != "~" }]
     }
 
     // MARK: Times
 
-    private static func limited(_ instant: Instant) throws -> Instant {
-        guard instant > latestEnd else { return instant }
+    private static func checkIsWithinLimit(_ instant: Instant) throws {
+        guard instant > latestEnd else { return }
         throw ValidationError(
             "a chapter lasts at most \(latestEnd.sinceStart.inSeconds.compactText) s")
     }
 
-    /// Returns the time in the field with this key; nil if there is none.
+    /// Returns the time in the field with this key, such as `ask: 0.5`; nil if there is none.
     func instant(_ key: String) throws(LessonError) -> Instant? {
         guard let field = self[key] else { return nil }
-        return try field.parse { try Self.limited(Instant(text: $0)) }
+        return try field.parse { text in
+            let instant = try Instant(text: text)
+            try Self.checkIsWithinLimit(instant)
+            return instant
+        }
     }
 
     /// Returns the time of `until`. By default, runs with a time limit go to their end, and others
-    /// for 2 s after the last command, which may be among `faults`.
+    /// for 2 s after `ask` and the last command, which may be among `faults`.
     func end(of scenes: [Chapter.Scene], faults: [Chapter.Cue]) throws(LessonError) -> Instant {
-        let last = (scenes.flatMap(\.cues) + faults).map(\.instant).max() ?? .zero
-        guard let field = self["until"], let end = try instant("until") else {
-            let isLimited = scenes.allSatisfy { $0.scenario.workload.timeLimit != nil }
-            return isLimited ? Self.latestEnd : max(last, try instant("ask") ?? last) + .seconds(2)
+        let lastCommand = (scenes.flatMap(\.cues) + faults).map(\.instant).max() ?? .zero
+
+        guard let until = self["until"], let end = try instant("until") else {
+            let haveTimeLimits = scenes.allSatisfy { $0.scenario.workload.timeLimit != nil }
+            if haveTimeLimits { return Self.latestEnd }
+            let questionTime = try instant("ask") ?? lastCommand
+            return max(lastCommand, questionTime) + .seconds(2)
         }
-        guard end > last else {
-            throw field.error(
-                "'until' must be later than \(last.sinceStart.inSeconds.compactText) s")
+
+        guard end > lastCommand else {
+            throw until.error(
+                "'until' must be later than \(lastCommand.sinceStart.inSeconds.compactText) s")
         }
-        if let question = self["ask"], let instant = try instant("ask"), instant >= end {
-            throw question.error("'ask' must be earlier than 'until', which is \(field.value)")
+        if let ask = self["ask"], let questionTime = try instant("ask"), questionTime >= end {
+            throw ask.error("'ask' must be earlier than 'until', which is \(until.value)")
         }
         return end
     }

@@ -2,8 +2,16 @@ import Engine
 import Formats
 import Text
 
-/// The lines `key: value` in the code block of a chapter.
+/// The lines `key: value` in the code block of a chapter, which say what the chapter runs:
+///
+///     scenario: --topology ring --node-count 12
+///     do: broadcast n0@0.3
+///     ask: 0.5
+///
+/// Each line is a `Field`. The initializer checks the keys; the values are parsed when they are
+/// needed. docs/reference/lesson-format.md explains each key.
 struct ChapterFields {
+    /// One line, such as `compare pull: --gossip-mode pull`, with its number in the file.
     struct Field {
         let key: String
         /// The name of a cluster after the key, as in `compare heap:`; empty if there is none.
@@ -26,9 +34,14 @@ struct ChapterFields {
     static let keys =
         ["name", "scenario", "compare", "do", "view", "select", "speed"]
         + ["from", "ask", "until", "check", "answer"] + puzzleKeys
-    private static let repeatedKeys = [
+    /// The keys that may appear in several lines.
+    private static let repeatableKeys = [
         "scenario", "compare", "do", "check", "goal", "survive", "change",
     ]
+    /// The keys that the name of a cluster may follow.
+    private static let labeledKeys = ["compare", "do"]
+    /// The work of reading a field, in addition to that of its value.
+    private static let workPerField = 100
 
     private(set) var fields: [Field] = []
     /// The budget for reading the lesson.
@@ -39,45 +52,57 @@ struct ChapterFields {
     init(_ lines: [String], start: Int, budget: WorkBudget) throws(LessonError) {
         self.budget = budget
         for (offset, source) in lines.enumerated() {
-            let (text, line) = (
-                source.withASCIIPunctuation.replacing("\t", with: " ").trimmed, start + offset + 1
-            )
-            if fields.last?.value.hasSuffix("\\") == true {
-                fields[fields.count - 1].value.removeLast()
-                fields[fields.count - 1].value += " " + text
-                continue
+            let text = source.withASCIIPunctuation.replacing("\t", with: " ").trimmed
+            if let last = fields.indices.last, fields[last].value.hasSuffix("\\") {
+                fields[last].value.removeLast()
+                fields[last].value += " " + text
+            } else if !text.isEmpty, !text.hasPrefix("#") {
+                try addField(text, line: start + offset + 1)
             }
-            guard !text.isEmpty, !text.hasPrefix("#") else { continue }
-            let head = text.prefix { $0 != ":" }
-            let key = head.prefix { $0 != " " }.lowercased()
-            let field = Field(
-                key: key, label: head.dropFirst(key.count).trimmed,
-                value: (text.dropFirst(head.count + 1).split(separator: " # ").first ?? "").trimmed,
-                line: line)
-            if !Self.keys.contains(key), Setting.named(key) != nil {
-                throw field.error(
-                    "options go after 'scenario', as in 'scenario: --\(key) \(field.value)'")
-            }
-            guard Self.keys.contains(key) else {
-                throw field.error(
-                    "there is no key '\(key.shortened(to: 30))'"
-                        + key.didYouMeanSuffix(
-                            among: Self.keys,
-                            or: ": a line begins with one of \(Self.keys.joined(separator: ", "))"))
-            }
-            guard head.count < text.count, field.label.isEmpty || key == "compare" || key == "do"
-            else { throw field.error("put a colon right after '\(key)'") }
-            guard !field.value.isEmpty || key == "compare" else {
-                throw field.error("'\(key)' has no value: add one, or remove the line")
-            }
-            if !Self.repeatedKeys.contains(key), let first = self[key] {
-                throw field.error("'\(key)' is in line \(first.line) already: keep one of them")
-            }
-            fields.append(field)
         }
+
         for field in fields {
-            try field.parse { try budget.spend(100 + WorkBudget.work(ofReading: $0)) }
+            try field.parse { value in
+                try budget.spend(Self.workPerField + WorkBudget.work(ofReading: value))
+            }
         }
+    }
+
+    /// Parses and checks a line such as `do pull: kill n3@1 # a comment`.
+    private mutating func addField(_ text: String, line: Int) throws(LessonError) {
+        let head = text.prefix { $0 != ":" }
+        let key = head.prefix { $0 != " " }.lowercased()
+        let label = head.dropFirst(key.count).trimmed
+        let afterColon = text.dropFirst(head.count + 1)
+        let value = (afterColon.split(separator: " # ").first ?? "").trimmed
+        let field = Field(key: key, label: label, value: value, line: line)
+
+        guard Self.keys.contains(key) else { throw Self.unknownKeyError(in: field) }
+
+        let hasColon = head.count < text.count
+        guard hasColon, label.isEmpty || Self.labeledKeys.contains(key) else {
+            throw field.error("put a colon right after '\(key)'")
+        }
+        // `compare push:` is a cluster with the options of `scenario` alone.
+        guard !value.isEmpty || key == "compare" else {
+            throw field.error("'\(key)' has no value: add one, or remove the line")
+        }
+        if !Self.repeatableKeys.contains(key), let first = self[key] {
+            throw field.error("'\(key)' is in line \(first.line) already: keep one of them")
+        }
+        fields.append(field)
+    }
+
+    private static func unknownKeyError(in field: Field) -> LessonError {
+        let key = field.key
+        if Setting.named(key) != nil {
+            return field.error(
+                "options go after 'scenario', as in 'scenario: --\(key) \(field.value)'")
+        }
+
+        let advice = key.didYouMeanSuffix(
+            among: keys, or: ": a line begins with one of \(keys.joined(separator: ", "))")
+        return field.error("there is no key '\(key.shortened(to: 30))'" + advice)
     }
 
     /// The first field with this key.
@@ -85,7 +110,8 @@ struct ChapterFields {
 
     func allFields(_ key: String) -> [Field] { fields.filter { $0.key == key } }
 
-    /// Returns true if the chapter says `answer: hidden`, as those of a handout do.
+    /// Returns true if the chapter says `answer: hidden`, as those of a handout do. Throws if it
+    /// gives another value, or reveals a solution all the same.
     func hidesAnswer() throws(LessonError) -> Bool {
         guard let field = self["answer"] else { return false }
         guard field.value.lowercased() == "hidden" else {
@@ -97,25 +123,25 @@ struct ChapterFields {
         return true
     }
 
-    /// Returns the conditions in all fields with this key.
-    func conditions(_ key: String, sceneNames scenes: [String]) throws(LessonError) -> [Condition] {
+    /// Returns the conditions in all fields with this key: `check: diameter = 8 and links = 40`.
+    func conditions(_ key: String, sceneNames: [String]) throws(LessonError) -> [Condition] {
         var conditions: [Condition] = []
         for field in allFields(key) {
             conditions += try Condition.parseAll(
-                inLesson: field.value, sceneNames: scenes, line: field.line)
+                inLesson: field.value, sceneNames: sceneNames, line: field.line)
         }
         return conditions
     }
 }
 
 extension Condition {
-    /// Parses the conditions in a line of a lesson, which may have typographic quotes and dashes.
-    static func parseAll(inLesson text: String, sceneNames scenes: [String], line: Int)
-        throws(LessonError)
-        -> [Condition]
+    /// Parses the conditions in a line of a lesson, which may have typographic quotes and dashes:
+    /// `max <= 400ms and removed–links = 0`.
+    static func parseAll(inLesson text: String, sceneNames: [String], line: Int)
+        throws(LessonError) -> [Condition]
     {
         try LessonError.attributingToLine(line) {
-            try parseAll(in: text.withASCIIPunctuation, sceneNames: scenes, line: line)
+            try parseAll(in: text.withASCIIPunctuation, sceneNames: sceneNames, line: line)
         }
     }
 }

@@ -2,7 +2,14 @@ import Files
 package import Formats
 import Text
 
+/// Reads a lesson from Markdown: a `#` title, a paragraph that summarizes the lesson, and a chapter
+/// for each `##` heading.
+///
+/// A *mistake* keeps the lesson from being read. A *remark* only says that the screen cannot show
+/// something as GitHub does.
 extension Lesson {
+    private static let maxByteCount = 500_000
+
     /// Reads the lesson in the file at `path`.
     ///
     /// Throws `InvalidLesson`, or an `InputFailure` if the file cannot be read.
@@ -15,12 +22,15 @@ extension Lesson {
         } catch {
             throw InputFailure("\(path): \(error)")
         }
-        let resolved = FileIdentity.resolved(path)
-        let folder = resolved.pathParts.folder
-        let isRegular = !TextFile.mayBlock(path: path)
-        try self.init(
-            text, name: path, files: isRegular ? .folder(folder) : .nowhere, within: budget)
-        (self.path, self.version) = (resolved, isRegular ? version : nil)
+
+        // A stream, such as a pipe, has neither a version nor a folder with the lesson's files.
+        let resolvedPath = FileIdentity.resolved(path)
+        let isRegularFile = !TextFile.mayBlock(path: path)
+        let files: FileScope = isRegularFile ? .folder(resolvedPath.pathParts.folder) : .nowhere
+
+        try self.init(text, name: path, files: files, within: budget)
+        self.path = resolvedPath
+        self.version = isRegularFile ? version : nil
     }
 
     /// Parses `text`, whose scenarios may read `files`. The error has the first mistake of each
@@ -29,39 +39,21 @@ extension Lesson {
         _ text: String, name: String, files: FileScope = .nowhere,
         within budget: WorkBudget = WorkBudget()
     ) throws(InvalidLesson) {
-        guard text.utf8.count <= 500_000 else {
-            let error = LessonError(
-                line: 1, "a lesson has at most 500 kB: divide it into several files")
-            throw InvalidLesson(file: name, errors: [error])
-        }
-        let document: MarkdownDocument
+        let outline: LessonOutline
         do {
-            document = try MarkdownDocument(text)
+            outline = LessonOutline(try Self.document(in: text))
         } catch {
             throw InvalidLesson(file: name, errors: [error])
         }
-        let blocks = document.blocks
-        let starts = blocks.indices.filter { blocks[$0].headingLevel == 2 }
-        let preface = blocks[..<(starts.first ?? blocks.count)]
-        let title = preface.first { $0.headingLevel == 1 }
+
         var errors: [LessonError] = []
-        if title == nil {
-            errors.append(LessonError(line: 1, "a lesson begins with its title, as in '# Gossip'"))
-        } else if starts.isEmpty {
-            let line = blocks.dropFirst().first?.line ?? 1
-            errors.append(LessonError(line: line, "a lesson needs a chapter, as in '## A grid'"))
-        }
+        if let error = outline.missingHeadingError { errors.append(error) }
+
         var chapters: [Chapter] = []
         var lineOfName: [String: Int] = [:]
-        for (start, end) in zip(starts, starts.dropFirst() + [blocks.count])
-        where !budget.isExhausted {
+        for source in outline.chapters where !budget.isExhausted {
             do {
-                let chapter = try LessonError.attributingToLine(blocks[start].line) {
-                    try FileScope.$current.withValue(files) {
-                        try Chapter(
-                            heading: blocks[start], Array(blocks[start + 1..<end]), budget: budget)
-                    }
-                }
+                let chapter = try Self.chapter(from: source, files: files, within: budget)
                 try Self.checkNames(of: chapter, among: lineOfName)
                 for name in chapter.names { lineOfName[name] = chapter.line }
                 chapters.append(chapter)
@@ -69,35 +61,93 @@ extension Lesson {
                 errors.append(error)
             }
         }
-        guard let title, errors.isEmpty else { throw InvalidLesson(file: name, errors: errors) }
-        let summary = preface.first { $0.kind == .paragraph }
+        guard let title = outline.title, errors.isEmpty else {
+            throw InvalidLesson(file: name, errors: errors)
+        }
+
+        let allRemarks = outline.remarks + chapters.flatMap(\.texts).flatMap(\.remarks)
+        var seen = Set<LessonError>()
+        let distinctRemarks = allRemarks.filter { seen.insert($0).inserted }
         self.init(
-            name: name, title: title.plain.title, summary: summary?.plain.title ?? "",
-            chapters: chapters)
-        let titles = [title, summary].compactMap(\.self) + starts.map { blocks[$0] }
-        let all: [LessonError] =
-            document.remarks + titles.flatMap(\.plain.remarks) + Self.remarks(on: preface)
-            + chapters.flatMap(\.texts).flatMap(\.remarks)
-        var known = Set<LessonError>()
-        remarks = all.filter { known.insert($0).inserted }.sorted { $0.line < $1.line }
+            name: name, title: title.plain.title, summary: outline.summary?.plain.title ?? "",
+            chapters: chapters, remarks: distinctRemarks.sorted { $0.line < $1.line })
     }
 
-    /// Returns a remark for each block above the first chapter that looks like a chapter's code.
-    private static func remarks(on preface: ArraySlice<MarkdownBlock>) -> [LessonError] {
-        preface.filter(\.isScenario).map {
-            LessonError(line: $0.line, "this block is not run: begin its chapter with '## '")
+    private static func document(in text: String) throws(LessonError) -> MarkdownDocument {
+        guard text.utf8.count <= maxByteCount else {
+            throw LessonError(line: 1, "a lesson has at most 500 kB: divide it into several files")
+        }
+        return try MarkdownDocument(text)
+    }
+
+    private static func chapter(
+        from source: LessonOutline.ChapterSource, files: FileScope, within budget: WorkBudget
+    ) throws(LessonError) -> Chapter {
+        try LessonError.attributingToLine(source.heading.line) {
+            try FileScope.$current.withValue(files) {
+                try Chapter(heading: source.heading, Array(source.body), budget: budget)
+            }
         }
     }
 
+    /// Throws if an earlier chapter has one of the names of `chapter`.
     private static func checkNames(of chapter: Chapter, among lineOfName: [String: Int])
         throws(LessonError)
     {
         for name in chapter.names {
-            guard let other = lineOfName[name] else { continue }
+            guard let otherLine = lineOfName[name] else { continue }
             throw LessonError(
                 line: chapter.line,
-                "the chapter in line \(other) is called '\(name)' too: give one another 'name'"
-            )
+                "the chapter in line \(otherLine) is called '\(name)' too: give one another 'name'")
         }
+    }
+}
+
+/// The blocks of a lesson's Markdown, divided at the `##` headings.
+private struct LessonOutline {
+    struct ChapterSource {
+        let heading: MarkdownBlock
+        let body: ArraySlice<MarkdownBlock>
+    }
+
+    private let document: MarkdownDocument
+    /// The blocks above the first chapter.
+    private let preface: ArraySlice<MarkdownBlock>
+    let chapters: [ChapterSource]
+
+    init(_ document: MarkdownDocument) {
+        let blocks = document.blocks
+        let starts = blocks.indices.filter { blocks[$0].headingLevel == 2 }
+        let ends = starts.dropFirst() + [blocks.count]
+
+        self.document = document
+        preface = blocks[..<(starts.first ?? blocks.count)]
+        chapters = zip(starts, ends).map { start, end in
+            ChapterSource(heading: blocks[start], body: blocks[(start + 1)..<end])
+        }
+    }
+
+    var title: MarkdownBlock? { preface.first { $0.headingLevel == 1 } }
+
+    var summary: MarkdownBlock? { preface.first { $0.kind == .paragraph } }
+
+    /// The mistake if the lesson has no title or no chapter; otherwise nil.
+    var missingHeadingError: LessonError? {
+        if title == nil {
+            return LessonError(line: 1, "a lesson begins with its title, as in '# Gossip'")
+        }
+        guard chapters.isEmpty else { return nil }
+        let line = document.blocks.dropFirst().first?.line ?? 1
+        return LessonError(line: line, "a lesson needs a chapter, as in '## A grid'")
+    }
+
+    /// The remarks on everything but the texts of the chapters.
+    var remarks: [LessonError] {
+        let headlines = [title, summary].compactMap(\.self) + chapters.map(\.heading)
+        let onHeadlines = headlines.flatMap(\.plain.remarks)
+        let onMisplacedCode = preface.filter(\.isScenario).map {
+            LessonError(line: $0.line, "this block is not run: begin its chapter with '## '")
+        }
+        return document.remarks + onHeadlines + onMisplacedCode
     }
 }

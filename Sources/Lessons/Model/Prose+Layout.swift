@@ -1,0 +1,186 @@
+package import Engine
+import Formats
+import Text
+
+/// Turns a lesson's text into lines for the screen: it fills in the placeholders, wraps paragraphs
+/// and aligns tables.
+///
+/// `readings` are the numbers from the run. With them, `It takes {max}.` becomes "It takes 300 ms."
+extension Prose {
+    /// A line of a paragraph, or a row of a table.
+    package struct Line {
+        package let text: String
+        /// True for the first row of a table that has several columns.
+        package var isHeader = false
+        /// True if the paragraph continues in the next line.
+        package var isContinued = false
+    }
+
+    /// A space at which a paragraph is not wrapped. The finished lines have plain spaces instead.
+    private static let noBreakSpace = "\u{A0}"
+    /// The column beyond which no screen shows a table, so that cells are not aligned.
+    private static let maxTableWidth = 200
+    /// The spaces between the columns of a table.
+    private static let columnGap = 3
+
+    /// Returns all lines. Paragraphs are wrapped to `width`; tables are not.
+    package func lines(width: Int, _ readings: Readings) -> [String] {
+        Self.layout(blocks, width: width, readings).map(\.text)
+    }
+
+    /// Returns at least the lines that a screen has room for. The time does not grow with the rest
+    /// of the text.
+    package func visibleLines(width: Int, _ readings: Readings) -> [Line] {
+        Self.layout(leadingBlocks, width: width, readings)
+    }
+
+    /// Returns the text in one line, as far as a screen has room for it.
+    package func singleLineText(_ readings: Readings) -> String {
+        visibleLines(width: .max, readings).map(\.text).joined(separator: " ")
+    }
+
+    // MARK: The visible start
+
+    /// The remaining allowance for the start of a text, which is more than any screen shows.
+    private struct Allowance {
+        static let blockCount = 20
+        /// The bytes that each part counts in addition to its text.
+        private static let bytesPerPart = 4
+
+        var tableRowsLeft = 20
+        var bytesLeft = 8_000
+
+        /// Returns as much of `block` as the allowance covers, and deducts it.
+        mutating func take(_ block: Block) -> Block {
+            switch block {
+            case .paragraph(let parts, let marker, let indent):
+                return .paragraph(take(parts), marker: marker, indent: indent)
+            case .table(let rows, let alignments):
+                var keptRows: [Row] = []
+                for row in rows.prefix(tableRowsLeft) {
+                    keptRows.append(row.prefix(maxTableWidth).map { cell in take(cell) })
+                }
+                tableRowsLeft -= keptRows.count
+                return .table(keptRows, alignments)
+            }
+        }
+
+        private mutating func take(_ parts: [Part]) -> [Part] {
+            var kept: [Part] = []
+            for part in parts {
+                guard bytesLeft > 0 else { break }
+                bytesLeft -= Self.bytesPerPart
+                if case .text(let text) = part {
+                    kept.append(.text(text.clipped))
+                    bytesLeft -= text.utf8.count
+                } else {
+                    kept.append(part)
+                }
+            }
+            return kept
+        }
+    }
+
+    /// The start of the text: more rows and characters than any screen shows.
+    private var leadingBlocks: [Block] {
+        var allowance = Allowance()
+        return blocks.prefix(Allowance.blockCount).map { allowance.take($0) }
+    }
+
+    // MARK: Paragraphs and tables
+
+    private static func layout(_ blocks: [Block], width: Int, _ readings: Readings) -> [Line] {
+        blocks.flatMap { block -> [Line] in
+            switch block {
+            case .paragraph(let parts, let marker, let indent):
+                // A number and its unit stay in one line.
+                let text = text(of: parts, readings, spaceInValues: noBreakSpace)
+                return layout(paragraph: text, marker: marker, indent: indent, width: width)
+            case .table(let rows, let alignments):
+                return layout(table: rows.map { cellTexts(of: $0, readings) }, alignments)
+            }
+        }
+    }
+
+    /// Wraps `text`, with `marker` (such as `- `) before its first line and `indent` before the
+    /// others.
+    private static func layout(paragraph text: String, marker: String, indent: String, width: Int)
+        -> [Line]
+    {
+        let wrapped = text.wrapped(to: width - marker.displayWidth)
+        var lines = wrapped.enumerated().map { index, line in (index == 0 ? marker : indent) + line
+        }
+
+        // Rows are scarce, so further lines are indented only if that takes no additional row.
+        if !marker.isEmpty {
+            let unbreakableMarker = marker.replacing(" ", with: noBreakSpace)
+            let unindented = (unbreakableMarker + text.trimmed).wrapped(to: width)
+            if unindented.count < lines.count { lines = unindented }
+        }
+
+        return lines.enumerated().map { index, line in
+            Line(
+                text: line.replacing(noBreakSpace, with: " "), isContinued: index < lines.count - 1)
+        }
+    }
+
+    private static func layout(table rows: [[String]], _ alignments: [MarkdownBlock.Alignment])
+        -> [Line]
+    {
+        var columnWidths = [Int](repeating: 0, count: rows.map(\.count).max() ?? 0)
+        for row in rows {
+            for (column, cell) in row.enumerated() {
+                columnWidths[column] = max(columnWidths[column], cell.displayWidth)
+            }
+        }
+
+        return rows.enumerated().map { index, cells in
+            Line(
+                text: aligned(cells, to: columnWidths, alignments),
+                isHeader: index == 0 && columnWidths.count > 1)
+        }
+    }
+
+    /// Returns one row of a table, with its cells padded up to `maxTableWidth`.
+    private static func aligned(
+        _ cells: [String], to columnWidths: [Int], _ alignments: [MarkdownBlock.Alignment]
+    ) -> String {
+        var line = ""
+        var widthLeft = maxTableWidth
+        for (column, cell) in cells.enumerated() {
+            let width = columnWidths[column]
+            let alignment = column < alignments.count ? alignments[column] : .left
+            let leadingSpaces =
+                switch alignment {
+                case .left: 0
+                case .center: (min(width, widthLeft) - cell.displayWidth) / 2
+                case .right: min(width, widthLeft) - cell.displayWidth
+                }
+
+            let indentedCell = "".padded(to: leadingSpaces) + cell
+            line += indentedCell.padded(to: min(width + columnGap, widthLeft))
+            widthLeft -= width + columnGap
+        }
+        return line.trimmingTrailingBlanks
+    }
+
+    // MARK: Placeholders
+
+    private static func cellTexts(of row: Row, _ readings: Readings) -> [String] {
+        row.map { text(of: $0, readings).replacingBytes(of: noBreakSpace, with: " ") }
+    }
+
+    /// Joins `parts`, with a value such as `300 ms` in place of each placeholder.
+    private static func text(of parts: [Part], _ readings: Readings, spaceInValues: String = " ")
+        -> String
+    {
+        let texts = parts.map { part in
+            switch part {
+            case .text(let text): text
+            case .placeholder(let quantity):
+                quantity.metric.text(of: readings[quantity]).replacing(" ", with: spaceInValues)
+            }
+        }
+        return texts.joined().terminalEscaped
+    }
+}

@@ -1,0 +1,165 @@
+import Engine
+import Formats
+import Text
+
+/// Writes the moves of an attempt in their *canonical form*: the differences from the puzzle's
+/// initial cluster, with settings first, then links, crashes and drops.
+///
+/// The moves are derived from the resulting cluster, and not from what the learner typed. So
+/// `link n8 n0; link n0 n4` becomes `link n0 n4, link n0 n8`, and `link n0 n8, unlink n8 n0`
+/// becomes no move at all.
+extension Puzzle {
+    /// An option with its value, as command-line arguments: `["--batch-interval", "50ms"]`.
+    private typealias OptionArguments = [String]
+
+    /// The ends of the links that were added and removed: `n0 n4`, or `n0>n4`.
+    private struct LinkChanges {
+        var added: [String] = []
+        var removed: [String] = []
+    }
+
+    /// Returns the attempt that has the settings and links of `scenario`, and these faults.
+    func canonicalAttempt(_ scenario: Scenario, crashes: [NodeID], drops: [MessageCommand])
+        -> Attempt
+    {
+        let links = linkChanges(to: scenario)
+        let linkCommands = links.added.map { "link \($0)" } + links.removed.map { "unlink \($0)" }
+        let linkMoves = linkCommands.map {
+            Self.usingNodeNames(scenario.disambiguatingNodeNames($0), in: scenario)
+        }
+
+        let faults = crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message)
+        let faultMoves = faults.map { Self.moveText(of: $0, over: scenario) }
+
+        let counts = MoveCounts(
+            addedLinks: links.added.count, removedLinks: links.removed.count, drops: drops.count,
+            crashes: crashes.count)
+        return Attempt(
+            scenario: scenario, crashes: crashes, drops: drops,
+            moves: settingMoves(to: scenario) + linkMoves + faultMoves, counts: counts)
+    }
+
+    /// Returns a command as a move: `kill n3`, `drop n1>n0`.
+    static func moveText(of command: LiveCommand, over scenario: Scenario) -> String {
+        let move = command.line(over: scenario).replacing("drop next ", with: "drop ")
+        return usingNodeNames(move, in: scenario)
+    }
+
+    // MARK: Names of nodes
+
+    /// Returns a move with the names that the map shows, if it can be read back that way:
+    /// `unlink n0 n1` may become `unlink Zürich "Bad Ems"`.
+    private static func usingNodeNames(_ move: String, in scenario: Scenario) -> String {
+        let names = scenario.overlay.nodeNames
+        guard !names.list.isEmpty else { return move }
+
+        // A node by its number: `n12`.
+        let namedMove = move.replacing(#/\bn(\d+)\b/#) { match in
+            let (word, digits) = match.output
+            let name = Int(digits).map { names[NodeID($0)] } ?? String(word)
+            return name.contains(" ") ? "\"\(name)\"" : name
+        }
+
+        // Released versions read no names with these characters in a solution.
+        let unreadableCharacters = "',;@"
+        guard !namedMove.contains(where: unreadableCharacters.contains),
+            let readBack = try? moveTexts(in: namedMove), readBack.count == 1
+        else { return move }
+
+        let resolver = NodeResolver(scenario)
+        let meansSameNodes = nodes(in: readBack[0], resolver) == nodes(in: move, resolver)
+        return meansSameNodes ? namedMove : move
+    }
+
+    /// Returns the nodes that each word after the verb stands for; nil for any other word.
+    private static func nodes(in move: String, _ resolver: NodeResolver) -> [[NodeID]?] {
+        let words = CommandWord.split(move, punctuation: CommandWord.nodeSeparators)
+        return words.dropFirst().map { try? resolver.endpoints(of: NodeReference($0.text)) }
+    }
+
+    // MARK: Settings
+
+    /// Returns the allowed settings that differ from the start, or from the defaults that other
+    /// settings bring with them: `topology ring`, `batch-interval 50ms`.
+    private func settingMoves(to scenario: Scenario) -> [String] {
+        var target = scenario
+        target.overlay = overlayBeforeLinkMoves(in: scenario)
+        var options = optionsLeading(to: target, startingWith: [])
+
+        // 'protocol push' stands for settings that the puzzle may not allow one by one.
+        if let name = target.textbookGossipName, allowedChanges.contains(.setting("dissemination"))
+        {
+            let reachedProtocol = scenarioIfAllowed(with: options)?.broadcastProtocol
+            if reachedProtocol != target.broadcastProtocol {
+                options = optionsLeading(to: target, startingWith: [["--protocol", name]])
+            }
+        }
+
+        return options.map { arguments in
+            arguments.map { $0.trimmingPrefix("--") }.joined(separator: " ")
+        }
+    }
+
+    /// Returns `first`, and the options under their usual names that lead on to `target`.
+    private func optionsLeading(to target: Scenario, startingWith first: [OptionArguments])
+        -> [OptionArguments]
+    {
+        var options = first
+        var reached = scenarioIfAllowed(with: options) ?? initialScene.scenario
+        for setting in Setting.all where allowedChanges.contains(.setting(setting.name)) {
+            let value = setting.value(target)
+            guard value != setting.value(reached), value != .absent else { continue }
+
+            options.append(value.arguments(of: Setting.usualName(of: setting.name)))
+            // An option may bring defaults for other settings, which then need no move.
+            reached = scenarioIfAllowed(with: options) ?? reached
+        }
+        return options
+    }
+
+    private func scenarioIfAllowed(with options: [OptionArguments]) -> Scenario? {
+        try? scenario(with: Array(options.joined()))
+    }
+
+    // MARK: Links
+
+    /// Returns the topology of `scenario` before the learner edited any link: the puzzle's own,
+    /// with its author's edits, or the one that the learner has chosen instead.
+    private func overlayBeforeLinkMoves(in scenario: Scenario) -> Overlay {
+        let initial = initialScene.scenario.overlay
+        let chosen = scenario.overlay.base
+        return chosen == initial.base ? initial : chosen
+    }
+
+    private func linkChanges(to scenario: Scenario) -> LinkChanges {
+        let original = overlayBeforeLinkMoves(in: scenario)
+        let edited = scenario.overlay
+        guard edited != original else { return LinkChanges() }
+
+        let before = original.neighbors(nodeCount: scenario.nodeCount)
+        let after = edited.neighbors(nodeCount: scenario.nodeCount)
+        let isUndirected = original.isUndirected && edited.isUndirected
+        return LinkChanges(
+            added: Self.links(in: after, butNotIn: before, isUndirected: isUndirected),
+            removed: Self.links(in: before, butNotIn: after, isUndirected: isUndirected))
+    }
+
+    /// Returns the ends of each link that only the first neighbour lists have.
+    private static func links(
+        in neighbors: [[NodeID]], butNotIn otherNeighbors: [[NodeID]], isUndirected: Bool
+    ) -> [String] {
+        var links: [String] = []
+        for source in neighbors.indices where neighbors[source] != otherNeighbors[source] {
+            let excluded = NodeSet(otherNeighbors[source])
+            for destination in neighbors[source] where !excluded.contains(destination) {
+                if !isUndirected {
+                    links.append("n\(source)>\(destination)")
+                } else if source < destination.index {
+                    // An undirected link is in the lists of both its ends, but is one move.
+                    links.append("n\(source) \(destination)")
+                }
+            }
+        }
+        return links
+    }
+}
