@@ -1,9 +1,10 @@
-/// A node with its neighbours, as one row of a file gives them.
+/// A node with its neighbours, as one row of a file gives them: `a b c` or `a: b, c`.
 struct NeighborList {
     typealias Attribute = (name: String, text: String)
 
     struct Neighbor {
         var name: String
+        /// The attributes of the link to this neighbour, such as its weight.
         var attributes: [Attribute] = []
 
         init(_ name: String, weight: String? = nil) {
@@ -22,26 +23,31 @@ struct NeighborList {
     let line: Int
 
     init(node: String, neighbors: [Neighbor], line: Int) {
-        (self.node, self.neighbors, self.line) = (node, neighbors, line)
+        self.node = node
+        self.neighbors = neighbors
+        self.line = line
     }
 
-    /// Creates the list of a row that begins with its node.
+    /// Creates the list of a row that begins with its node. In `0 1.0 2.0 -1`, the node `0` has the
+    /// neighbours `1` and `2`.
     init(_ fields: [String], line: Int) {
         let names = fields.map { $0.wholeNumberText ?? $0 }
         let neighbors = names.dropFirst().filter { !Self.noNeighborPlaceholders.contains($0) }
         self.init(node: names.first ?? "", neighbors: neighbors.map { Neighbor($0) }, line: line)
     }
 
+    /// The list as a row of names, with the node first.
     var row: TableRow { TableRow(fields: [node] + neighbors.map(\.name), line: line) }
 }
 
 /// The other ways to understand rows that were taken as a node and its neighbours. Each is nil if
 /// the rows do not have that form.
 extension [NeighborList] {
-    /// The lists without the number of neighbours at their start.
+    /// The lists without the number of neighbours at their start: `a 2 b c`.
     var withoutDegrees: Self? {
         let haveDegrees = allSatisfy { $0.neighbors.first?.name == "\($0.neighbors.count - 1)" }
         guard haveDegrees else { return nil }
+
         return map {
             NeighborList(node: $0.node, neighbors: .init($0.neighbors.dropFirst()), line: $0.line)
         }
@@ -49,54 +55,71 @@ extension [NeighborList] {
 
     /// The lists in which a weight follows each neighbour: `a b 3 c 4`.
     var withAlternatingWeights: Self? {
-        let alternate = allSatisfy { list in
-            list.neighbors.count % 2 == 0
-                && list.neighbors.indices.allSatisfy {
-                    $0 % 2 == 0 || list.neighbors[$0].name.looksLikeNumber
-                }
-        }
-        guard alternate else { return nil }
+        guard allSatisfy(Self.hasAlternatingWeights) else { return nil }
+
         return map { list in
-            let neighbors = stride(from: 0, to: list.neighbors.count, by: 2).map {
-                NeighborList.Neighbor(list.neighbors[$0].name, weight: list.neighbors[$0 + 1].name)
+            let fields = list.neighbors
+            let neighbors = stride(from: 0, to: fields.count, by: 2).map { index in
+                NeighborList.Neighbor(fields[index].name, weight: fields[index + 1].name)
             }
             return NeighborList(node: list.node, neighbors: neighbors, line: list.line)
         }
     }
 
-    /// The lists in which each neighbour includes its weight: `b:3`, `b(3)`, `(b, 3)` or `b 3`.
+    private static func hasAlternatingWeights(_ list: NeighborList) -> Bool {
+        let fields = list.neighbors
+        guard fields.count.isMultiple(of: 2) else { return false }
+        return stride(from: 1, to: fields.count, by: 2).allSatisfy {
+            fields[$0].name.looksLikeNumber
+        }
+    }
+
+    /// The lists in which each neighbour includes its weight: `a b:3 c:5`.
     var withAttachedWeights: Self? {
-        let first = lazy.compactMap(\.neighbors.first).first?.name
-        guard let first, Self.weighted(first) != nil, !contains(where: { $0.node == first }),
-            // Names such as 'Node 1' or 'host:80' end in a number by themselves.
-            !allSatisfy({ Self.weighted($0.node) != nil })
+        guard let firstNeighbor = lazy.compactMap(\.neighbors.first).first?.name,
+            Self.weightedNeighbor(in: firstNeighbor) != nil
         else { return nil }
+
+        // Names such as 'Node 1' or 'host:80' end in a number by themselves.
+        let isNumberPartOfName =
+            contains { $0.node == firstNeighbor }
+            || allSatisfy { Self.weightedNeighbor(in: $0.node) != nil }
+        guard !isNumberPartOfName else { return nil }
+
         var lists = self
         for index in indices {
-            lists[index].neighbors = self[index].neighbors.compactMap { Self.weighted($0.name) }
-            guard lists[index].neighbors.count == self[index].neighbors.count else { return nil }
+            let weighted = self[index].neighbors.compactMap { Self.weightedNeighbor(in: $0.name) }
+            guard weighted.count == self[index].neighbors.count else { return nil }
+            lists[index].neighbors = weighted
         }
         return lists
     }
 
-    private static func weighted(_ text: String) -> NeighborList.Neighbor? {
-        var parts =
-            text.tupleComponents.map { ($0.prefix.isEmpty ? [] : [$0.prefix]) + $0.parts } ?? []
-        if parts.isEmpty, let mark = text.utf8.lastIndex(where: " :=,/".utf8.contains) {
+    /// Splits `b(3)`, `(b, 3)`, `b:3` or `b 3` into a name and a weight; nil for other text.
+    private static func weightedNeighbor(in text: String) -> NeighborList.Neighbor? {
+        var parts: [String] = []
+        if let tuple = text.tupleComponents {
+            parts = tuple.prefix.isEmpty ? tuple.parts : [tuple.prefix] + tuple.parts
+        }
+
+        let marksBeforeWeight = " :=,/".utf8
+        if parts.isEmpty, let mark = text.utf8.lastIndex(where: marksBeforeWeight.contains) {
             parts = [text.utf8[..<mark], text.utf8[mark...].dropFirst()].map {
                 String(decoding: $0, as: UTF8.self).withSingleSpaces
             }
         }
+
         guard parts.count == 2, parts[1].looksLikeNumber else { return nil }
         return NeighborList.Neighbor(parts[0], weight: parts[1])
     }
 
-    /// Returns the lists of rows that have only neighbours, for the nodes from `first` upwards.
+    /// Returns the lists of rows that have only neighbours, for the nodes from `first` upwards. If
+    /// `first` is 0 and the first row is `1 2`, the node `0` has the neighbours `1` and `2`.
     func numbered(from first: Int) -> Self? {
         var lists: Self = []
         for (index, list) in enumerated() {
+            guard list.node.looksLikeNumber else { return nil }
             let neighbors = [NeighborList.Neighbor(list.node)] + list.neighbors
-            guard neighbors[0].name.looksLikeNumber else { return nil }
             lists.append(
                 NeighborList(node: "\(first + index)", neighbors: neighbors, line: list.line))
         }

@@ -1,6 +1,13 @@
 import Engine
 
 /// The graph that some neighbour lists describe, with the evidence that they are such lists.
+///
+///     a b
+///     b a c
+///     c b
+///
+/// These rows could also be an edge list. But every node has one list, and each link is listed at
+/// both ends. A parser weighs such evidence first, and then calls `add(to:direction:)`.
 struct NeighborListGraph {
     /// The meaning of a link that only one of its ends lists.
     enum Direction {
@@ -14,7 +21,7 @@ struct NeighborListGraph {
     }
 
     let lists: [NeighborList]
-    /// The nodes that have a list, and then the others.
+    /// The nodes that have a list, and then the others. Here, a node is its index in this array.
     private(set) var nodeNames: [String] = []
     /// True if some node has two lists, or is twice in one list.
     private(set) var hasRepetitions = false
@@ -25,32 +32,45 @@ struct NeighborListGraph {
     private(set) var reciprocalLinkCount = 0
     /// True if some node with a list is the neighbour of another.
     private(set) var hasNeighborWithOwnList = false
-    private let listedCount: Int
+    /// The number of nodes that have a list.
+    private let listOwnerCount: Int
+    /// The neighbours of each node, without repetitions and self-loops.
     private var neighbors: [[NodeID]] = []
     /// The first link without its reverse.
     private var oneWayLink: (source: Int, target: Int)?
 
     init(_ lists: [NeighborList]) {
-        self.lists = lists
-        var (names, indices) = ([String](), [String: Int]())
-        func index(of name: String) -> Int {
+        var names: [String] = []
+        var nodesByName: [String: Int] = [:]
+        func findOrAddNode(_ name: String) -> Int {
             // The builder refuses a longer name, which could be slow to hash.
             let key = name.utf8.count > GraphBuilder.maximumNameLength ? "" : name
-            if let index = indices[key] { return index }
-            indices[key] = names.count
+            if let node = nodesByName[key] { return node }
+            nodesByName[key] = names.count
             names.append(key)
             return names.count - 1
         }
-        let sources = lists.map { index(of: $0.node) }
-        listedCount = names.count
-        let targets = lists.map { $0.neighbors.map { index(of: $0.name) } }
-        self.nodeNames = names
-        hasRepetitions = listedCount < lists.count
-        neighbors = Array(repeating: [], count: names.count)
-        var links = Set<Int>()
+
+        self.lists = lists
+        let sources = lists.map { findOrAddNode($0.node) }
+        listOwnerCount = names.count
+        hasRepetitions = listOwnerCount < lists.count
+
+        let targets = lists.map { list in list.neighbors.map { findOrAddNode($0.name) } }
+        nodeNames = names
+
+        let linkKeys = fillNeighbors(sources: sources, targets: targets)
+        countLinks(withKeys: linkKeys)
+    }
+
+    /// Links `sources[i]` to each of `targets[i]`, and returns the keys of all links.
+    private mutating func fillNeighbors(sources: [Int], targets: [[Int]]) -> Set<Int> {
+        neighbors = Array(repeating: [], count: nodeNames.count)
+        var linkKeys = Set<Int>()
         for (source, list) in zip(sources, targets) {
             for target in list {
-                if !links.insert(source * names.count + target).inserted {
+                let isNew = linkKeys.insert(linkKey(from: source, to: target)).inserted
+                if !isNew {
                     hasRepetitions = true
                 } else if source == target {
                     hasSelfLoops = true
@@ -59,11 +79,16 @@ struct NeighborListGraph {
                 }
             }
         }
+        return linkKeys
+    }
+
+    private mutating func countLinks(withKeys linkKeys: Set<Int>) {
         for source in neighbors.indices {
             for target in neighbors[source].lazy.map(\.index) {
                 linkCount += 1
-                if target < listedCount { hasNeighborWithOwnList = true }
-                if links.contains(target * names.count + source) {
+                if target < listOwnerCount { hasNeighborWithOwnList = true }
+
+                if linkKeys.contains(linkKey(from: target, to: source)) {
                     reciprocalLinkCount += 1
                 } else if oneWayLink == nil {
                     oneWayLink = (source, target)
@@ -72,23 +97,32 @@ struct NeighborListGraph {
         }
     }
 
+    /// Returns a number that identifies the link.
+    private func linkKey(from source: Int, to target: Int) -> Int {
+        source * nodeNames.count + target
+    }
+
     // MARK: Evidence
 
     /// True if every neighbour has a list of its own.
-    var hasListForEveryNode: Bool { listedCount == nodeNames.count }
+    var hasListForEveryNode: Bool { listOwnerCount == nodeNames.count }
 
     /// True if each link is listed at both of its ends, which hardly happens by chance.
     var isSymmetric: Bool { linkCount > 0 && reciprocalLinkCount == linkCount }
 
     /// True if all lists have only later nodes, as networkx writes them, or only earlier nodes.
     var isTriangular: Bool {
-        [true, false].contains { isUpper in
-            neighbors.indices.allSatisfy { node in
-                neighbors[node].allSatisfy { ($0.index > node) == isUpper }
-            }
+        allLinksSatisfy { source, target in target > source }
+            || allLinksSatisfy { source, target in target < source }
+    }
+
+    private func allLinksSatisfy(_ condition: (_ source: Int, _ target: Int) -> Bool) -> Bool {
+        neighbors.indices.allSatisfy { source in
+            neighbors[source].allSatisfy { condition(source, $0.index) }
         }
     }
 
+    /// The length of the longest list.
     var maximumDegree: Int { lists.lazy.map(\.neighbors.count).max() ?? 0 }
 
     /// True if the graph is in one piece, ignoring directions.
@@ -96,30 +130,45 @@ struct NeighborListGraph {
         TopologyGraph(neighbors: neighbors).statistics.componentSizes.count == 1
     }
 
+    private var isStronglyConnected: Bool {
+        TopologyGraph(neighbors: neighbors).statistics.isConnected
+    }
+
     /// True if the names are consecutive, such as `1` to `9`, `n0` to `n4`, or `A` to `F`.
     var hasConsecutiveNames: Bool {
-        let prefix = nodeNames.first?.utf8.prefix { !$0.isASCIIDigit }
-        let numbers = nodeNames.compactMap { name -> Int? in
-            if name.utf8.count == 1, let byte = name.utf8.first, byte > 0x40 { return -Int(byte) }
-            guard let prefix, name.utf8.starts(with: prefix) else { return nil }
-            return UInt32(Substring(name.utf8.dropFirst(prefix.count))).map { Int($0) }
-        }
+        guard let firstName = nodeNames.first else { return false }
+        let prefix = firstName.utf8.prefix { !$0.isASCIIDigit }
+
+        let numbers = nodeNames.compactMap { Self.number(in: $0, after: prefix) }
         guard numbers.count == nodeNames.count, let low = numbers.min(), let high = numbers.max()
         else { return false }
         return high - low + 1 == numbers.count
     }
 
-    /// Returns true if `row` has the number of nodes, and perhaps the number of links.
+    /// Returns the number after `prefix`, such as 4 for `n4`. A single letter gets its negated
+    /// code, so that it differs from all such numbers.
+    private static func number(in name: String, after prefix: Substring.UTF8View) -> Int? {
+        if name.utf8.count == 1, let letter = name.utf8.first, letter >= UInt8(ascii: "A") {
+            return -Int(letter)
+        }
+        guard name.utf8.starts(with: prefix) else { return nil }
+        return UInt32(Substring(name.utf8.dropFirst(prefix.count))).map { Int($0) }
+    }
+
+    /// Returns true if `row` has the number of nodes, and perhaps the number of links, as in `5 4`.
+    /// It may also have the size of the adjacency matrix: `5 5`.
     func matchesCounts(_ row: TableRow) -> Bool {
-        guard let sizes = row.declaredCounts, sizes[0] == nodeNames.count else { return false }
-        let linkCounts = [linkCount, linkCount - reciprocalLinkCount / 2, nodeNames.count]
-        return sizes.count == 1 || linkCounts.contains(sizes[1])
+        let nodeCount = nodeNames.count
+        guard let counts = row.declaredCounts, counts[0] == nodeCount else { return false }
+
+        let undirectedLinkCount = linkCount - reciprocalLinkCount / 2
+        return counts.count == 1 || [linkCount, undirectedLinkCount, nodeCount].contains(counts[1])
     }
 
     // MARK: Result
 
-    /// Adds the nodes and links to `builder`. Returns a sentence about the direction of the links
-    /// if the lists leave it open.
+    /// Adds the nodes and links to `builder`. Returns a warning about the direction of the links
+    /// if it had to be guessed.
     func add(
         to builder: inout GraphBuilder, direction: Direction
     ) throws(GraphFileError) -> GraphFileError? {
@@ -127,16 +176,16 @@ struct NeighborListGraph {
             switch direction {
             case .oneWay: false
             case .bothWays: true
-            case .inferredFromConnectivity:
-                reciprocalLinkCount == 0
-                    && !TopologyGraph(neighbors: neighbors).statistics.isConnected
+            case .inferredFromConnectivity: reciprocalLinkCount == 0 && !isStronglyConnected
             case .bothWaysIfTriangular: isTriangular
             }
+
         var sources: [Int] = []
         for list in lists {
             builder.line = list.line
             sources.append(try builder.findOrAddNode(list.node))
         }
+
         for (source, list) in zip(sources, lists) {
             builder.line = list.line
             for neighbor in list.neighbors {
@@ -145,20 +194,25 @@ struct NeighborListGraph {
                 for (name, text) in neighbor.attributes { builder.setLinkAttribute(name, to: text) }
             }
         }
-        guard let oneWayLink,
-            direction == .inferredFromConnectivity || direction == .bothWaysIfTriangular
-        else {
-            return nil
-        }
-        guard !isUndirected else {
+
+        let isGuessed = direction == .inferredFromConnectivity || direction == .bothWaysIfTriangular
+        return isGuessed ? directionWarning(isUndirected: isUndirected) : nil
+    }
+
+    /// Returns a warning such as `'3' has a link to '2', but there is none back, …`; nil if every
+    /// link is listed at both ends.
+    private func directionWarning(isUndirected: Bool) -> GraphFileError? {
+        guard let oneWayLink else { return nil }
+        if isUndirected {
             return GraphFileError(
                 "each link is given at one end only, and is taken to go both ways")
         }
-        let (source, target) = (nodeNames[oneWayLink.source], nodeNames[oneWayLink.target])
+
+        let source = nodeNames[oneWayLink.source]
+        let target = nodeNames[oneWayLink.target]
         return GraphFileError(
-            "\(source.quotedExcerpt) has a link to \(target.quotedExcerpt), but there is none back, so the "
-                + "graph is taken to be directed",
-            line: lists.first { $0.node == source }?.line ?? 0
-        )
+            "\(source.quotedExcerpt) has a link to \(target.quotedExcerpt), but there is none "
+                + "back, so the graph is taken to be directed",
+            line: lists.first { $0.node == source }?.line ?? 0)
     }
 }

@@ -1,4 +1,4 @@
-/// A list of the nodes above the links of a file, with their labels or positions:
+/// A list of the nodes above the links of a file, with their labels or positions.
 ///
 ///     3 2
 ///     0  310  720
@@ -6,6 +6,9 @@
 ///     2  905  260
 ///     0  1
 ///     1  2
+///
+/// Here, the first row declares three nodes and two links. Without such counts, the nodes must be
+/// single names, be numbered consecutively, or stand between the headings `Nodes` and `Edges`.
 struct NodeSection {
     enum Evidence {
         /// The rows look like nodes, but may be links.
@@ -15,6 +18,9 @@ struct NodeSection {
         case conclusive
     }
 
+    /// The fewest nodes that are taken for a section.
+    private static var minimumNodeCount: Int { 3 }
+
     /// The rows with a node each.
     let nodeRows: [TableRow]
     /// The rows below the nodes.
@@ -23,70 +29,114 @@ struct NodeSection {
 
     /// Finds the section at the start of `rows`; nil if there is none.
     init?(in rows: [TableRow]) {
-        if let first = rows.first, Self.isHeading(first, ["nodes", "vertices"]),
-            let middle = rows.firstIndex(where: { Self.isHeading($0, ["edges", "links"]) }),
-            case let (nodes, links) = (rows[1..<middle], rows[(middle + 1)...]),
-            let section = NodeSection(nodes + links, sizes: [nodes.count, links.count])
-        {
-            self = section
-            return
+        guard let section = Self.betweenHeadings(in: rows) ?? Self.belowAnyCounts(in: rows) else {
+            return nil
         }
-        let sizeRows = rows.prefix(2).prefix { $0.declaredCounts != nil }
-        for start in (0...sizeRows.count).reversed() {
-            let sizes = sizeRows.prefix(start).flatMap { $0.declaredCounts ?? [] }
-            guard start < 2 || sizes.count == 2,
-                let section = NodeSection(rows[start...], sizes: sizes)
-            else { continue }
-            self = section
-            return
+        self = section
+    }
+
+    /// Returns the section in rows such as `Nodes`, `a`, `b`, `c`, `Edges`, `a b`.
+    private static func betweenHeadings(in rows: [TableRow]) -> NodeSection? {
+        guard let first = rows.first, isHeading(first, ["nodes", "vertices"]),
+            let linkHeading = rows.firstIndex(where: { isHeading($0, ["edges", "links"]) })
+        else { return nil }
+
+        let nodes = rows[1..<linkHeading]
+        let links = rows[(linkHeading + 1)...]
+        return NodeSection(nodes + links, nodeCount: nodes.count, linkCount: links.count)
+    }
+
+    /// Returns the section below counts such as `3 2`, which may also take two rows, or be missing.
+    /// A row of numbers may be a node instead, so fewer rows of counts are tried next.
+    private static func belowAnyCounts(in rows: [TableRow]) -> NodeSection? {
+        let countRows = rows.prefix(2).prefix { $0.declaredCounts != nil }
+        for start in (0...countRows.count).reversed() {
+            let counts = countRows.prefix(start).flatMap { $0.declaredCounts ?? [] }
+            // Two rows of counts must have one number each.
+            if start == 2 && counts.count != 2 { continue }
+
+            let section = NodeSection(
+                rows[start...], nodeCount: counts.first, linkCount: counts.dropFirst().first)
+            if let section { return section }
         }
         return nil
     }
 
-    private init?(_ rows: ArraySlice<TableRow>, sizes: [Int]) {
+    /// Divides `rows` into nodes and links; nil if they do not fit. A count is nil if the file does
+    /// not declare it.
+    private init?(
+        _ rows: ArraySlice<TableRow>, nodeCount declaredNodeCount: Int?,
+        linkCount declaredLinkCount: Int?
+    ) {
         guard let first = rows.first else { return nil }
-        let count = sizes.first ?? Self.lengthOfList(in: rows)
-        guard count > 2 else { return nil }
-        // The names may also share one row.
+        let isNodeCountDeclared = declaredNodeCount != nil
+        let nodeCount = declaredNodeCount ?? Self.lengthOfList(in: rows)
+        guard nodeCount >= Self.minimumNodeCount else { return nil }
+
+        // The names may also share one row: 'a b c'.
         let isOneRow =
-            sizes.count > 0 && first.fields.count == count && !first[0].looksLikeNumber
+            isNodeCountDeclared && first.fields.count == nodeCount
             && !first.fields.contains(where: \.looksLikeNumber)
         let nodes =
             isOneRow
             ? first.fields.map { TableRow(fields: [$0], line: first.line) }
-            : Array(rows.prefix(count))
-        var rest = rows.dropFirst(isOneRow ? 1 : count)
-        var linkCount = sizes.dropFirst().first
-        if rest.first?.fields == ["\(rest.count - 1)"] {
-            rest.removeFirst()
-            linkCount = rest.count
-        }
-        guard !rest.isEmpty,
-            nodes.allSatisfy({ $0[0].utf8.count <= GraphBuilder.maximumNameLength })
-        else { return nil }
+            : Array(rows.prefix(nodeCount))
+        var links = rows.dropFirst(isOneRow ? 1 : nodeCount)
+
+        // The number of links may also stand between the nodes and the links.
+        let hasCountAboveLinks = links.first?.fields == ["\(links.count - 1)"]
+        if hasCountAboveLinks { links.removeFirst() }
+        guard !links.isEmpty, nodes.allSatisfy({ Self.fitsName($0[0]) }) else { return nil }
+
+        // Each node is listed once, and the links name no other node.
         let names = Set(nodes.map { $0[0] })
-        let isName = { (text: String) in
-            text.utf8.count <= GraphBuilder.maximumNameLength && names.contains(text)
-        }
-        guard names.count == count, rest.allSatisfy({ $0.fields.prefix(2).allSatisfy(isName) })
+        let isNode = { (text: String) in Self.fitsName(text) && names.contains(text) }
+        guard names.count == nodeCount,
+            links.allSatisfy({ $0.fields.prefix(2).allSatisfy(isNode) })
         else { return nil }
-        let areLinks = nodes.contains { isName($0[1]) }
-        let areAnnotated = nodes.allSatisfy { Int($0[0]) != nil && Int($0[1]) == nil }
-        if linkCount == rest.count || nodes.allSatisfy({ $0.fields.count == 1 }) {
+
+        let isLinkCountRight = hasCountAboveLinks || declaredLinkCount == links.count
+        if isLinkCountRight || nodes.allSatisfy({ $0.fields.count == 1 }) {
             evidence = .conclusive
-        } else if !areLinks && (areAnnotated || !sizes.isEmpty) {
+        } else if nodes.contains(where: { isNode($0[1]) }) {
+            // A row that begins with two nodes is a link.
+            return nil
+        } else if isNodeCountDeclared || nodes.allSatisfy(Self.isAnnotatedNumber) {
             evidence = .likely
-        } else if !areLinks && nodes.allSatisfy({ $0.fields.count > 2 }) {
+        } else if nodes.allSatisfy({ $0.fields.count > 2 }) {
             evidence = .possible
         } else {
             return nil
         }
-        (self.nodeRows, self.remainingRows) = (nodes, Array(rest))
+        nodeRows = nodes
+        remainingRows = Array(links)
     }
 
-    /// Returns true if `row` is one of `words`, in any letter case and with any signs.
+    /// Returns the number of first rows that are single names, or are numbered consecutively.
+    private static func lengthOfList(in rows: ArraySlice<TableRow>) -> Int {
+        let singleNameCount = rows.prefix { $0.fields.count == 1 }.count
+        if singleNameCount > 0 { return singleNameCount }
+
+        guard let firstRow = rows.first, let firstNumber = UInt8(firstRow[0]) else { return 0 }
+        return zip(rows, Int(firstNumber)...).prefix { row, number in Int(row[0]) == number }.count
+    }
+
+    /// Returns true for a row such as `0 Paris` or `0 52.4 4.9`: an integer, and then something
+    /// else.
+    private static func isAnnotatedNumber(_ row: TableRow) -> Bool {
+        Int(row[0]) != nil && Int(row[1]) == nil
+    }
+
+    /// Returns true if `text` is short enough for a name. A longer text could be slow to hash.
+    private static func fitsName(_ text: String) -> Bool {
+        text.utf8.count <= GraphBuilder.maximumNameLength
+    }
+
+    // MARK: Headings
+
+    /// Returns true if `row` is one of `words`, in any letter case and with any signs: `*Nodes:`.
     static func isHeading(_ row: TableRow, _ words: Set<String>) -> Bool {
-        row.fields.count == 1 && words.contains(row[0].prefix(20).lowercased().filter(\.isLetter))
+        row.fields.count == 1 && words.contains(firstLetters(of: row[0]))
     }
 
     /// Returns true if `row` is a title such as `Links: ( 2 )` below a row of numbers.
@@ -94,29 +144,29 @@ struct NodeSection {
         guard !row[0].looksLikeNumber, previous.fields.count > 1, previous[0].looksLikeNumber else {
             return false
         }
+
         // Among rows with tabs or commas, the whole title is one field.
         let words = row.fields.flatMap { $0.split(separator: " ") }
         guard words.count > 1, words.joined().contains(where: ":(=".contains) else { return false }
-        return ["links", "edges", "arcs", "nodes", "vertices"].contains(
-            words[0].prefix(20).lowercased().filter(\.isLetter))
+        return ["links", "edges", "arcs", "nodes", "vertices"].contains(firstLetters(of: words[0]))
     }
 
-    /// Returns the number of first rows that are single names, or are numbered consecutively.
-    private static func lengthOfList(in rows: ArraySlice<TableRow>) -> Int {
-        let singles = rows.prefix { $0.fields.count == 1 }
-        guard singles.isEmpty, let first = rows.first.flatMap({ UInt8($0[0]) }) else {
-            return singles.count
-        }
-        return zip(rows, Int(first)...).prefix { Int($0[0]) == $1 }.count
+    /// Returns the letters at the start of `text`, in lower case: `links` for `Links:`.
+    private static func firstLetters(of text: some StringProtocol) -> String {
+        text.prefix(20).lowercased().filter(\.isLetter)
     }
 
-    /// The lines of the section, for a message.
+    // MARK: Result
+
+    /// The lines of the section, for a message: `lines 2 to 4`.
     var lineRangeDescription: String {
-        let (first, last) = (nodeRows[0].line, nodeRows[nodeRows.count - 1].line)
+        let first = nodeRows[0].line
+        let last = nodeRows[nodeRows.count - 1].line
         return first == last ? "line \(first)" : "lines \(first) to \(last)"
     }
 
-    /// Adds the nodes, with two numbers as a position, or with a word as a label.
+    /// Adds the nodes, with two numbers as a position (`0 310 720`), or with words as a label
+    /// (`0 New York`).
     static func add(_ nodes: [TableRow], to builder: inout GraphBuilder) throws(GraphFileError) {
         for row in nodes {
             builder.line = row.line

@@ -1,5 +1,3 @@
-import JSON
-
 /// A parser for graph files that consist of rows: edge lists, neighbour lists and matrices.
 ///
 /// The same rows may fit several of these formats: `0 1 4` could be a weighted link, a node with
@@ -25,345 +23,350 @@ struct RowFileParser {
 
     private let bytes: [UInt8]
     /// The format that the user has named; nil to recognize it.
-    private let given: GraphFormat?
+    private let givenFormat: GraphFormat?
     private var builder = GraphBuilder()
     /// The rows of an edge list; empty for any other file.
     private var linkRows: [TableRow] = []
 
     /// Returns the graph, and the format in which it was read.
     static func parse(
-        _ bytes: [UInt8], as format: GraphFormat?
+        _ bytes: [UInt8], as givenFormat: GraphFormat?
     ) throws(GraphFileError) -> (builder: GraphBuilder, format: GraphFormat) {
-        var parser = RowFileParser(bytes: bytes.withPlainTypography, given: format)
-        let text = StrayTextDetector(parser.bytes)
+        var parser = RowFileParser(bytes: bytes.withPlainTypography, givenFormat: givenFormat)
+        let detector = StrayTextDetector(parser.bytes)
         do {
-            let found = try parser.read()
-            if format == nil {
-                let doubts = try text.checkNodeNames(
+            let format = try parser.read()
+            if givenFormat == nil {
+                let warnings = try detector.checkNodeNames(
                     parser.builder.nodeNames, linkRows: parser.linkRows)
-                parser.builder.warnings += doubts
+                parser.builder.warnings += warnings
             }
-            return (parser.builder, found)
+            return (parser.builder, format)
         } catch {
-            throw text.quotingLine(of: error)
+            throw detector.quotingLine(of: error)
         }
     }
 
-    /// Returns true if `bytes`, which begin like JSON, are lists in the notation of a programming
-    /// language, and not JSON with or without a mistake.
-    static func isNonJSONLiteral(_ bytes: [UInt8]) -> Bool {
-        if (try? JSONValue.first(in: bytes[...]))?.rest.isEmpty == true { return false }
-        guard bytes.first?.ascii == "{" else { return BracketedRows.rows(in: bytes) != nil }
-        let isQuoted = bytes.dropFirst().first { $0 > 0x20 }?.ascii == "\""
-        guard let lists = (try? KeyedLists(bytes))?.lists else { return !isQuoted }
-        let graph = NeighborListGraph(lists)
-        let hasSections = lists.contains { ["nodes", "links", "edges", "body"].contains($0.node) }
-        return graph.hasListForEveryNode && graph.linkCount > 0 || !isQuoted && !hasSections
+    private init(bytes: [UInt8], givenFormat: GraphFormat?) {
+        self.bytes = bytes
+        self.givenFormat = givenFormat
     }
 
-    private init(bytes: [UInt8], given: GraphFormat?) { (self.bytes, self.given) = (bytes, given) }
+    private var isGuessing: Bool { givenFormat == nil }
 
-    private func allows(_ format: GraphFormat) -> Bool { given ?? format == format }
+    private func allows(_ format: GraphFormat) -> Bool { isGuessing || givenFormat == format }
 
+    // MARK: Choosing the format
+
+    /// Fills `builder`, and returns the format. The forms of a file are tried in this order:
+    ///
+    /// 1. Lines with a sign after each node: `a: b, c` or `a -> b, 5`.
+    /// 2. A table that is evidently a matrix.
+    /// 3. A table of links or of neighbour lists, perhaps with a table of nodes.
     private mutating func read() throws(GraphFileError) -> GraphFormat {
-        var arrowLists:
-            (reading: NeighborListInterpretation, direction: NeighborListGraph.Direction)?
-        if given != .edgeList, let keyed = try KeyedLists(bytes) {
+        // Lines such as 'a -> b c' may be lists or links, which is decided with the table.
+        var arrowLists: NeighborListInterpretation?
+        if givenFormat != .edgeList, let keyed = try KeyedLists(bytes) {
             if let matrix = evidentMatrix(in: keyed.titleRows + keyed.lists.map(\.row)) {
                 return try add(matrix)
             }
-            var reading = NeighborListInterpretation(keyed: keyed.lists)
-            (reading.titleRows, reading.hasSeparatorAfterNodes) = (keyed.titleRows, true)
-            if given == nil, try addWeightedLinks(keyed, reading) { return .edgeList }
-            if allows(.neighborList), try accepts(reading, of: keyed) {
-                return try add(reading, direction: keyed.direction)
-            }
-            if !keyed.hasChainedArrows && !keyed.hasListNotation && reading.graph.maximumDegree > 1
-            {
-                arrowLists = (reading, keyed.direction)
-            }
+            let lists = Self.listReading(of: keyed)
+            if let format = try addIfEvident(keyed, lists: lists) { return format }
+
+            let mayBeSingleLinks = !keyed.hasChainedArrows && !keyed.hasListNotation
+            if mayBeSingleLinks && lists.graph.maximumDegree > 1 { arrowLists = lists }
         }
+
+        let rows = try tableRows()
+        guard !rows.isEmpty else { return givenFormat ?? .edgeList }
+        builder.hasSemicolons = rows[0].separator == ";"
+
+        if let matrix = evidentMatrix(in: rows) { return try add(matrix) }
+        if let matrix = evidentMatrix(withSpaces: rows) { return try add(matrix) }
+        if let matrix = evidentMatrix(aboveNotes: rows) { return try add(matrix) }
+        if givenFormat == .matrix { throw AdjacencyMatrix.formatError(in: rows) }
+
+        if let arrowLists { return try readLinks(rows, or: arrowLists) }
+        return try readNodesAndLinks(rows)
+    }
+
+    /// Returns the file as a table, without a last row such as `END`.
+    private func tableRows() throws(GraphFileError) -> [TableRow] {
         var rows = BracketedRows.rows(in: bytes) ?? []
         if rows.isEmpty { rows = try TableReader(edgeList: bytes).graphRows() }
-        if ["end", "eof"].contains(rows.last?.fields.joined().lowercased()),
-            rows.last?.fields.count == 1
+
+        if let last = rows.last, last.fields.count == 1,
+            ["end", "eof"].contains(last[0].lowercased())
         {
             rows.removeLast()
         }
-        guard !rows.isEmpty else { return given ?? .edgeList }
-        builder.hasSemicolons = rows[0].separator == ";"
-        if let matrix = evidentMatrix(in: rows) ?? evidentMatrix(withSpaces: rows) {
-            return try add(matrix)
-        }
-        if let matrix = evidentMatrix(aboveNotes: rows) { return try add(matrix) }
-        if given == .matrix { throw AdjacencyMatrix.formatError(in: rows) }
-        if let arrowLists { return try read(rows, or: arrowLists.reading, arrowLists.direction) }
-        if allows(.edgeList), let tables = StackedTables(in: rows) {
+        return rows
+    }
+
+    /// Adds the nodes if the file lists them apart from the links, and then reads the links.
+    private mutating func readNodesAndLinks(
+        _ table: [TableRow]
+    ) throws(GraphFileError) -> GraphFormat {
+        if allows(.edgeList), let tables = StackedTables(in: table) {
             try tables.addNodes(to: &builder)
-            return try read(
-                tables.linkRows, or: listReading(of: tables.linkRows), .inferredFromConnectivity)
+            return try readLinks(tables.linkRows, or: listReading(of: tables.linkRows))
         }
+
+        var rows = table
         var lists = listReading(of: rows)
-        if lists?.evidence != .conclusive, let section = NodeSection(in: rows), try add(section) {
+        if lists?.evidence != .conclusive, let section = NodeSection(in: rows),
+            try addIfEvident(section)
+        {
             rows = section.remainingRows
             lists = listReading(of: rows)
         }
-        if given == nil,
-            let title = rows.indices.dropFirst(2).first(where: {
-                NodeSection.beginsTable(rows[$0], after: rows[$0 - 1])
-            })
-        {
+
+        if isGuessing { try Self.checkIsOneTable(rows) }
+        return try readLinks(rows, or: lists)
+    }
+
+    /// Throws if a title such as `Links: ( 2 )` interrupts the rows.
+    private static func checkIsOneTable(_ rows: [TableRow]) throws(GraphFileError) {
+        for index in rows.indices.dropFirst(2)
+        where NodeSection.beginsTable(rows[index], after: rows[index - 1]) {
             throw GraphFileError(
                 "a second table begins here: keep only the links, with two nodes at the start of "
                     + "each line, or below a header such as 'id source target'",
-                line: rows[title].line)
+                line: rows[index].line)
         }
-        return try read(rows, or: lists, .inferredFromConnectivity)
     }
 
-    // MARK: Evidence
-
-    private func evidentMatrix(in rows: [TableRow]) -> AdjacencyMatrix? {
-        guard allows(.matrix), let matrix = AdjacencyMatrix(in: rows) else { return nil }
-        return matrix.isUnambiguous || given == .matrix ? matrix : nil
-    }
-
-    /// Returns the matrix in rows whose commas or bars do not separate the entries, as in `0,5
-    /// 0,5`,
-    /// `[1,] 0 1` or `a | 0 1`.
-    private func evidentMatrix(withSpaces rows: [TableRow]) -> AdjacencyMatrix? {
-        guard rows[0].separator != nil, rows.count <= AdjacencyMatrix.rowLimit else { return nil }
-        var reader = TableReader(edgeList: bytes.map { $0.ascii == "|" ? 0x20 : $0 })
-        reader.separateAtWhiteSpace()
-        return (try? reader.graphRows()).flatMap(evidentMatrix(in:))
-    }
-
-    /// Returns the matrix above a few short rows, such as the origin of an exercise, and warns that
-    /// they are ignored.
-    private mutating func evidentMatrix(aboveNotes rows: [TableRow]) -> AdjacencyMatrix? {
-        let notes = rows.suffix(Self.maximumTitleRowCount).reversed().prefix {
-            $0.fields.count <= 2
-        }
-        guard let note = notes.last, let matrix = evidentMatrix(in: rows.dropLast(notes.count)),
-            matrix.nodeCount > 3 || matrix.nodeCount == 3 && !matrix.couldBeEdgeList
-        else { return nil }
-        builder.warnings.append(
-            GraphFileError("the text below the matrix is ignored", line: note.line))
-        return matrix
-    }
-
-    private func listReading(of rows: [TableRow]) -> NeighborListInterpretation? {
-        guard given == nil else {
-            return given == .neighborList ? NeighborListInterpretation(rows) : nil
-        }
-        // Most edge lists show at once that they are none: a node opens two rows, and the numbers
-        // of the nodes are not those of the rows.
-        let sample = rows.dropFirst(Self.maximumTitleRowCount).prefix(1_000).map {
-            $0[0].prefix(100)
-        }
-        let largest = rows.dropFirst(Self.maximumTitleRowCount).lazy.flatMap(\.fields).compactMap {
-            Int($0)
-        }
-        .max()
-        guard
-            sample.count < 100 || Set(sample).count == sample.count || rows.count / 2 < largest ?? 0
-        else { return nil }
-        let columns = EdgeListColumns(of: rows)
-        guard var reading = NeighborListInterpretation(rows) else { return nil }
-        // A header that the lists have no use for says that the columns differ.
-        if let header = columns.header,
-            reading.evidence < .conclusive
-                || header.linkColumns != nil
-                    && reading.titleRows.contains(header)
-        {
-            reading.evidence = .none
-        }
-        return reading
-    }
-
-    /// Returns true if the lists with a sign are no edge list. Throws if they are no graph either.
-    private func accepts(_ reading: NeighborListInterpretation, of keyed: KeyedLists)
-        throws(GraphFileError)
-        -> Bool
-    {
-        let graph = reading.graph
-        let isSymmetric = graph.isSymmetric && graph.maximumDegree > 1 && !graph.hasRepetitions
-        if given == .neighborList || isSymmetric { return true }
-        let hasSection = graph.lists.contains { ["edges", "links"].contains($0.node.lowercased()) }
-        guard keyed.hasListNotation, !keyed.hasChainedArrows || keyed.hasColonAfterNodes,
-            !hasSection
-        else {
-            return false
-        }
-        let areNodes = graph.hasListForEveryNode && graph.linkCount > 0 || graph.hasConsecutiveNames
-        if areNodes && !keyed.hasChainedArrows {
-            return keyed.direction == .inferredFromConnectivity || !graph.hasRepetitions
-        }
-        // Words or numbers that are no nodes, such as 'port: 80', must not become nodes.
-        let isNumber = { (list: NeighborList) in list.node.looksLikeNumber }
-        let areAlike = graph.lists.allSatisfy { list in
-            list.neighbors.allSatisfy { $0.name.looksLikeNumber == isNumber(list) }
-        }
-        let isPlain =
-            areAlike && !keyed.hasNestedKeys && !keyed.hasChainedArrows && !graph.hasRepetitions
-        if isPlain && graph.isWeaklyConnected
-            && (keyed.hasColonAfterNodes || keyed.direction != .inferredFromConnectivity)
-        {
-            return true
-        }
-        guard keyed.hasColonAfterNodes else { return false }
-        let nodes = Set(graph.lists.map(\.node))
-        let stranger = graph.lists.lazy.flatMap { list in list.neighbors.map { ($0.name, list) } }
-            .first { $0.0.utf8.count > GraphBuilder.maximumNameLength || !nodes.contains($0.0) }
-        let problem = stranger.map { name, list in
-            "\(list.node.quotedExcerpt) lists \(name.quotedExcerpt), which has no list and may be no node"
-        }
-        throw GraphFileError(
-            (problem ?? "expected neighbours after a colon")
-                + ": write each node with only its neighbours, as in 'a: b, c'",
-            line: stranger?.1.line ?? graph.lists[0].line)
-    }
-
-    /// Reads the rows as an edge list, unless the evidence is for `lists` or for a matrix.
-    private mutating func read(
-        _ rows: [TableRow], or lists: NeighborListInterpretation?,
-        _ direction: NeighborListGraph.Direction
+    /// Reads the rows as an edge list, unless the evidence is for `lists` or for a matrix. If that
+    /// evidence is not conclusive, a warning names both formats.
+    private mutating func readLinks(
+        _ rows: [TableRow], or lists: NeighborListInterpretation?
     ) throws(GraphFileError) -> GraphFormat {
-        if let lists, lists.evidence == .conclusive || given == .neighborList {
-            return try add(lists, direction: direction)
+        if let lists, lists.evidence == .conclusive || givenFormat == .neighborList {
+            return try add(lists)
         }
-        let matrix = given == nil ? AdjacencyMatrix(in: rows) : nil
         if let lists, lists.evidence == .likely {
             warn(readAs: .neighborList, not: .edgeList)
-            return try add(lists, direction: direction)
+            return try add(lists)
         }
+
+        let matrix = isGuessing ? AdjacencyMatrix(in: rows) : nil
         if let matrix, !matrix.couldBeEdgeList, matrix.nodeCount > 3 {
             warn(readAs: .matrix, not: .edgeList)
             return try add(matrix)
         }
-        if given == nil && matrix == nil && AdjacencyMatrix.looksLikeMatrix(rows) {
+        if isGuessing && matrix == nil && AdjacencyMatrix.looksLikeMatrix(rows) {
             throw AdjacencyMatrix.formatError(in: rows)
         }
+
         let mayBeLists = lists?.evidence == .possible
         do {
-            builder = try EdgeListParser.parse(rows, into: builder, isFormatGiven: given != nil)
+            builder = try EdgeListParser.parse(rows, into: builder, isFormatGiven: !isGuessing)
         } catch {
+            // The rows are no edge list, so weak evidence for lists is enough.
             guard let lists, mayBeLists, lists.firstImplicitNodeNumber == nil else { throw error }
             warn(readAs: .neighborList, not: .edgeList)
-            return try add(lists, direction: direction)
+            return try add(lists)
         }
         linkRows = rows
+
         if mayBeLists {
             warn(readAs: .edgeList, not: .neighborList)
-        } else if let matrix,
-            matrix.nodeCount > 3 || matrix.nodeCount == 3 && !matrix.couldBeEdgeList
-        {
+        } else if let matrix, Self.isMoreThanSmallEdgeList(matrix) {
             warn(readAs: .edgeList, not: .matrix)
         }
         return .edgeList
     }
 
-    // MARK: Result
+    // MARK: Matrices
 
-    private mutating func warn(readAs format: GraphFormat, not other: GraphFormat) {
-        let doubt = GraphFileError.ambiguousFormat(readAs: format, not: other)
-        if !builder.warnings.contains(doubt) { builder.warnings.append(doubt) }
+    private func evidentMatrix(in rows: [TableRow]) -> AdjacencyMatrix? {
+        guard allows(.matrix), let matrix = AdjacencyMatrix(in: rows) else { return nil }
+        return matrix.isUnambiguous || givenFormat == .matrix ? matrix : nil
+    }
+
+    /// Returns the matrix in rows whose commas or bars do not separate the entries, as in
+    /// `0,5 0,5`, `[1,] 0 1` or `a | 0 1`.
+    private func evidentMatrix(withSpaces rows: [TableRow]) -> AdjacencyMatrix? {
+        guard rows[0].separator != nil, rows.count <= AdjacencyMatrix.rowLimit else { return nil }
+
+        let withoutBars = bytes.map { $0.ascii == "|" ? UInt8(ascii: " ") : $0 }
+        var reader = TableReader(edgeList: withoutBars)
+        reader.separateAtWhiteSpace()
+        guard let spacedRows = try? reader.graphRows() else { return nil }
+        return evidentMatrix(in: spacedRows)
+    }
+
+    /// Returns the matrix above a few short rows, such as the origin of an exercise, and warns that
+    /// they are ignored.
+    private mutating func evidentMatrix(aboveNotes rows: [TableRow]) -> AdjacencyMatrix? {
+        let lastRows = rows.suffix(Self.maximumTitleRowCount)
+        let notesFromEnd = lastRows.reversed().prefix { $0.fields.count <= 2 }
+        guard let firstNote = notesFromEnd.last,
+            let matrix = evidentMatrix(in: rows.dropLast(notesFromEnd.count)),
+            Self.isMoreThanSmallEdgeList(matrix)
+        else { return nil }
+
+        builder.warnings.append(
+            GraphFileError("the text below the matrix is ignored", line: firstNote.line))
+        return matrix
+    }
+
+    /// Returns false if the square shape may be chance: two links, or three links with weights,
+    /// are square too.
+    private static func isMoreThanSmallEdgeList(_ matrix: AdjacencyMatrix) -> Bool {
+        matrix.nodeCount > 3 || (matrix.nodeCount == 3 && !matrix.couldBeEdgeList)
+    }
+
+    private mutating func add(_ matrix: AdjacencyMatrix) throws(GraphFileError) -> GraphFormat {
+        let (graph, entryWarning) = matrix.graph(isFormatGiven: !isGuessing)
+        warn(about: matrix.titleRows, above: graph)
+
+        let directionWarning = try graph.add(to: &builder, direction: .bothWaysIfTriangular)
+        if let entryWarning { builder.warnings.append(entryWarning) }
+        if let directionWarning, isGuessing { builder.warnings.append(directionWarning) }
+        return .matrix
+    }
+
+    // MARK: Neighbour lists
+
+    private static func listReading(of keyed: KeyedLists) -> NeighborListInterpretation {
+        var reading = NeighborListInterpretation(keyed: keyed.lists)
+        reading.titleRows = keyed.titleRows
+        reading.hasSeparatorAfterNodes = true
+        reading.direction = keyed.direction
+        return reading
+    }
+
+    /// Returns the best reading of a table as neighbour lists; nil if they are ruled out.
+    private func listReading(of rows: [TableRow]) -> NeighborListInterpretation? {
+        if givenFormat == .neighborList { return NeighborListInterpretation(rows) }
+        guard isGuessing, !Self.isClearlyEdgeList(rows),
+            var reading = NeighborListInterpretation(rows)
+        else { return nil }
+
+        // A header that the lists have no use for says that the columns differ.
+        if let header = EdgeListColumns(of: rows).header {
+            let ignoresLinkHeader = header.linkColumns != nil && reading.titleRows.contains(header)
+            if reading.evidence < .conclusive || ignoresLinkHeader { reading.evidence = .none }
+        }
+        return reading
+    }
+
+    /// Returns true if a long table shows at once that it has no lists, as most edge lists do: a
+    /// node opens two rows, and the numbers of the nodes are too small to be those of the rows.
+    private static func isClearlyEdgeList(_ rows: [TableRow]) -> Bool {
+        let body = rows.dropFirst(maximumTitleRowCount)
+        let firstNames = body.prefix(1_000).map { $0[0].prefix(100) }
+        let isLong = firstNames.count >= 100
+        guard isLong, Set(firstNames).count < firstNames.count else { return false }
+
+        let largestNumber = body.lazy.flatMap(\.fields).compactMap { Int($0) }.max() ?? 0
+        return largestNumber <= rows.count / 2
+    }
+
+    /// Adds keyed lines as weighted links or as neighbour lists, and returns the format; nil if the
+    /// evidence is for neither.
+    private mutating func addIfEvident(
+        _ keyed: KeyedLists, lists: NeighborListInterpretation
+    ) throws(GraphFileError) -> GraphFormat? {
+        if givenFormat == .neighborList { return try add(lists) }
+        guard isGuessing else { return nil }
+
+        if try addWeightedLinks(keyed, evidenceForLists: lists.evidence) { return .edgeList }
+        if try Self.areNeighborLists(keyed, graph: lists.graph) { return try add(lists) }
+        return nil
     }
 
     /// Adds rows such as `a -> b, 5` as links with weights, and returns true, unless the numbers
     /// are better taken for neighbours.
     private mutating func addWeightedLinks(
-        _ keyed: KeyedLists, _ reading: NeighborListInterpretation
+        _ keyed: KeyedLists, evidenceForLists: NeighborListInterpretation.Evidence
     ) throws(GraphFileError) -> Bool {
-        guard keyed.direction != .inferredFromConnectivity, keyed.hasListNotation,
+        let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
+        guard hasArrowAfterNodes, keyed.hasListNotation,
             keyed.lists.allSatisfy({ $0.neighbors.count == 2 }),
-            let links = keyed.lists.withAlternatingWeights.map(NeighborListGraph.init),
-            case let graph = NeighborListGraph(keyed.lists),
-            !graph.hasListForEveryNode || graph.hasRepetitions
+            let weightedLists = keyed.lists.withAlternatingWeights
         else { return false }
-        if reading.evidence >= .likely && graph.hasConsecutiveNames && !graph.hasRepetitions {
-            return false
+
+        let unweighted = NeighborListGraph(keyed.lists)
+        if !unweighted.hasRepetitions {
+            // Each number has a list of its own, so it is a node.
+            if unweighted.hasListForEveryNode { return false }
+
+            // The numbers continue the names of the nodes: '0 -> 1, 2' and '1 -> 3, 4'.
+            if unweighted.hasConsecutiveNames {
+                if evidenceForLists >= .likely { return false }
+                warn(readAs: .edgeList, not: .neighborList)
+            }
         }
-        if graph.hasConsecutiveNames && !graph.hasRepetitions {
-            warn(readAs: .edgeList, not: .neighborList)
-        }
-        warn(about: keyed.titleRows, above: links)
-        _ = try links.add(to: &builder, direction: keyed.direction)
+
+        let weighted = NeighborListGraph(weightedLists)
+        warn(about: keyed.titleRows, above: weighted)
+        _ = try weighted.add(to: &builder, direction: keyed.direction)
         return true
     }
 
-    /// Adds the nodes, and returns true, unless the rows are better taken for links.
-    private mutating func add(_ section: NodeSection) throws(GraphFileError) -> Bool {
-        let isTaken = section.evidence == .conclusive || section.evidence == .likely && given == nil
-        if isTaken { try NodeSection.add(section.nodeRows, to: &builder) }
-        guard section.evidence != .conclusive, given == nil else { return isTaken }
-        builder.warnings.append(
-            GraphFileError(
-                isTaken
-                    ? "the rows in \(section.lineRangeDescription) are read as nodes: if they are links, give "
-                        + "'--topology-format edge-list'"
-                    : "the rows in \(section.lineRangeDescription) are read as links: if they are nodes, delete "
-                        + "them, and otherwise give '--topology-format edge-list'"))
-        return isTaken
-    }
-
-    private mutating func add(_ matrix: AdjacencyMatrix) throws(GraphFileError) -> GraphFormat {
-        let (graph, doubt) = matrix.graph(isFormatGiven: given != nil)
-        warn(about: matrix.titleRows, above: graph)
-        let direction = try graph.add(to: &builder, direction: .bothWaysIfTriangular)
-        builder.warnings += [doubt, given == nil ? direction : nil].compactMap(\.self)
-        return .matrix
-    }
-
     private mutating func add(
-        _ lists: NeighborListInterpretation, direction: NeighborListGraph.Direction
+        _ lists: NeighborListInterpretation
     ) throws(GraphFileError) -> GraphFormat {
         let graph = lists.graph
         warn(about: lists.titleRows, above: graph)
         if let first = lists.firstImplicitNodeNumber, !graph.isSymmetric {
-            builder.warnings.append(
-                GraphFileError(
-                    "the rows are taken for the neighbours of the nodes \(first), \(first + 1) and "
-                        + "so on: if they begin with their node, put a colon after it"))
+            warn(
+                "the rows are taken for the neighbours of the nodes \(first), \(first + 1) and so "
+                    + "on: if they begin with their node, put a colon after it")
         }
+
+        let directionWarning = try graph.add(to: &builder, direction: lists.direction)
         // networkx lists each link once, at the node that comes first.
         let isNetworkX =
             !lists.hasSeparatorAfterNodes && graph.hasListForEveryNode && graph.isTriangular
-        if let doubt = try graph.add(to: &builder, direction: direction), given == nil, !isNetworkX
-        {
-            builder.warnings.append(doubt)
+        if let directionWarning, isGuessing, !isNetworkX {
+            builder.warnings.append(directionWarning)
         }
         return .neighborList
     }
 
-    private mutating func warn(about titles: [TableRow], above graph: NeighborListGraph) {
-        for row in titles where !graph.matchesCounts(row) && row.fields.last?.hasSuffix(":") != true
-        {
-            builder.warnings.append(.ignoredTitle(row))
+    // MARK: Nodes above the links
+
+    /// Adds the nodes, and returns true, unless the rows are better taken for links.
+    private mutating func addIfEvident(_ section: NodeSection) throws(GraphFileError) -> Bool {
+        if section.evidence == .conclusive {
+            try NodeSection.add(section.nodeRows, to: &builder)
+            return true
         }
-    }
-}
+        guard isGuessing else { return false }
 
-extension GraphFormat {
-    /// The format in a sentence.
-    fileprivate var phrase: String {
-        self == .matrix
-            ? "an adjacency matrix" : self == .edgeList ? "an edge list" : "neighbour lists"
-    }
-}
-
-extension GraphFileError {
-    static func ambiguousFormat(readAs format: GraphFormat, not other: GraphFormat)
-        -> GraphFileError
-    {
-        GraphFileError(
-            "the rows are read as \(format.phrase), but may be \(other.phrase): say which with "
-                + "'--topology-format \(format.rawValue)' or '\(other.rawValue)'")
+        let rows = "the rows in \(section.lineRangeDescription)"
+        let advice = "give '--topology-format edge-list'"
+        guard section.evidence == .likely else {
+            warn(
+                "\(rows) are read as links: if they are nodes, delete them, and otherwise \(advice)"
+            )
+            return false
+        }
+        try NodeSection.add(section.nodeRows, to: &builder)
+        warn("\(rows) are read as nodes: if they are links, \(advice)")
+        return true
     }
 
-    static func ignoredTitle(_ row: TableRow) -> GraphFileError {
-        let title = row.nonEmptyIndices.map { row[$0] }.joined(separator: " ")
-        return GraphFileError(
-            "\(title.quotedExcerpt) is taken for a title, and ignored", line: row.line)
+    // MARK: Warnings
+
+    private mutating func warn(_ problem: String) {
+        builder.warnings.append(GraphFileError(problem))
+    }
+
+    private mutating func warn(readAs format: GraphFormat, not other: GraphFormat) {
+        let warning = GraphFileError.ambiguousFormat(readAs: format, not: other)
+        if !builder.warnings.contains(warning) { builder.warnings.append(warning) }
+    }
+
+    /// Warns that the titles are ignored, except for the right counts of nodes and links, and for
+    /// a caption such as `Adjacency list:`.
+    private mutating func warn(about titles: [TableRow], above graph: NeighborListGraph) {
+        for row in titles where !graph.matchesCounts(row) {
+            let isCaption = row.fields.last?.hasSuffix(":") ?? false
+            if !isCaption { builder.warnings.append(.ignoredTitle(row)) }
+        }
     }
 }

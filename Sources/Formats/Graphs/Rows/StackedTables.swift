@@ -6,60 +6,64 @@
 ///     fra,50.1,8.7
 ///     source,target
 ///     ams,fra
+///
+/// We find the links first. The names at their ends (the *linked names*) then show what the other
+/// rows are: nodes, further links, or titles.
 struct StackedTables {
+    /// The number of columns of a table of nodes in which we look for the linked names.
+    private static var searchedColumnCount: Int { 20 }
+
     /// The rows of the edge list, with its header first.
     private(set) var linkRows: [TableRow]
     /// The rows with a node each.
-    private var nodes: [TableRow] = []
+    private var nodeRows: [TableRow] = []
     private var nodeHeader: TableRow?
-    /// The column of `nodes` with the names that the links use.
-    private var key = 0
+    /// The column of `nodeRows` with the names that the links use.
+    private var nameColumn = 0
     private var warnings: [GraphFileError] = []
 
     /// Divides `rows`; nil if they are one table, perhaps below titles.
     init?(in rows: [TableRow]) {
-        let top = rows.prefix(RowFileParser.maximumTitleRowCount + 1).firstIndex(
-            where: Self.isNodeHeader)
-        guard
-            let start = EdgeListColumns.headerIndex(in: rows, isExpected: top != nil)
-                ?? top.flatMap({ Self.endOfNodes(in: rows[$0...]) })
-        else { return nil }
-        let end = rows[(start + 1)...].firstIndex {
-            EdgeListColumns.isNodeHeading($0[0]) && Self.describesNodes($0)
-        }
-        guard start > 0 || end != nil else { return nil }
-        linkRows = Array(rows[start..<(end ?? rows.count)])
-        if end != nil, let last = linkRows.last, Self.isSectionHeading(last) {
+        guard let links = Self.rangeOfLinks(in: rows), links != rows.indices else { return nil }
+        linkRows = Array(rows[links])
+
+        // A heading such as 'Nodes' belongs to the table below it.
+        let hasNodesBelow = links.upperBound < rows.count
+        if hasNodesBelow, let last = linkRows.last, Self.isSectionHeading(last) {
             linkRows.removeLast()
         }
-        let others = (rows[..<start] + rows[(end ?? rows.count)...]).filter {
-            !Self.isSectionHeading($0)
-        }
+
+        let rowsAround = rows[..<links.lowerBound] + rows[links.upperBound...]
+        let otherRows = rowsAround.filter { !Self.isSectionHeading($0) }
         let columns = EdgeListColumns(of: linkRows)
-        let names = linkRows.dropFirst(columns.firstLinkRowIndex).flatMap {
-            [$0[columns.source], $0[columns.target]]
-        }
-        let ends = Set(names.filter(Self.isName))
-        if !readNodeTable(in: others, ends: ends) {
-            let body = Array(
-                others.drop { $0.nonEmptyIndices.count == 1 && !Self.has(ends, $0[0]) })
+        let linkedNames = Self.linkedNames(in: linkRows, columns: columns)
+
+        if !readNodeTable(in: otherRows, linkedNames: linkedNames) {
+            // A title fills one cell, and is no node.
+            let titles = otherRows.prefix {
+                $0.nonEmptyIndices.count == 1 && !Self.isName($0[0], in: linkedNames)
+            }
+            let body = Array(otherRows.dropFirst(titles.count))
             guard !body.isEmpty else { return nil }
-            warnings = others.dropLast(body.count).map(GraphFileError.ignoredTitle)
-            readRowsWithoutHeader(body, columns: columns, ends: ends)
+
+            warnings = titles.map(GraphFileError.ignoredTitle)
+            readRowsWithoutHeader(body, columns: columns, linkedNames: linkedNames)
         }
-        let unlisted = ends.subtracting(nodes.map { $0[key] }.filter(Self.isName))
-        if !nodes.isEmpty && !unlisted.isEmpty {
-            warnings.append(.unlistedNodes(unlisted.sorted(), line: 0))
-        }
+        warnAboutUnlistedNodes(among: linkedNames)
     }
 
     /// Adds the nodes, with their labels and positions, and the warnings.
     func addNodes(to builder: inout GraphBuilder) throws(GraphFileError) {
         builder.warnings += warnings
-        guard let nodeHeader else { return try NodeSection.add(nodes, to: &builder) }
-        for row in nodes {
+        guard let nodeHeader else {
+            try NodeSection.add(nodeRows, to: &builder)
+            return
+        }
+
+        for row in nodeRows {
             builder.line = row.line
-            let node = try builder.findOrAddNode(row[key])
+            let node = try builder.findOrAddNode(row[nameColumn])
+
             var attributes = NodeAttributes()
             for (heading, text) in zip(nodeHeader.fields, row.fields) {
                 attributes.set(heading, to: text)
@@ -69,41 +73,101 @@ struct StackedTables {
         }
     }
 
+    // MARK: The links
+
+    /// Returns the indices of the links and their header; nil if we cannot tell where they begin.
+    /// They end with the file, or at a header such as `id,x,y`.
+    private static func rangeOfLinks(in rows: [TableRow]) -> Range<Int>? {
+        let top = rows.prefix(RowFileParser.maximumTitleRowCount + 1)
+        let nodeHeaderAtTop = top.firstIndex(where: isNodeHeader)
+
+        var start = EdgeListColumns.headerIndex(in: rows, isExpected: nodeHeaderAtTop != nil)
+        if start == nil, let nodeHeaderAtTop { start = endOfNodes(in: rows[nodeHeaderAtTop...]) }
+        guard let start else { return nil }
+
+        let nodeHeaderBelow = rows[(start + 1)...].firstIndex {
+            EdgeListColumns.isNodeHeading($0[0]) && describesNodes($0)
+        }
+        return start..<(nodeHeaderBelow ?? rows.count)
+    }
+
+    /// Returns the index at which links follow a table of nodes, if the links have no header that
+    /// names their columns. The first link is the first row that repeats a name: `a,b` in
+    /// `id,x,y`, `a,0,0`, `b,0,9`, `a,b`.
+    private static func endOfNodes(in table: ArraySlice<TableRow>) -> Int? {
+        guard let header = table.first, describesNodes(header),
+            !NodeAttributes.isCoordinate(header[0])
+        else { return nil }
+
+        var names = Set<String>()
+        let firstLink = table.dropFirst().firstIndex { row in
+            canBeName(row[0]) && !names.insert(row[0]).inserted
+        }
+        guard let firstLink,
+            table[firstLink...].allSatisfy({ isName($0[0], in: names) && isName($0[1], in: names) })
+        else { return nil }
+
+        // The row above may still be a header of another kind, such as 'node1,node2'.
+        let rowAbove = firstLink - 1
+        let hasHeader = EdgeListColumns(of: Array(table[rowAbove...])).header != nil
+        return hasHeader ? rowAbove : firstLink
+    }
+
+    private static func linkedNames(in rows: [TableRow], columns: EdgeListColumns) -> Set<String> {
+        let ends = rows.dropFirst(columns.firstLinkRowIndex).flatMap {
+            [$0[columns.source], $0[columns.target]]
+        }
+        return Set(ends.filter(canBeName))
+    }
+
     // MARK: Rows beside the links
 
-    /// Takes the rows below a header for nodes, and returns true, if a column has some of `ends`.
-    private mutating func readNodeTable(in rows: [TableRow], ends: Set<String>) -> Bool {
-        guard let index = rows.firstIndex(where: Self.isNodeHeader) else { return false }
-        let (header, body) = (rows[index], rows[(index + 1)...])
-        let counts = header.fields.indices.prefix(20).map { column in
-            NodeAttributes.isCoordinate(header[column])
-                ? 0 : Set(body.map { $0[column] }.filter { Self.has(ends, $0) }).count
+    /// Takes the rows below a header such as `id,name` for nodes, and returns true, if a column has
+    /// linked names. The column with the most of them names the nodes.
+    private mutating func readNodeTable(in rows: [TableRow], linkedNames: Set<String>) -> Bool {
+        guard let headerIndex = rows.firstIndex(where: Self.isNodeHeader) else { return false }
+        let header = rows[headerIndex]
+        let body = rows[(headerIndex + 1)...]
+
+        let matchCounts = header.fields.indices.prefix(Self.searchedColumnCount).map { column in
+            if NodeAttributes.isCoordinate(header[column]) { return 0 }
+            let cells = body.map { $0[column] }
+            return Set(cells.filter { Self.isName($0, in: linkedNames) }).count
         }
-        guard let most = counts.max(), most > 0, let column = counts.firstIndex(of: most) else {
-            return false
-        }
-        (nodeHeader, nodes, key) = (header, Array(body), column)
-        warnings = rows[..<index].filter { $0.nonEmptyIndices.count > 1 }.map(
-            GraphFileError.ignoredTitle)
+        guard let most = matchCounts.max(), most > 0, let column = matchCounts.firstIndex(of: most)
+        else { return false }
+
+        nodeHeader = header
+        nodeRows = Array(body)
+        nameColumn = column
+
+        let longTitles = rows[..<headerIndex].filter { $0.nonEmptyIndices.count > 1 }
+        warnings = longTitles.map(GraphFileError.ignoredTitle)
         return true
     }
 
-    /// Takes the rows for nodes or for links, whichever they fit, and otherwise for titles.
+    /// Takes the rows for nodes (`a,0,100`) or for links (`a,b`), whichever they fit, and otherwise
+    /// for titles (`Date,2024`).
     private mutating func readRowsWithoutHeader(
-        _ rows: [TableRow], columns: EdgeListColumns, ends: Set<String>
+        _ rows: [TableRow], columns: EdgeListColumns, linkedNames: Set<String>
     ) {
-        let firsts = Set(rows.map { $0[0] }.filter(Self.isName))
+        let firstNames = Set(rows.map { $0[0] }.filter(Self.canBeName))
+        let canBeNodes = firstNames.count == rows.count && !firstNames.isDisjoint(with: linkedNames)
+
         let pairs = rows.map { [$0[columns.source], $0[columns.target]] }
+        let ends = pairs.joined()
         let canBeLinks =
             rows.allSatisfy { $0.fields.count <= linkRows[0].fields.count }
-            && !pairs.joined().contains("")
-            && (ends.isEmpty || pairs.joined().contains { Self.has(ends, $0) })
+            && !ends.contains("")
+            && (linkedNames.isEmpty || ends.contains { Self.isName($0, in: linkedNames) })
+
+        // The links 'a,b', 'b,c', 'c,a' also begin with every node, but each ends at another one.
         let listsAllNodes =
-            firsts.isSuperset(of: ends)
-            && !pairs.allSatisfy { $0[0] != $0[1] && Self.has(firsts, $0[1]) }
-        if firsts.count == rows.count, !firsts.isDisjoint(with: ends), listsAllNodes || !canBeLinks
-        {
-            nodes = rows
+            firstNames.isSuperset(of: linkedNames)
+            && !pairs.allSatisfy { $0[0] != $0[1] && Self.isName($0[1], in: firstNames) }
+
+        if canBeNodes && (listsAllNodes || !canBeLinks) {
+            nodeRows = rows
         } else if canBeLinks {
             linkRows.insert(contentsOf: rows, at: 1)
             warnings.append(
@@ -120,32 +184,28 @@ struct StackedTables {
         }
     }
 
-    // MARK: Evidence
-
-    /// Returns the index of the first link below a table of nodes, if the links have no header that
-    /// names their columns.
-    private static func endOfNodes(in table: ArraySlice<TableRow>) -> Int? {
-        guard let header = table.first, describesNodes(header),
-            !NodeAttributes.isCoordinate(header[0])
-        else { return nil }
-        var names = Set<String>()
-        guard
-            let end = table.dropFirst().firstIndex(where: {
-                isName($0[0]) && !names.insert($0[0]).inserted
-            }), table[end...].allSatisfy({ has(names, $0[0]) && has(names, $0[1]) })
-        else { return nil }
-        return EdgeListColumns(of: Array(table[(end - 1)...])).header == nil ? end : end - 1
+    private mutating func warnAboutUnlistedNodes(among linkedNames: Set<String>) {
+        guard !nodeRows.isEmpty else { return }
+        let listedNames = nodeRows.map { $0[nameColumn] }.filter(Self.canBeName)
+        let unlisted = linkedNames.subtracting(listedNames)
+        if !unlisted.isEmpty { warnings.append(.unlistedNodes(unlisted.sorted(), line: 0)) }
     }
 
+    // MARK: Headers and names
+
+    /// Returns true for a row such as `id,x,y` or `node,region`.
     private static func isNodeHeader(_ row: TableRow) -> Bool {
-        (row.fields.prefix(2).contains(where: EdgeListColumns.isNodeHeading) || describesNodes(row))
-            && !row.fields.contains(where: \.looksLikeNumber)
-            && row.linkColumns == nil
+        let hasNodeHeading = row.fields.prefix(2).contains(where: EdgeListColumns.isNodeHeading)
+        guard hasNodeHeading || describesNodes(row) else { return false }
+        return !row.fields.contains(where: \.looksLikeNumber) && row.linkColumns == nil
     }
 
-    /// Returns true if `row` has the headings of a label or of a position, beside another.
+    /// Returns true if `row` has the headings of a position or of a label, beside another heading:
+    /// `code,lat,lon` or `code,label`.
     private static func describesNodes(_ row: TableRow) -> Bool {
-        row.fields.count > 2 && row.fields.count(where: NodeAttributes.isCoordinate) > 1
+        let hasPosition =
+            row.fields.count > 2 && row.fields.count(where: NodeAttributes.isCoordinate) > 1
+        return hasPosition
             || row.fields.dropFirst().contains { ["label", "name"].contains($0.lowercased()) }
     }
 
@@ -153,12 +213,12 @@ struct StackedTables {
         NodeSection.isHeading(row, ["nodes", "vertices", "edges", "links"])
     }
 
-    /// Returns true if `text` can be a name. A longer text could be slow to hash.
-    private static func isName(_ text: String) -> Bool {
+    /// Returns true if `text` has the length of a name. A longer text could be slow to hash.
+    private static func canBeName(_ text: String) -> Bool {
         (1...GraphBuilder.maximumNameLength).contains(text.utf8.count)
     }
 
-    private static func has(_ names: Set<String>, _ text: String) -> Bool {
-        isName(text) && names.contains(text)
+    private static func isName(_ text: String, in names: Set<String>) -> Bool {
+        canBeName(text) && names.contains(text)
     }
 }

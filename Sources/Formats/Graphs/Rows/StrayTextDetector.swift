@@ -17,15 +17,34 @@ struct StrayTextDetector {
     init(_ bytes: [UInt8]) { self.bytes = bytes }
 
     private var lines: [String] {
-        bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
+        bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
             .map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// Returns `error` with the text of its line.
+    /// Returns `error` with the text of its line: `…; the line is 'a->b c->d'`.
     func quotingLine(of error: GraphFileError) -> GraphFileError {
         guard error.line > 0, let line = lines.dropFirst(error.line - 1).first else { return error }
         let excerpt = line.withSingleSpaces.quotedExcerpt
         return GraphFileError("\(error.problem); the line is \(excerpt)", line: error.line)
+    }
+
+    /// Throws if the text cannot have the nodes with these `names`, and returns warnings if it may
+    /// not. `linkRows` are its rows if it was read as an edge list, and otherwise empty.
+    func checkNodeNames(
+        _ names: [String], linkRows: [TableRow]
+    ) throws(GraphFileError) -> [GraphFileError] {
+        try checkBrackets(of: names)
+        try checkHasNoTopology(linkRows)
+
+        var warnings: [GraphFileError] = []
+        if let warning = try checkTimes(in: names) { warnings.append(warning) }
+        if let warning = try checkHasNoRowNumbers(linkRows) { warnings.append(warning) }
+
+        if names.count <= 2 {
+            for name in names { try checkWrapsNoList(name) }
+            if let warning = try Self.checkIsSingleLink(linkRows) { warnings.append(warning) }
+        }
+        return warnings
     }
 
     private static func refusal(_ cause: String, line: Int) -> GraphFileError {
@@ -36,20 +55,7 @@ struct StrayTextDetector {
             line: line)
     }
 
-    /// Throws if the text cannot have the nodes with these `names`, and returns warnings if it may
-    /// not. `linkRows` are its rows if it was read as an edge list, and otherwise empty.
-    func checkNodeNames(_ names: [String], linkRows: [TableRow]) throws(GraphFileError)
-        -> [GraphFileError]
-    {
-        try checkBrackets(of: names)
-        try checkHasNoTopology(linkRows)
-        var warnings = [try checkTimes(in: names), try checkHasNoIndex(linkRows)]
-        if names.count <= 2 {
-            for name in names { try checkWrapsNoList(name) }
-            warnings.append(try Self.check(singleLinkIn: linkRows))
-        }
-        return warnings.compactMap(\.self)
-    }
+    // MARK: Rows
 
     /// Throws if a row contains a whole graph, as a node's log does:
     ///
@@ -62,19 +68,22 @@ struct StrayTextDetector {
         }
         guard let last = rowsWithBraces.last else { return }
 
-        let texts = bytes.split(
-            separator: 0x0A, maxSplits: last.line, omittingEmptySubsequences: false)
+        let firstLines = bytes.split(
+            separator: UInt8(ascii: "\n"), maxSplits: last.line, omittingEmptySubsequences: false)
+        // {"n0": ["n1"]}
+        let innermostDictionary = /\{[^{}]*\}/
         for row in rowsWithBraces {
-            let text = String(decoding: texts[row.line - 1], as: UTF8.self)
-            if text.matches(of: /\{[^{}]*\}/).contains(where: { Self.isGraph($0.output) }) {
+            let text = String(decoding: firstLines[row.line - 1], as: UTF8.self)
+            if text.matches(of: innermostDictionary).contains(where: { Self.isGraph($0.output) }) {
                 throw Self.refusal("there is other text around a whole graph", line: row.line)
             }
         }
     }
 
     /// Returns true if every word in the lists of `dictionary` is also one of its keys. That holds
-    /// for neighbour lists in any notation.
+    /// for neighbour lists in any notation, such as `{:n0 [:n1], :n1 [:n0]}`.
     private static func isGraph(_ dictionary: Substring) -> Bool {
+        // ["n0", "n2"]
         let list = /\[[^\[\]]*\]/
         let keys = Set(words(in: String(dictionary.replacing(list, with: " "))))
         let neighbors = dictionary.matches(of: list).flatMap { words(in: String($0.output)) }
@@ -82,30 +91,42 @@ struct StrayTextDetector {
     }
 
     /// Throws if the rows begin with their numbers in the way of pandas or R, whose header lacks
-    /// that column. Other such rows get a warning, because a weight may have no heading either.
-    private func checkHasNoIndex(_ rows: [TableRow]) throws(GraphFileError) -> GraphFileError? {
-        guard rows.count > 1, let header = rows.first, !header[0].looksLikeNumber,
-            rows.dropFirst().allSatisfy({ $0.fields.count == header.fields.count + 1 })
-        else { return nil }
+    /// that column:
+    ///
+    ///        source  target        "from" "to"
+    ///     0  5  7                  "1" 2 3
+    ///     1  7  9                  "2" 3 1
+    ///
+    /// Other such rows get a warning, because a weight may have no heading either.
+    private func checkHasNoRowNumbers(_ rows: [TableRow]) throws(GraphFileError) -> GraphFileError?
+    {
+        guard rows.count > 1, let header = rows.first, !header[0].looksLikeNumber else {
+            return nil
+        }
+        let body = rows.dropFirst()
+        guard body.allSatisfy({ $0.fields.count == header.fields.count + 1 }) else { return nil }
 
-        let numbers = rows.dropFirst().compactMap { Int($0[0]) }
-        guard Set(numbers).count == rows.count - 1 else { return nil }
-        let areConsecutive = [0, 1].contains { numbers.elementsEqual($0..<$0 + numbers.count) }
+        let numbers = body.compactMap { Int($0[0]) }
+        guard Set(numbers).count == body.count else { return nil }
+        let countsFromZero = numbers.elementsEqual(0..<numbers.count)
+        let countsFromOne = numbers.elementsEqual(1...numbers.count)
 
-        // pandas leaves a gap above the numbers. R quotes them and the header, but no other number.
-        let texts = lines.dropFirst(header.line - 1).prefix(2)
-        let hasGap = header.separator == nil && texts.map { $0.hasPrefix(" ") } == [true, false]
+        let firstLines = lines.dropFirst(header.line - 1).prefix(2)
+        let headerLine = firstLines.first ?? ""
+        let rowLine = firstLines.last ?? ""
+
+        // pandas leaves a gap above the numbers.
+        let hasGap = header.separator == nil && headerLine.hasPrefix(" ") && !rowLine.hasPrefix(" ")
+        // R quotes the numbers and the header, but no other number: "1" 2 3, or "1","a","b".
         let rowOfR = /"\d+"[\s,;]+(?:\d|"\D[^"]*"[\s,;]+")/
-        let areQuoted =
-            texts.first?.hasPrefix("\"") == true && texts.last?.starts(with: rowOfR) == true
-
+        let isQuotedLikeR = headerLine.hasPrefix("\"") && rowLine.starts(with: rowOfR)
         // Below a title of one word, the rows would be no links without their first column.
         let isTitle = header.fields.count == 1
-        if (hasGap && areConsecutive && numbers[0] == 0) || (areQuoted && !isTitle) {
+
+        if (hasGap && countsFromZero) || (isQuotedLikeR && !isTitle) {
             throw Self.refusal("the first column only numbers the rows", line: rows[1].line)
         }
-
-        guard areConsecutive, !isTitle else { return nil }
+        guard countsFromZero || countsFromOne, !isTitle else { return nil }
         return GraphFileError(
             "the first column is read as nodes: delete it if it only numbers the rows",
             line: rows[1].line)
@@ -113,43 +134,45 @@ struct StrayTextDetector {
 
     // MARK: Names
 
-    /// Throws if `name` is the word before a nested list, as in `topology: map[n0:[n1] …]`.
+    /// Throws if `name` is the word before a nested list, as `map` is in `topology: map[n0:[n1]]`.
     private func checkWrapsNoList(_ name: String) throws(GraphFileError) {
-        guard let line = unquotedLine(with: name + "["),
-            let range = line.text.firstRange(of: name + "["),
+        let opening = name + "["
+        guard let line = unquotedLine(with: opening), let range = line.text.firstRange(of: opening),
             Self.hasNestedBrackets(String(line.text[range.lowerBound...]))
         else { return }
         throw Self.refusal("there is text before \(name.quotedExcerpt)", line: line.number)
     }
 
-    /// Throws if the name of a node ends inside brackets.
+    /// Throws if the name of a node ends inside brackets, as `G.add_edge(0` does in
+    /// `G.add_edge(0, 1)`.
     private func checkBrackets(of names: [String]) throws(GraphFileError) {
-        if let name = names.first(where: { Self.depth(after: $0) > 0 }),
+        guard let name = names.first(where: { Self.openBracketCount(in: $0) > 0 }),
             let line = unquotedLine(with: name), Self.closesBracket(of: name, in: line.text)
-        {
-            throw Self.refusal(
-                "\(name.quotedExcerpt) ends inside brackets, so it is no node", line: line.number)
-        }
+        else { return }
+        throw Self.refusal(
+            "\(name.quotedExcerpt) ends inside brackets, so it is no node", line: line.number)
     }
 
-    /// Throws if a name is the time of a log's entry. Returns a warning if it only looks like one,
-    /// as a part of a hardware address can.
+    /// Throws if a name is the time of a log's entry, as in `2026/12/31 14:00:00 0 1`. Returns a
+    /// warning if it only looks like one, as a part of a hardware address can.
     private func checkTimes(in names: [String]) throws(GraphFileError) -> GraphFileError? {
-        // In a timetable, all nodes may be times.
-        let sample = names.prefix(Self.sampleSize)
+        // 14:00:00, [14:00:00] or 2026-12-31T14:00:00, but not 00:11:22:33:44:55.
         let time = /(?:^|[\s\[(=]|\dT)\d\d:\d\d:\d\d(?![\d:])/
-        let timed = sample.filter { $0.contains(":") && $0.contains(time) }
-        guard timed.count < sample.count, let name = timed.first,
+        let sample = names.prefix(Self.sampleSize)
+        let namesWithTime = sample.filter { $0.contains(":") && $0.contains(time) }
+
+        // In a timetable, all nodes may be times.
+        guard namesWithTime.count < sample.count, let name = namesWithTime.first,
             let line = unquotedLine(with: name)
         else { return nil }
 
-        // A date with its time can be a node, unless the two were read as different fields.
+        // The start of '2026/12/31 14:00:00 a b' or of '[2026-12-31 14:00:00,123] a b'.
         let timestamp = /\[?\d{4}[-\/]\d\d[-\/]\d\d \d\d:\d\d:[\d.,]+\]?\s/
+        // A date with its time can be a node, unless the two were read as different fields.
         let isLogEntry = line.text.starts(with: timestamp) && !name.contains(" ")
-        guard !isLogEntry else {
-            throw Self.refusal(
-                "\(name.quotedExcerpt) has a time, as in a log, so it is no node", line: line.number
-            )
+        if isLogEntry {
+            let cause = "\(name.quotedExcerpt) has a time, as in a log, so it is no node"
+            throw Self.refusal(cause, line: line.number)
         }
         return GraphFileError(
             "\(name.quotedExcerpt) is read as a node: delete the times if they come from a log",
@@ -161,14 +184,138 @@ struct StrayTextDetector {
         let name = name.withSingleSpaces
         let lines = lines.lazy.map(\.withSingleSpaces)
         guard let index = lines.firstIndex(where: { $0.contains(name) }) else { return nil }
-        let isQuoted = ["\"", "'"].contains { lines[index].contains($0 + name + $0) }
-        return isQuoted ? nil : (lines[index], index + 1)
+
+        let text = lines[index]
+        let isQuoted = ["\"", "'"].contains { quote in text.contains(quote + name + quote) }
+        return isQuoted ? nil : (text, index + 1)
     }
 
-    /// Returns the number of brackets that `text` leaves open.
-    private static func depth(after text: String) -> Int {
+    // MARK: A single link
+
+    /// Returns a warning unless each of `rows`, which have given only two nodes, is plainly one
+    /// link, such as `a b 5 ms`. Throws if the two names are pieces of a list.
+    ///
+    /// In a longer list, names recur and confirm the reading. Here nothing does, so every part of
+    /// the line must be understood.
+    private static func checkIsSingleLink(
+        _ rows: [TableRow]
+    ) throws(GraphFileError) -> GraphFileError? {
+        guard !rows.isEmpty else { return nil }
+        let columns = EdgeListColumns(of: rows)
+        let headingCount = columns.header?.fields.count ?? 0
+
+        for row in rows.dropFirst(columns.firstLinkRowIndex).prefix(sampleSize) {
+            // Headings or an arrow already say what the fields are.
+            let fields = row.nonEmptyIndices.map { row[$0] }
+            let hasArrow = fields.contains(where: EdgeListParser.arrows.keys.contains)
+            guard row.fields.count > headingCount, fields.count > 1, !hasArrow else { continue }
+
+            if arePiecesOfList(fields) {
+                throw refusal("there is more than one link here, or other text", line: row.line)
+            }
+
+            let mayBeList = fields.prefix(2).contains(where: hasNestedBrackets)
+            let isDoubtful =
+                mayBeList || mayBeLinks(fields[0], fields[1]) || !hasOnlyAttributes(row, in: fields)
+            guard isDoubtful else { continue }
+            return GraphFileError(
+                "this is read as one link, between \(fields[0].quotedExcerpt) and "
+                    + "\(fields[1].quotedExcerpt): for more, write one link per line, as in 'a b'",
+                line: row.line)
+        }
+        return nil
+    }
+
+    /// Returns true for `a->b c->d`, `a b; b c; c a`, or a word before a nested list.
+    private static func arePiecesOfList(_ fields: [String]) -> Bool {
+        let names = fields.prefix(2)
+        if names.allSatisfy({ $0.contains("->") }) { return true }
+
+        let nestedListCount = names.count { name in
+            let beginsWithBracket = openBracketCount(in: String(name.prefix(1))) > 0
+            return beginsWithBracket && hasNestedBrackets(name)
+        }
+        if nestedListCount == 1 { return true }
+
+        // Two pairs may be coordinates, but a third of the same form is no attribute.
+        let punctuations = fields.map { field in field.filter { !$0.isLetter && !$0.isNumber } }
+        let haveSameForm = Set(punctuations).count == 1
+        return fields.count > 2 && haveSameForm && fields.allSatisfy(isPairOfNames)
+    }
+
+    /// Returns true if the two names look like links themselves, as in `a-b b-c` or `0-1 0-2`.
+    private static func mayBeLinks(_ first: String, _ second: String) -> Bool {
+        let firstEnds = words(in: first)
+        let secondEnds = words(in: second)
+        guard firstEnds.count == 2, firstEnds[0] != firstEnds[1],
+            secondEnds.count == 2, secondEnds[0] != secondEnds[1]
+        else { return false }
+
+        let formPath = firstEnds[1] == secondEnds[0]
+        let areAlike = isPairOfNames(first) && isPairOfNames(second)
+        return formPath || (areAlike && first.contains("-"))
+    }
+
+    /// Returns true for two names of one kind, such as `a-b` or `n0-n1`. `us-east` is one name.
+    private static func isPairOfNames(_ text: String) -> Bool {
+        let pair = words(in: text)
+        guard pair.count == 2, !text.contains("."), !text.contains(":") else { return false }
+
+        let areSingleLetters = pair.allSatisfy { $0.count == 1 && $0.allSatisfy(\.isLetter) }
+        let haveSameLetters = pair[0].filter(\.isLetter) == pair[1].filter(\.isLetter)
+        return areSingleLetters || haveSameLetters
+    }
+
+    /// Returns true unless the `fields` of `row` after its two nodes are one of these:
+    ///
+    /// - Nested lists, which may be a graph: `a b {'path': [[1, 2], [3, 4]]}`.
+    /// - Further links: `dc-1,dc-2,link-1`.
+    /// - A sentence: `Graph with 4 nodes and 4 edges`.
+    private static func hasOnlyAttributes(_ row: TableRow, in fields: [String]) -> Bool {
+        let rest = fields.dropFirst(2)
+        let columns = rest.prefix { !$0.hasPrefix("{") }
+        let dictionary = rest.dropFirst(columns.count).joined() + row.pythonDictionary
+        guard dictionary.utf8.count(where: openingBrackets.contains) <= 2 else { return false }
+
+        let texts = columns.filter { Double($0) == nil && !LinkLatencyReader.isUnit($0) }
+        guard !texts.contains(where: hasNestedBrackets) else { return false }
+
+        let nodeWords = fields.prefix(2).flatMap(words)
+        guard !texts.contains(where: { mayBeFurtherLink($0, nodeWords: nodeWords) }) else {
+            return false
+        }
+
+        let isSentence = row.separator == nil && texts.count { !$0.looksLikeNumber } > 1
+        return !isSentence
+    }
+
+    /// Returns true if `text` has an unmatched bracket, or is a pair that shares a word with the
+    /// nodes, as `link-1` does with `dc-1` and `dc-2`. `nodeWords` are the words of both nodes.
+    private static func mayBeFurtherLink(_ text: String, nodeWords: [Substring]) -> Bool {
+        if openBracketCount(in: text) != 0 { return true }
+
+        let textWords = words(in: text)
+        let isPair = textWords.count == 2 && !text.contains(".")
+        let hasCompoundNode = nodeWords.count > 2
+        return isPair && hasCompoundNode && textWords.contains(where: nodeWords.contains)
+    }
+
+    // MARK: Words and brackets
+
+    private static func words(in text: String) -> [Substring] {
+        text.split { !$0.isLetter && !$0.isNumber }
+    }
+
+    /// Returns the number of brackets that `text` leaves open; negative if it closes more.
+    private static func openBracketCount(in text: String) -> Int {
         text.utf8.count(where: openingBrackets.contains)
             - text.utf8.count(where: closingBrackets.contains)
+    }
+
+    /// Returns true if two brackets open before the first closes, as in `node[a[1]]`.
+    private static func hasNestedBrackets(_ text: String) -> Bool {
+        let start = text.utf8.prefix { !closingBrackets.contains($0) }
+        return start.count(where: openingBrackets.contains) > 1
     }
 
     /// Returns true if the rest of `line` closes a bracket that `name` has opened. Otherwise, the
@@ -182,97 +329,5 @@ struct StrayTextDetector {
             if depth < 0 { return true }
         }
         return false
-    }
-
-    // MARK: A single link
-
-    /// Returns a warning unless each of `rows`, which have given only two nodes, is plainly one
-    /// link. Throws if the two names are pieces of a list.
-    ///
-    /// In a longer list, names recur and confirm the reading. Here nothing does, so every part of
-    /// the line must be understood.
-    private static func check(singleLinkIn rows: [TableRow]) throws(GraphFileError)
-        -> GraphFileError?
-    {
-        guard !rows.isEmpty else { return nil }
-        let columns = EdgeListColumns(of: rows)
-        let headingCount = columns.header?.fields.count ?? 0
-
-        for row in rows.dropFirst(columns.firstLinkRowIndex).prefix(sampleSize)
-        where row.fields.count > headingCount {
-            let fields = row.nonEmptyIndices.map { row[$0] }
-            let hasArrow = fields.contains(where: EdgeListParser.arrows.keys.contains)
-            guard fields.count > 1, !hasArrow else { continue }
-
-            guard !arePiecesOfList(fields) else {
-                throw refusal("there is more than one link here, or other text", line: row.line)
-            }
-            let mayBeList = fields.prefix(2).contains(where: hasNestedBrackets)
-            if mayBeList || mayBeLinks(fields[0], fields[1]) || !hasOnlyAttributes(row, in: fields)
-            {
-                return GraphFileError(
-                    "this is read as one link, between \(fields[0].quotedExcerpt) and "
-                        + "\(fields[1].quotedExcerpt): for more, write one link per line, as in 'a b'",
-                    line: row.line)
-            }
-        }
-        return nil
-    }
-
-    /// Returns true for `a->b c->d`, `a b; b c; c a`, or a word before a nested list.
-    private static func arePiecesOfList(_ fields: [String]) -> Bool {
-        let names = fields.prefix(2)
-        if names.allSatisfy({ $0.contains("->") }) { return true }
-
-        let lists = names.filter { hasNestedBrackets($0) && depth(after: String($0.prefix(1))) > 0 }
-        if lists.count == 1 { return true }
-
-        // Two pairs may be coordinates, but a third of the same form is no attribute.
-        let punctuation = Set(fields.map { $0.filter { !$0.isLetter && !$0.isNumber } })
-        return fields.count > 2 && punctuation.count == 1 && fields.allSatisfy(isPairOfNames)
-    }
-
-    /// Returns true if the two names look like links themselves, as in the path `a-b b-c`.
-    private static func mayBeLinks(_ first: String, _ second: String) -> Bool {
-        let ends = [first, second].map(words)
-        guard ends.allSatisfy({ $0.count == 2 && $0[0] != $0[1] }) else { return false }
-        let areAlike = isPairOfNames(first) && isPairOfNames(second)
-        return ends[0][1] == ends[1][0] || (areAlike && first.contains("-"))
-    }
-
-    /// Returns true for two names of one kind, such as `a-b` or `n0-n1`. `us-east` is one name.
-    private static func isPairOfNames(_ text: String) -> Bool {
-        let pair = words(in: text)
-        guard pair.count == 2, !text.contains("."), !text.contains(":") else { return false }
-        return pair.allSatisfy { $0.count == 1 && $0.first?.isLetter == true }
-            || pair[0].filter(\.isLetter) == pair[1].filter(\.isLetter)
-    }
-
-    private static func words(in text: String) -> [Substring] {
-        text.split { !$0.isLetter && !$0.isNumber }
-    }
-
-    private static func hasNestedBrackets(_ name: String) -> Bool {
-        let start = name.utf8.prefix { !closingBrackets.contains($0) }
-        return start.count(where: openingBrackets.contains) > 1
-    }
-
-    /// Returns true unless the `fields` of `row` after its two nodes are further links, a graph in
-    /// a dictionary, or a sentence.
-    private static func hasOnlyAttributes(_ row: TableRow, in fields: [String]) -> Bool {
-        let rest = fields.dropFirst(2)
-        let columns = rest.prefix { !$0.hasPrefix("{") }
-        let dictionary = rest.dropFirst(columns.count).joined() + row.pythonDictionary
-        guard dictionary.utf8.count(where: openingBrackets.contains) <= 2 else { return false }
-
-        let texts = columns.filter { Double($0) == nil && !LinkLatencyReader.isUnit($0) }
-        let nodeWords = fields.prefix(2).flatMap(words)
-        let hasFurtherLink = texts.contains { text in
-            let own = words(in: text)
-            let isPair = own.count == 2 && nodeWords.count > 2 && !text.contains(".")
-            return depth(after: text) != 0 || (isPair && own.contains(where: nodeWords.contains))
-        }
-        let isSentence = row.separator == nil && texts.count { !$0.looksLikeNumber } > 1
-        return !hasFurtherLink && !isSentence && !texts.contains(where: hasNestedBrackets)
     }
 }

@@ -1,13 +1,20 @@
+/// The splitting of a graph file into rows, with the separator that it seems to use: `a,b,5`,
+/// `a;b;5`, `a|b|5`, tabs, or white space as in `a b 5`.
 extension TableReader {
     private static let edgeList = TableDialect(
         separators: ["\t", ";", "|", ","], comments: .betweenFields, expectsStrayQuotes: true,
         hasPythonLiterals: true)
 
+    /// The number of first rows that are examined to correct the choice of the separator.
+    private static var sampleRowCount: Int { 1_000 }
+
     /// Creates a reader for an edge list, with the separator that splits most of its first rows.
     init(edgeList bytes: [UInt8]) {
         self.init(bytes.withPlainTypography, dialect: Self.edgeList)
         detectSeparator { $0.nonEmptyIndices.count > 1 && !$0[0].isPartOfSpacedLine }
-        if separator != nil && separator != "\t" && isSeparatorInNames { separateAtWhiteSpace() }
+
+        if let separator, separator != "\t", isPartOfNames(separator) { separateAtWhiteSpace() }
+
         if separator == nil, let mark = separatorBelowNames {
             detectSeparator { $0.separator == mark }
         }
@@ -15,44 +22,60 @@ extension TableReader {
 
     /// The separator in a header such as `source,target` that follows a list of single names.
     private var separatorBelowNames: Unicode.Scalar? {
-        [",", ";"].first { (mark: Unicode.Scalar) in
-            let first = rows(separatedBy: mark, atMost: 1_000).first { $0.fields.count > 1 }
-            return first?.linkColumns != nil
-                && rows(separatedBy: nil, atMost: 1).first?.fields.count == 1
+        let marks: [Unicode.Scalar] = [",", ";"]
+        for mark in marks {
+            let sample = rows(separatedBy: mark, atMost: Self.sampleRowCount)
+            let firstSplitRow = sample.first { $0.fields.count > 1 }
+            guard firstSplitRow?.linkColumns != nil else { continue }
+
+            let beginsWithSingleName = rows(separatedBy: nil, atMost: 1).first?.fields.count == 1
+            if beginsWithSingleName { return mark }
         }
+        return nil
     }
 
-    /// True for rows such as `Paris,+France12 Lyon,+France7 4`. Only if a line is split at the
-    /// right place do the same names occur at both ends of links.
-    private var isSeparatorInNames: Bool {
-        guard let mark = separator.map({ UInt8(ascii: $0) }),
-            case let spaced = rows(separatedBy: nil, atMost: 1_000),
-            spaced.allSatisfy({
-                $0.fields.count > 1 && $0[0].utf8.last != mark && $0[1].utf8.first != mark
-            })
-        else { return false }
-        let sharedCount = { (rows: [TableRow]) in
-            Set(rows.map { Array($0[0].utf8) }).intersection(rows.map { Array($0[1].utf8) }).count
+    /// Returns true if `separator` is part of the names, as the comma is in rows such as
+    /// `Paris,+France12 Lyon,+France7 4`.
+    private func isPartOfNames(_ separator: Unicode.Scalar) -> Bool {
+        // Between the first two words, as in 'a, b' or 'a ,b', the mark does separate.
+        let mark = UInt8(ascii: separator)
+        let spacedRows = rows(separatedBy: nil, atMost: Self.sampleRowCount)
+        let canSplitAtSpaces = spacedRows.allSatisfy { row in
+            row.fields.count > 1 && row[0].utf8.last != mark && row[1].utf8.first != mark
         }
-        let (withSpaces, withMark) = (
-            sharedCount(spaced), sharedCount(rows(separatedBy: separator, atMost: 1_000))
-        )
-        let areBothMarked = spaced.allSatisfy { row in
+        guard canSplitAtSpaces else { return false }
+
+        // Only if a line is split at the right place do the same names occur at both ends of links.
+        let markedRows = rows(separatedBy: separator, atMost: Self.sampleRowCount)
+        let sharedWithMark = Self.countNamesAtBothEnds(in: markedRows)
+        if Self.countNamesAtBothEnds(in: spacedRows) > sharedWithMark { return true }
+
+        // If no name recurs, each row must be two names with the mark, and a weight.
+        guard sharedWithMark == 0 else { return false }
+        return spacedRows.allSatisfy { row in
             row.fields.count == 3 && Double(row[2]) != nil
                 && row.fields.prefix(2).allSatisfy { $0.utf8.contains(mark) }
         }
-        return withSpaces > withMark || withMark == 0 && areBothMarked
+    }
+
+    /// Returns the number of names that occur in both the first and the second column.
+    private static func countNamesAtBothEnds(in rows: [TableRow]) -> Int {
+        let sources = Set(rows.map { Array($0[0].utf8) })
+        let targets = rows.map { Array($0[1].utf8) }
+        return sources.intersection(targets).count
     }
 
     /// Returns the remaining rows, without rules and without empty fields at their ends.
     func graphRows() throws(GraphFileError) -> [TableRow] {
-        var (reader, rows) = (self, [TableRow]())
+        var reader = self
+        var rows: [TableRow] = []
         while var row = reader.next() {
             if let line = row.lineOfOpenQuote {
                 throw GraphFileError("the quotation mark is not closed", line: line)
             }
             row.removeTrailingEmptyFields()
-            // The rule below the header of a Markdown table, or below a title.
+
+            // The rule below the header of a Markdown table, or below a title: '---|:--' or '==='.
             let isRule = row.fields.allSatisfy { $0.utf8.allSatisfy("-:=+".utf8.contains) }
             if !isRule { rows.append(row) }
         }
@@ -65,36 +88,45 @@ extension TableRow {
     /// below it; nil if the row has anything else.
     var declaredCounts: [Int]? {
         guard fields.count <= 3 else { return nil }
-        let words = fields.flatMap { $0.utf8.split(separator: 0x20, maxSplits: 3) }
+        let words = fields.flatMap { $0.utf8.split(separator: UInt8(ascii: " "), maxSplits: 3) }
         let numbers = words.compactMap { Int(Substring($0)) }
         return numbers.count == words.count && (1...3).contains(words.count) ? numbers : nil
     }
 }
 
 extension String {
-    /// True for a number in any notation, with or without a unit.
+    /// True for a number in any notation, with or without a unit: `-3`, `.5` or `40ms`.
     var looksLikeNumber: Bool {
-        utf8.first { !"+-.".utf8.contains($0) }?.isASCIIDigit ?? false
+        let firstAfterSigns = utf8.first { !"+-.".utf8.contains($0) }
+        return firstAfterSigns?.isASCIIDigit ?? false
     }
 
     /// The text of a whole number without its point; nil for other text. numpy and pandas write
     /// whole numbers as `1.0` or `1.000e+00`.
     var wholeNumberText: String? {
         if utf8.allSatisfy(\.isASCIIDigit) { return self }
-        guard utf8.contains(0x2E) || utf8.dropFirst().contains(0x2B) else { return nil }
-        return Double(self).flatMap { Int(exactly: $0) }.map { String($0) }
+
+        let hasPointOrExponent =
+            utf8.contains(UInt8(ascii: ".")) || utf8.dropFirst().contains(UInt8(ascii: "+"))
+        guard hasPointOrExponent, let number = Double(self), let whole = Int(exactly: number)
+        else { return nil }
+        return String(whole)
     }
 
     /// True for text such as `0 1 10`, `a b {'x': 1` or `a: b`, which a comma or a tab has cut off
     /// from a line with spaces between its fields.
     fileprivate var isPartOfSpacedLine: Bool {
-        guard utf8.contains(0x20) else { return false }
-        let words = utf8.prefix(1_000).split(separator: 0x20).map {
+        let space = UInt8(ascii: " ")
+        guard utf8.contains(space) else { return false }
+        let words = utf8.prefix(1_000).split(separator: space).map {
             String(decoding: $0, as: UTF8.self)
         }
-        let isNumeric = words.allSatisfy { $0.utf8.allSatisfy(\.isASCIIDigit) }
+
+        let areNumbers = words.allSatisfy { $0.utf8.allSatisfy(\.isASCIIDigit) }
         let areTuples = words[0].hasPrefix("(") && words.dropFirst().contains { $0.hasPrefix("(") }
-        return isNumeric || areTuples || words[0].hasSuffix(":")
-            || words.contains { $0.hasPrefix("{") || $0 == "->" || $0 == "--" }
+        let beginsWithKey = words[0].hasSuffix(":")
+        let hasDictionary = words.contains { $0.hasPrefix("{") }
+        let hasArrow = words.contains("->") || words.contains("--")
+        return areNumbers || areTuples || beginsWithKey || hasDictionary || hasArrow
     }
 }

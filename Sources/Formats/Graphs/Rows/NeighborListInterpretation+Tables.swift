@@ -1,0 +1,188 @@
+/// The search for neighbour lists in the rows of a table, such as a spreadsheet:
+///
+///     My graph
+///     node,neighbors
+///     a,b c
+///     b,a
+///     c,a
+///
+/// Two things are unknown: how many of the first rows are titles, and whether one cell holds
+/// several neighbours. We try the possibilities, and keep the reading with the best evidence.
+extension NeighborListInterpretation {
+    /// A way to split a cell into names, in the order in which they are tried.
+    private enum CellSplitting: CaseIterable {
+        case never
+        /// `1,2` or `[b, c]`.
+        case atPunctuation
+        /// `b c`.
+        case atPunctuationAndSpaces
+
+        var marks: String {
+            switch self {
+            case .never: ""
+            case .atPunctuation: ",;|[]{}()'"
+            case .atPunctuationAndSpaces: ",;|[]{}()' "
+            }
+        }
+    }
+
+    /// The beginnings of the headings of a column with neighbours, in several languages.
+    private static let listHeadingStems = [
+        "neighbo", "adjacen", "peers", "targets", "nachbar", "voisin", "vecin", "vizinh",
+    ]
+
+    /// Creates the best reading of the rows of a table; nil if there is none. Among readings with
+    /// equal evidence, the one with the most titles wins.
+    init?(_ rows: [TableRow]) {
+        var best: Self?
+        for start in (0...Self.possibleTitleCount(in: rows)).reversed() {
+            let titles = Array(rows[..<start])
+            guard let reading = Self.reading(of: rows[start...], below: titles) else { continue }
+            if reading.hasMoreEvidence(than: best) { best = reading }
+            if reading.evidence == .conclusive { break }
+        }
+        guard let best else { return nil }
+        self = best
+    }
+
+    private func hasMoreEvidence(than other: Self?) -> Bool {
+        guard let other else { return true }
+        return evidence > other.evidence
+    }
+
+    /// Returns the best reading of `rows`; nil if there are no rows, or if the titles give numbers
+    /// of nodes and links that the lists do not have. The last title may be a header.
+    private static func reading(of rows: ArraySlice<TableRow>, below titles: [TableRow]) -> Self? {
+        let header = titles.last.flatMap { isHeader($0) ? $0 : nil }
+        guard !rows.isEmpty, var best = bestSplitting(of: rows, below: header) else { return nil }
+
+        if header != nil && best.graph.maximumDegree > 1 && best.firstImplicitNodeNumber == nil {
+            best.evidence = .conclusive
+        }
+        best.titleRows = titles.dropLast(header == nil ? 0 : 1)
+
+        let rowWithCounts = titles.first { $0.declaredCounts != nil }
+        if let rowWithCounts, !best.graph.matchesCounts(rowWithCounts) { return nil }
+        return best
+    }
+
+    // MARK: Cells
+
+    /// Tries the ways to split the cells of `rows`, and returns the best reading.
+    private static func bestSplitting(
+        of rows: ArraySlice<TableRow>, below header: TableRow?
+    ) -> Self? {
+        let wholeCells = rows.map { cells(of: $0, below: header) }
+        var best: Self?
+        for splitting in CellSplitting.allCases {
+            let splitCells = wholeCells.map { split($0, at: splitting.marks) }
+            guard splitting == .never || splitCells != wholeCells else { continue }
+
+            let lists = zip(splitCells, rows).map { NeighborList($0, line: $1.line) }
+            var reading = bestReading(of: lists)
+
+            // No edge list has a list of nodes in its second column.
+            let isMarkedAsLists =
+                header != nil || (splitting != .never && differAtStart(splitCells, wholeCells))
+            if isMarkedAsLists, reading.evidence > .none, reading.firstImplicitNodeNumber == nil {
+                reading.evidence = .conclusive
+            }
+
+            // Below a header, a cell such as 'b,c' is a list even without evidence.
+            let winsByHeader =
+                header != nil && splitting == .atPunctuation && best?.evidence == Evidence.none
+            if reading.hasMoreEvidence(than: best) || winsByHeader { best = reading }
+            if reading.evidence == .conclusive { break }
+        }
+        return best
+    }
+
+    /// Returns true if the tables differ in their first two columns.
+    private static func differAtStart(_ first: [[String]], _ second: [[String]]) -> Bool {
+        zip(first, second).contains { $0.prefix(2) != $1.prefix(2) }
+    }
+
+    /// Returns the node and the cells with neighbours, without other columns of a sheet.
+    private static func cells(of row: TableRow, below header: TableRow?) -> [String] {
+        guard let header, row.separator != nil else { return row.fields }
+
+        let nodeColumn = nodeColumn(in: header)
+        // The last heading also applies to the cells beyond it.
+        let listColumns = row.fields.indices.filter { column in
+            column != nodeColumn && isListHeading(header[min(column, header.fields.count - 1)])
+        }
+        return [row[nodeColumn]] + listColumns.map { row[$0] }
+    }
+
+    /// Returns 0 for `node,neighbors` or `,neighbors`, and 1 for `neighbors,node`. It is also 1 for
+    /// `,node,neighbors`, because pandas numbers its rows in a column without a heading.
+    private static func nodeColumn(in header: TableRow) -> Int {
+        if header[0].isEmpty && isListHeading(header[1]) { return 0 }
+        return header.nonEmptyIndices.prefix(2).first { !isListHeading(header[$0]) } ?? 0
+    }
+
+    /// Splits the cells at `marks`, for rows such as `0<TAB>1,2` or `a,"[b, c]"`.
+    private static func split(_ cells: [String], at marks: String) -> [String] {
+        guard !marks.isEmpty else { return cells }
+        return cells.flatMap { cell in
+            cell.utf8.split(whereSeparator: marks.utf8.contains).map {
+                String(decoding: $0, as: UTF8.self).withSingleSpaces
+            }
+        }
+    }
+
+    // MARK: Titles and headers
+
+    /// Returns the number of first rows that may be titles, a header, or counts such as `5 4`.
+    private static func possibleTitleCount(in rows: [TableRow]) -> Int {
+        let top = rows.dropLast().prefix(RowFileParser.maximumTitleRowCount)
+
+        // A header may stand below titles that fill one cell each.
+        if let header = top.dropFirst().firstIndex(where: isHeader),
+            !top[header][0].looksLikeNumber,
+            top[..<header].allSatisfy({ $0.nonEmptyIndices.count == 1 })
+        {
+            return header + 1
+        }
+
+        for index in top.indices {
+            let below = rows[(index + 1)...]
+            // Only a header may follow the counts.
+            if rows[index].declaredCounts != nil {
+                let isAboveHeader = below.count > 1 && isHeader(rows[index + 1])
+                return isAboveHeader ? index + 2 : index + 1
+            }
+            guard isTitle(rows[index], above: below) else { return index }
+        }
+        return top.count
+    }
+
+    /// Returns true for a header, for a row such as `Adjacency list:`, or for words above numbered
+    /// nodes. A row is no title if its first field occurs again below it.
+    private static func isTitle(_ row: TableRow, above below: ArraySlice<TableRow>) -> Bool {
+        let isMentioned = below.contains { $0.fields.contains(row[0]) }
+        guard !isMentioned else { return false }
+
+        let isTextAboveNumbers =
+            !row.fields.allSatisfy(\.looksLikeNumber)
+            && below.suffix(3).allSatisfy { $0[0].looksLikeNumber }
+        let beginsWithNodeHeading = ["node", "id"].contains(row[0].lowercased())
+        let endsWithColon = row.fields.last?.hasSuffix(":") ?? false
+        return isTextAboveNumbers || isHeader(row) || beginsWithNodeHeading || endsWithColon
+    }
+
+    /// Returns true for a row such as `node,neighbours` or `id,neighbor1,neighbor2`.
+    private static func isHeader(_ row: TableRow) -> Bool {
+        let headings = row.fields.dropFirst(row.separator == nil ? 1 : 0)
+        guard row.fields.count > 1, headings.contains(where: isListHeading) else { return false }
+
+        // 'source,target,neighbors' is the header of an edge list.
+        guard let linkColumns = row.linkColumns else { return true }
+        return isListHeading(row[linkColumns.target])
+    }
+
+    private static func isListHeading(_ text: String) -> Bool {
+        let start = String(decoding: text.utf8.prefix(20), as: UTF8.self).lowercased()
+        return listHeadingStems.contains(where: start.hasPrefix)
+    }
+}
