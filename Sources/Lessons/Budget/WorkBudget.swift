@@ -5,6 +5,10 @@ import Text
 /// A limit on the work for a lesson, in the events of `MeteredRun`. It reads no clock, so a lesson
 /// passes or fails alike on every machine.
 ///
+/// There are two levels. A whole lesson has a budget, and `withChapterBudget` gives each chapter a
+/// smaller one, whose work is then added to the lesson's. `spend` counts work, and throws once the
+/// limit is exceeded.
+///
 /// Parallel runs share a budget. The outcome does not depend on their order, because only the sum
 /// of their work counts.
 package final class WorkBudget: Sendable {
@@ -17,19 +21,19 @@ package final class WorkBudget: Sendable {
     /// so that only runs of minutes are refused for such work.
     let otherWorkFactor: Int
     private let limit: Int
-    /// The budget of the lesson; nil if this is one.
+    /// The budget of the lesson that this chapter belongs to; nil if this is a lesson's budget.
     private let lesson: WorkBudget?
     private let spentWork = Atomic(0)
     private let isCancelled = Atomic(false)
 
-    /// Creates the budget of a lesson.
+    /// Creates the budget of a lesson. `allowance` is the `otherWorkFactor`.
     package init(chapterLimit: Int = WorkBudget.chapterLimit, allowance: Int = 20) {
         self.otherWorkFactor = allowance
         limit = chapterLimit * Self.chaptersPerLesson
         lesson = nil
     }
 
-    private init(partOf lesson: WorkBudget) {
+    private init(chapterOf lesson: WorkBudget) {
         limit = lesson.limit / Self.chaptersPerLesson
         otherWorkFactor = lesson.otherWorkFactor
         self.lesson = lesson
@@ -46,7 +50,7 @@ package final class WorkBudget: Sendable {
 
     package var isExhausted: Bool { spent > limit }
 
-    /// Makes all work on this budget end soon, with an error.
+    /// Makes all work on a lesson's budget, and on those of its chapters, end soon with an error.
     package func cancel() { isCancelled.store(true, ordering: .relaxed) }
 
     package var wasCancelled: Bool { (lesson ?? self).isCancelled.load(ordering: .relaxed) }
@@ -55,22 +59,27 @@ package final class WorkBudget: Sendable {
     func spend(_ work: Int) throws {
         spentWork.add(work, ordering: .relaxed)
         if wasCancelled { throw CancellationError() }
-        guard isExhausted else { return }
-        throw ValidationError(
-            lesson == nil
-                ? "the lesson takes more than \(limit.grouped) events, or as much work: make its "
-                    + "chapters smaller, or divide it into several files"
-                : "this takes more than \(limit.grouped) events, or as much work: use fewer nodes, "
-                    + "fewer messages or less time")
+        if isExhausted { throw ValidationError(exhaustionMessage) }
     }
 
-    /// Throws like `spend` if `work`, which is yet to come, would exceed the limit.
-    func checkCanAfford(_ work: Int) throws { try spend(spent + work > limit ? work : 0) }
+    private var exhaustionMessage: String {
+        let excess = "takes more than \(limit.grouped) events, or as much work"
+        return lesson == nil
+            ? "the lesson \(excess): make its chapters smaller, or divide it into several files"
+            : "this \(excess): use fewer nodes, fewer messages or less time"
+    }
+
+    /// Throws like `spend` if `work`, which is yet to come, would exceed the limit. Work that fits
+    /// is not counted yet.
+    func checkCanAfford(_ work: Int) throws {
+        let fits = spent + work <= limit
+        try spend(fits ? 0 : work)
+    }
 
     /// Calls `body` with the budget of a chapter, and adds its work to that of the lesson.
     func withChapterBudget<Value>(_ body: (WorkBudget) throws -> Value) rethrows -> Value {
-        let part = WorkBudget(partOf: self)
-        defer { spentWork.add(part.spent, ordering: .relaxed) }
-        return try body(part)
+        let chapter = WorkBudget(chapterOf: self)
+        defer { spentWork.add(chapter.spent, ordering: .relaxed) }
+        return try body(chapter)
     }
 }
