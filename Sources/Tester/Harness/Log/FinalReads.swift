@@ -3,11 +3,12 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// The values that each node's final read has shown.
+/// The values that each node has shown in its *final read*, the read after the recovery period.
 ///
-/// A real node may ignore a value that it was sent, so only its reads prove what it lacks.
+/// A real node may ignore a value that it was sent, so only its reads prove what it lacks. If n0
+/// shows `[0, 1, 2]` and n1 shows `[0, 2]`, the value 1 is missing.
 struct FinalReads: Sendable {
-    private var shown: [NodeID: ValueSet] = [:]
+    private var valuesByNode: [NodeID: ValueSet] = [:]
 
     /// Adds an event of the recovery period, which begins once all earlier requests have ended.
     mutating func record(
@@ -16,15 +17,20 @@ struct FinalReads: Sendable {
         guard case .completed(let operation) = event, operation.action == .read,
             let reply = message?.reply
         else { return }
+
         let numbers = workload.values(shownBy: reply, to: .read).compactMap(\.integer)
-        shown[operation.node] = ValueSet(numbers.compactMap(ValueID.init(ofClient:)))
+        valuesByNode[operation.node] = ValueSet(numbers.compactMap(ValueID.init(ofClient:)))
     }
 
     /// Returns the first of `count` values that one read shows and another lacks; nil if they
     /// agree.
     func firstMissingValue(below count: Int) -> ValueID? {
-        let all = shown.values.reduce(into: ValueSet()) { $0.formUnion($1) }
-        return shown.values.compactMap { all.subtracting($0).min() }.filter { $0.index < count }
-            .min()
+        var shownByAnyNode = ValueSet()
+        for values in valuesByNode.values { shownByAnyNode.formUnion(values) }
+
+        let firstMissingOfEachNode = valuesByNode.values.compactMap { values in
+            shownByAnyNode.subtracting(values).min()
+        }
+        return firstMissingOfEachNode.filter { $0.index < count }.min()
     }
 }

@@ -3,9 +3,14 @@ package import Engine
 import Formats
 import Workloads
 
-/// The verdict on a run of real nodes in words.
+/// The verdict on a run of real nodes in words, with all that a report says about it:
+///
+///     VALID        no acknowledged value was lost, but too slow and too costly for 3d
+///     cause        The nodes are too slow: the slowest value took 8 hops of 100 ms.
+///
+/// A run is *valid* if Maelstrom would accept it. To *pass* a challenge such as 3d, it must also
+/// keep the challenge's limits, and show no *defect*: a proof that the nodes are broken.
 package struct Judgement: Hashable, Sendable {
-
     /// The verdict in capitals, such as `VALID`.
     package internal(set) var verdictWord: String
     /// The reason, without a full stop: the mistake that explains the verdict, or else the
@@ -35,7 +40,8 @@ package struct Judgement: Hashable, Sendable {
     /// Maelstrom's stable latencies.
     package internal(set) var stableLatencies = LatencyHistogram(ofMilliseconds: [])
 
-    /// The verdict in the run's own challenge. If it has none, it may pass any of the `results`.
+    /// The results of which the run must pass one: that in its own challenge or, if it has none,
+    /// all `challengeResults`.
     package var decisiveResults: [ChallengeResult] {
         challengeResults.filter { challengeName == nil || $0.name == challengeName }
     }
@@ -47,20 +53,24 @@ package struct Judgement: Hashable, Sendable {
 
     /// The missed limits that keep the run from passing; empty if it may still pass a challenge.
     package var exceededLimits: [ChallengeLimits.Excess] {
-        let all = decisiveResults.map(\.overallVerdict.excesses)
-        return all.contains([]) ? [] : all.flatMap(\.self)
+        let excessesByChallenge = decisiveResults.map(\.overallVerdict.excesses)
+        let mayPassSomeChallenge = excessesByChallenge.contains(where: \.isEmpty)
+        return mayPassSomeChallenge ? [] : excessesByChallenge.flatMap(\.self)
     }
 
-    /// The reasons why the run is not judged; empty if it has passed or failed. A run without a
-    /// challenge need not resemble one, so only a busy machine counts there.
+    /// The reasons why the run is not judged; empty if it has passed or failed.
     package var reasonsNotJudged: [ChallengeVerdict.Gap] {
         let verdicts = decisiveResults.map(\.overallVerdict)
-        guard !verdicts.contains(.passed) else { return [] }
-        let open = verdicts.map(\.gaps).filter { !$0.isEmpty }
-        guard challengeName == nil else { return open.first ?? [] }
+        if verdicts.contains(.passed) { return [] }
 
-        let delays = open.map { $0.filter(\.isBusyMachine) }
-        return delays.contains([]) ? [] : delays.first ?? []
+        let gapsByChallenge = verdicts.map(\.gaps).filter { !$0.isEmpty }
+        if challengeName != nil { return gapsByChallenge.first ?? [] }
+
+        // A run without a challenge need not resemble one, so only a busy machine counts. It must
+        // affect each of the challenges that are not judged.
+        let busyMachineGaps = gapsByChallenge.map { gaps in gaps.filter(\.isBusyMachine) }
+        if busyMachineGaps.contains(where: \.isEmpty) { return [] }
+        return busyMachineGaps.first ?? []
     }
 
     /// Returns the judgement on a run that could not start.
@@ -72,33 +82,32 @@ package struct Judgement: Hashable, Sendable {
 extension TestRecord {
     /// The verdict in words. It is recomputed on each access until the run ends.
     package var judgement: Judgement {
-        let (verdict, cause) = (verdict, likelyCause)
+        let verdict = self.verdict
+        let cause = likelyCause
         let findings = verdict.findings
-        var judgement = words(for: verdict, cause)
+
+        var judgement = headline(for: verdict, cause: cause)
         if isJudged && verdict.validity != .unknown {
             judgement.isValid = verdict.validity == .valid
         }
-        (judgement.cause, judgement.mistakes, judgement.defect) = (cause, mistakesToReport, defect)
+        judgement.cause = cause
+        judgement.mistakes = mistakesToReport
+        judgement.defect = defect
         judgement.challengeName = plan.challengeName
         judgement.challengeResults = challengeResults(isValid: judgement.isValid, findings)
         judgement.stableLatencies = LatencyHistogram(ofMilliseconds: findings.stableLatencies)
-        if cause?.kind.isDecisive != true {
-            judgement.counterexample = findings.worstForbiddenAnomaly.map {
-                Counterexample($0, in: plan)
-            }
+
+        let hasDecisiveCause = cause?.kind.isDecisive ?? false
+        if !hasDecisiveCause, let anomaly = findings.worstForbiddenAnomaly {
+            judgement.counterexample = Counterexample(anomaly, in: plan)
         }
+
         // A defect may be the reason for the missed limits, so it stays the only cause.
-        if judgement.isValid == true, judgement.defect == nil, !judgement.exceededLimits.isEmpty {
-            let causes = self.causes(of: judgement.exceededLimits)
-            let faults = causes.map { $0.kind == .tooSlow ? "too slow" : "too costly" }
-            let names = judgement.decisiveResults.map(\.name).joined(separator: " or ")
-            judgement.reason += judgement.toleratedMistake == nil ? ", but " : "; also "
-            judgement.reason += "\(faults.joined(separator: " and ")) for \(names)"
-            judgement.cause = causes.first
-            judgement.mistakes += causes
-        }
-        let hasFailed =
-            judgement.isValid != true || judgement.defect != nil || judgement.cause != nil
+        let isValid = judgement.isValid ?? false
+        let areNodesCorrect = isValid && judgement.defect == nil
+        if areNodesCorrect && !judgement.exceededLimits.isEmpty { addMissedLimits(to: &judgement) }
+
+        let hasFailed = !areNodesCorrect || judgement.cause != nil
         if hasFailed { judgement.busyMachineWarning = busyMachineWarning }
         return judgement
     }
@@ -106,50 +115,93 @@ extension TestRecord {
     /// The proof that the nodes are broken, whatever Maelstrom's verdict is, as a clause; nil if
     /// there is none.
     package var defect: String? {
-        mistakesToReport.first(where: \.kind.isDefect)?.clause ?? observations.first(
-            where: \.isDefect)?.text
-            ?? (exitStatus == 0 ? verdict.findings.defect : nil)
+        if let mistake = mistakesToReport.first(where: \.kind.isDefect) { return mistake.clause }
+        if let observation = observations.first(where: \.isDefect) { return observation.text }
+        return exitStatus == 0 ? verdict.findings.defect : nil
     }
 
-    private func words(for verdict: Verdict, _ cause: Mistake?) -> Judgement {
-        let (word, reason) = (verdict.validity.uppercasedName, cause?.clause)
+    /// Adds the causes of the missed limits, and extends the reason: `, but too slow for 3d`.
+    private func addMissedLimits(to judgement: inout Judgement) {
+        let causes = self.causes(of: judgement.exceededLimits)
+        judgement.cause = causes.first
+        judgement.mistakes += causes
+
+        // With a tolerated mistake, the reason already contains a "but".
+        let conjunction = judgement.toleratedMistake == nil ? ", but " : "; also "
+        let complaints = causes.map { $0.kind == .tooSlow ? "too slow" : "too costly" }
+        let challenges = judgement.decisiveResults.map(\.name).joined(separator: " or ")
+        judgement.reason +=
+            "\(conjunction)\(complaints.joined(separator: " and ")) for \(challenges)"
+    }
+
+    /// Returns a judgement with only the verdict's word and its reason, by the first rule that
+    /// applies:
+    ///
+    /// 1. The run could not start or continue, or a node has exited: `NO VERDICT`.
+    /// 2. The run was ended early: `PARTIAL`, `ended after 2 s: …`.
+    /// 3. The run is valid despite a mistake: `VALID`, `as in Maelstrom, but …`.
+    /// 4. Otherwise Maelstrom's verdict, with the `cause` or else the checker's finding.
+    private func headline(for verdict: Verdict, cause: Mistake?) -> Judgement {
         if let failure {
             // An aborted run reports why it was aborted, whatever else the nodes did.
-            return Judgement(
-                verdictWord: "NO VERDICT", reason: eventCount > 0 ? failure : reason ?? failure)
+            let hasStarted = eventCount > 0
+            let reason = hasStarted ? failure : (cause?.clause ?? failure)
+            return Judgement(verdictWord: "NO VERDICT", reason: reason)
         }
         if !nodeExits.isEmpty {
-            let (count, all) = (nodeExits.count, plan.nodeNames.count)
-            let list = nodeExits.prefix(3).joined(separator: "; ") + (count > 3 ? " …" : "")
-            let share = count < all ? "\(count) of \(all)" : all == 2 ? "both" : "all \(all)"
-            let others = count == 1 ? "" : "\(share) nodes ended by themselves: "
-            return Judgement(verdictWord: "NO VERDICT", reason: reason.map { others + $0 } ?? list)
+            return Judgement(verdictWord: "NO VERDICT", reason: reasonAfterExits(cause: cause))
         }
+
         if isPartial {
-            let length = "ended after \(Int(end.sinceStart.inSeconds)) s"
+            let seconds = Int(end.sinceStart.inSeconds)
+            let reason = "ended after \(seconds) s: \(verdict.findings.reason)"
+            return Judgement(verdictWord: "PARTIAL", reason: reason)
+        }
+
+        let word = verdict.validity.uppercasedName
+        if verdict.validity == .valid, let remark = remarkOnSuccess {
             return Judgement(
-                verdictWord: "PARTIAL", reason: "\(length): \(verdict.findings.reason)")
+                verdictWord: word, reason: "as in Maelstrom, but \(remark)",
+                checkerFinding: verdict.reason, toleratedMistake: remark)
         }
-        let remark = verdict.validity == .valid ? remarkOnSuccess : nil
-        guard let reason = remark.map({ "as in Maelstrom, but \($0)" }) ?? reason else {
-            return Judgement(verdictWord: word, reason: verdict.reason)
-        }
-        return Judgement(
-            verdictWord: word, reason: reason, checkerFinding: verdict.reason,
-            toleratedMistake: remark)
+
+        guard let cause else { return Judgement(verdictWord: word, reason: verdict.reason) }
+        return Judgement(verdictWord: word, reason: cause.clause, checkerFinding: verdict.reason)
     }
 
-    /// A mistake that Maelstrom accepts in a valid run, or the number of requests without a reply;
-    /// nil if there is neither.
+    /// Returns a reason such as `both nodes ended by themselves: n0 ended with status 3`. Without a
+    /// `cause`, it lists the first exits.
+    private func reasonAfterExits(cause: Mistake?) -> String {
+        let exitCount = nodeExits.count
+        guard let cause else {
+            let maxListed = 3
+            let list = nodeExits.prefix(maxListed).joined(separator: "; ")
+            return exitCount > maxListed ? list + " …" : list
+        }
+        if exitCount == 1 { return cause.clause }
+
+        let nodeCount = plan.nodeNames.count
+        let share =
+            if exitCount < nodeCount {
+                "\(exitCount) of \(nodeCount)"
+            } else if nodeCount == 2 {
+                "both"
+            } else {
+                "all \(nodeCount)"
+            }
+        return "\(share) nodes ended by themselves: \(cause.clause)"
+    }
+
+    /// A mistake that Maelstrom accepts in a valid run, or a remark such as `3 of 50 requests had
+    /// no answer`; nil if there is neither.
     private var remarkOnSuccess: String? {
         if let defect { return defect }
-        let causes = mistakesToReport
-        let openCount = measurements.traffic.timeOutCount
-        let requestCount = verdict.total.all
-        if let cause = causes.first(where: { !$0.kind.isConsequence }) {
-            return cause.clause
-        }
-        guard !causes.isEmpty, openCount > 0 else { return nil }
-        return "\(openCount) of \(requestCount) requests had no answer"
+
+        let mistakes = mistakesToReport
+        if let mistake = mistakes.first(where: { !$0.kind.isConsequence }) { return mistake.clause }
+
+        let unansweredCount = measurements.traffic.timeOutCount
+        guard !mistakes.isEmpty, unansweredCount > 0 else { return nil }
+        return "\(unansweredCount) of \(verdict.total.all) requests had no answer"
     }
 }

@@ -5,45 +5,52 @@ import Maelstrom
 import Text
 import Workloads
 
-/// The sequence diagram of a run's first messages, for `messages.svg`.
+/// Collects the first messages of a run, and draws them as a sequence diagram for `messages.svg`.
+///
+/// Messages between nodes, clients' requests, replies and time-outs each count as one message.
 struct MessageDiagram {
     /// The number of messages in the picture, which keeps its file below 1 MB.
     static let maxMessages = 500
 
+    /// True if the workload's messages carry values. Otherwise each body gets a summary instead.
     private let hasValues: Bool
+    /// The sender, receiver and fate of the first messages. A record's `eventNumber` is its index
+    /// in `bodies`.
     private var log = MessageLog()
     private var bodies: [MessageBody?] = []
-    /// The number of all messages, with those of clients.
-    private var count = 0
+    /// The number of messages in the whole run, including those that are not drawn.
+    private var messageCount = 0
 
     init(_ plan: TestPlan) { hasValues = !plan.workload.valueKeys.isEmpty }
 
+    /// Adds an event. `text` is the body of a message between nodes.
     mutating func record(_ entry: TimedEvent, text: [UInt8]?, _ message: ClientMessage?) {
         switch entry.event {
         case .sent, .invoked, .completed, .failed, .timedOut:
-            count += 1
-            guard count <= Self.maxMessages else { return }
-            var body = MessageBody(entry.event, text: text, message)
-            if !hasValues, let text = body?.text {
-                body?.shortDescription =
-                    (try? JSONValue(parsing: Array(text.utf8)[...]))?.object?.bodySummary
-            }
-            bodies.append(body)
-        default: break
+            messageCount += 1
+            guard messageCount <= Self.maxMessages else { return }
+            let body = MessageBody(entry.event, text: text, message)
+            bodies.append(hasValues ? body : body?.withSummary())
+        default:
+            // Other events, such as a delivery, may still concern a message in the picture.
+            break
         }
-        log.fold(entry.event, number: count - 1, at: entry.instant)
+        log.fold(entry.event, number: messageCount - 1, at: entry.instant)
     }
 
+    /// Returns the picture, with a title such as `broadcast, 5 nodes`.
     func svg(of plan: TestPlan) -> String {
         var records = log.records(Self.maxMessages)
         for index in records.indices { records[index].body = bodies[records[index].eventNumber] }
+
         var diagram = SequenceDiagram(
             title: "\(plan.workload.name), \(plan.nodeNames.count.withNoun("node"))", records,
             names: NodeNames(plan.nodeNames, services: Services.addresses))
-        if count > records.count, let last = records.last {
+        if messageCount > records.count, let last = records.last {
             diagram.omissionNote =
-                "The first \(records.count) of \(count.grouped) messages, up to "
-                + "\(last.sentAt.timestamp) s. 'gossip-tui --replay' with this folder shows the others."
+                "The first \(records.count) of \(messageCount.grouped) messages, up to "
+                + "\(last.sentAt.timestamp) s. "
+                + "'gossip-tui --replay' with this folder shows the others."
         }
         return diagram.svg
     }
@@ -52,17 +59,30 @@ struct MessageDiagram {
 extension MessageBody {
     /// Creates the body of the message that `event` sends; nil if it sends none.
     init?(_ event: RunEvent, text: [UInt8]?, _ message: ClientMessage?) {
-        switch (event, message) {
-        case (.sent, _):
+        if case .sent = event {
             guard let text else { return nil }
             self.init(text)
-        case (_, .request(let body, _)?), (_, .reply(let body, _)?):
-            self.init(body.bytes)
-        case (_, .values(let values, let key, var reply)?):
-            // A value takes at least two bytes, so the others would be cut off.
-            reply[key] = .array(values.prefix(Self.maxLength / 2).map { JSONValue($0.index) })
-            self.init(reply.bytes)
-        default: return nil
+            return
         }
+
+        switch message {
+        case .request(let body, _), .reply(let body, _):
+            self.init(body.bytes)
+        case .values(let values, let key, var reply):
+            // A value takes at least two bytes, so the others would be cut off.
+            let keptValues = values.prefix(Self.maxLength / 2)
+            reply[key] = .array(keptValues.map { JSONValue($0.index) })
+            self.init(reply.bytes)
+        case nil:
+            return nil
+        }
+    }
+
+    /// Returns the body with a summary such as `write "n" 3`, if its text is a whole JSON object.
+    fileprivate func withSummary() -> MessageBody {
+        let json = try? JSONValue(parsing: ArraySlice(text.utf8))
+        var body = self
+        body.shortDescription = json?.object?.bodySummary
+        return body
     }
 }

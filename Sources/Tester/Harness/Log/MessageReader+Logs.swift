@@ -3,33 +3,39 @@ import Formats
 import Maelstrom
 import Workloads
 
-/// The messages of a run that is stored in a log.
+/// Reads the messages of a run from its log.
+///
+/// Nodes may carry values in fields that the tester infers only at the end of a run. The last line
+/// of the log lists these *value fields*:
+///
+///     {…,"event":"end",…,"traffic":{…,"value-fields":["gossip.seen"]}}
 extension MessageReader {
-    /// Creates the reader for the log at `path`, with the fields that its last line lists. A pipe
+    /// Creates the reader for the log at `path`, with the value fields from its last line. A pipe
     /// cannot be read ahead, so it has none.
     package init(_ plan: TestPlan, loggedAt path: String) {
-        let mayHaveFields =
-            !plan.workload.valueKeys.isEmpty && path != "-" && !TextFile.mayBlock(path: path)
+        let hasValues = !plan.workload.valueKeys.isEmpty
+        let mayHaveFields = hasValues && path != "-" && !TextFile.mayBlock(path: path)
+
         // The caller reads the whole log, and reports what is wrong with it.
-        let findings = mayHaveFields ? try? Self.findings(loggedAt: path) : nil
+        let findings = mayHaveFields ? try? Self.trafficFindings(loggedAt: path) : nil
         self.init(plan, fields: findings?.valueFields ?? [])
     }
 
-    private static func findings(loggedAt path: String) throws -> TrafficFindings? {
+    private static func trafficFindings(loggedAt path: String) throws -> TrafficFindings? {
         var lines = try LineReader(path: path)
-        var last: LineReader.Line?
-        while let line = try lines.next() { last = line }
-        return TrafficFindings(try last?.json?.value(at: "traffic"))
+        var lastLine: LineReader.Line?
+        while let line = try lines.next() { lastLine = line }
+        return TrafficFindings(try lastLine?.json?.value(at: "traffic"))
     }
 
     /// Reads all notifications in the log at `path`.
     mutating func readLog(at path: String) throws {
         var lines = try LineReader(path: path)
-        guard let head = try lines.next()?.json else { return }
+        guard let header = try lines.next()?.json else { return }
 
-        var log = try TestRecord.Reader(head)
+        var log = try TestRecord.Reader(header)
         while let line = try lines.next()?.json {
-            if let news = try log.read(line) { read(news) }
+            if let notification = try log.read(line) { read(notification) }
         }
     }
 }

@@ -1,67 +1,102 @@
 import Engine
 import Workloads
 
-/// The observations at the end of a run, while the nodes are still alive.
+/// Gathers the observations for the report at the end of a run, while the nodes are still alive.
+///
+/// An *observation* is a fact that names no cause, such as `the final reads lack values: 3 of 10 at
+/// n0, 2 at n1, 2 at n2`. A *stall* is a node that has stopped answering some type of request.
 extension ProcessRun {
     /// Returns the observations that explain the result in `record`, in report order. A passing run
     /// has none, except about endless retransmissions.
     func observe(_ diagnosis: Diagnosis, in record: TestRecord) -> [Observation] {
-        let stalls = simulation == nil ? [] : diagnosis.stalls(among: runningNodes)
-        var found = diagnosis.observations(of: stalls)
+        let stalls = isPastSetup ? diagnosis.stalls(among: runningNodes) : []
+        var symptoms = diagnosis.observations(of: stalls)
         // Values cannot reach a node that has exited, whatever the other nodes do.
         if record.isJudged {
-            found += diagnosis.observationsOfMissingValues()
-            found += [diagnosis.observationOfRefusals()].compactMap(\.self)
+            symptoms += diagnosis.observationsOfMissingValues()
+            if let refusals = diagnosis.observationOfRefusals() { symptoms.append(refusals) }
         }
-        let isBroken =
-            record.exitStatus != 0 && !record.isPartial || record.defect != nil
-            || found.contains(where: \.isDefect)
-        if isBroken
-            || record.mistakesToReport.contains(where: { [.noReply, .blocked].contains($0.kind) })
-        {
+
+        var found: [Observation] = []
+        if needsExplanation(record, symptoms: symptoms) {
+            found += symptoms
             found += observeFailure(diagnosis, stalls: stalls, isPartial: record.isPartial)
-        } else {
-            found = []
         }
-        if record.isJudged || monitor.hasMessageStorm {
-            found += [diagnosis.observationOfRetransmission()].compactMap(\.self)
-        }
-        if monitor.hasMessageStorm
-            || (record.exitStatus == 0 && !record.judgement.exceededLimits.isEmpty)
-        {
-            found += [diagnosis.observationOfCosts()].compactMap(\.self)
-        }
+        found += observeTraffic(diagnosis, in: record)
+
         return Observation.Kind.allCases.flatMap { kind in found.filter { $0.kind == kind } }
     }
 
+    /// Returns true if the run has failed, the nodes have a defect, or a client got no reply.
+    private func needsExplanation(_ record: TestRecord, symptoms: [Observation]) -> Bool {
+        if record.hasEndedInFailure { return true }
+        if record.defect != nil || symptoms.contains(where: \.isDefect) { return true }
+        return record.mistakesToReport.contains { $0.kind == .noReply || $0.kind == .blocked }
+    }
+
+    /// Returns the standard error and the stacks of the nodes that are stuck, and what the messages
+    /// show about the failure.
     private func observeFailure(
         _ diagnosis: Diagnosis, stalls: [Diagnosis.Stall], isPartial: Bool
     ) -> [Observation] {
-        let silent = stalls.filter { $0.lastMessage != nil }.map(\.node)
-        let stopped = diagnosis.stoppedSenders(
-            among: runningNodes.filter { !silent.contains($0) })
-        let stuck =
-            simulation == nil
-            ? Array(monitor.timeoutCounts.keys)
-            : (stalls.map(\.node) + stopped.map(\.node)).compactMap(plan.nodeNames.firstIndex)
-        var found = stderrObservations(ofNodesAt: stuck + monitor.exitsByNode.keys, isFailure: true)
-        guard !monitor.hasMessageStorm else { return found }
+        let silentNodes = stalls.filter { $0.lastMessage != nil }.map(\.node)
+        let otherNodes = runningNodes.filter { !silentNodes.contains($0) }
+        let stoppedSenders = diagnosis.stoppedSenders(among: otherNodes)
+
+        let stuckIndices: [Int]
+        if isPastSetup {
+            let stuckNames = stalls.map(\.node) + stoppedSenders.map(\.node)
+            stuckIndices = stuckNames.compactMap(plan.nodeNames.firstIndex)
+        } else {
+            stuckIndices = Array(monitor.timeoutCounts.keys)
+        }
+
+        let stuckOrExitedIndices = stuckIndices + monitor.exitsByNode.keys
+        var found = stderrObservations(ofNodesAt: stuckOrExitedIndices, isFailure: true)
+        if monitor.hasMessageStorm { return found }
+
         // After Ctrl-C there is no time for stacks.
-        if !isPartial { found += takeStackObservations(ofNodesAt: Set(stuck).sorted()) }
-        guard simulation != nil else { return found }
+        if !isPartial { found += takeStackObservations(ofNodesAt: Set(stuckIndices).sorted()) }
+        guard isPastSetup else { return found }
+
         let aboutMessages = [
-            diagnosis.observation(of: stopped), diagnosis.observationOfOpenClientCalls(),
-            diagnosis.observationOfOpenPeerRequests(), diagnosis.observationOfPeerErrors(),
+            diagnosis.observation(of: stoppedSenders),
+            diagnosis.observationOfOpenClientCalls(),
+            diagnosis.observationOfOpenPeerRequests(),
+            diagnosis.observationOfPeerErrors(),
         ]
-        return found + aboutMessages.compactMap(\.self) + diagnosis.observationsOfResults()
+        found += aboutMessages.compactMap(\.self)
+        found += diagnosis.observationsOfResults()
+        return found
     }
+
+    /// Returns the observations on endless retransmissions and, after a message storm or a missed
+    /// limit, on the number of messages.
+    private func observeTraffic(_ diagnosis: Diagnosis, in record: TestRecord) -> [Observation] {
+        var found: [Observation] = []
+        if record.isJudged || monitor.hasMessageStorm,
+            let retransmission = diagnosis.observationOfRetransmission()
+        {
+            found.append(retransmission)
+        }
+
+        let areCostsRelevant =
+            monitor.hasMessageStorm
+            || (record.exitStatus == 0 && !record.judgement.exceededLimits.isEmpty)
+        if areCostsRelevant, let costs = diagnosis.observationOfCosts() { found.append(costs) }
+        return found
+    }
+
+    /// True once all nodes have been ready, which is when the simulated network is created.
+    private var isPastSetup: Bool { simulation != nil }
 
     /// The nodes that are running, and whose output is still read.
     private var runningNodes: [String] {
-        plan.nodeNames.indices.filter { nodeIndex in
+        let indices = plan.nodeNames.indices.filter { nodeIndex in
             guard let program = programs[nodeIndex] else { return false }
             return program.termination == nil && program.isOutputRead
                 && !pausedNodes.contains(NodeID(nodeIndex))
-        }.map { plan.nodeNames[$0] }
+        }
+        return indices.map { plan.nodeNames[$0] }
     }
 }

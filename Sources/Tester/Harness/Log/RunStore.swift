@@ -9,7 +9,12 @@ import Text
 /// The folder of one run, with its log, history, results and the nodes' standard error.
 ///
 /// As in Maelstrom, its path is `store/WORKLOAD/TIME`, and `store/latest` and `store/current` link
-/// to it.
+/// to it:
+///
+///     store/echo/20261218T162140.250+0000/log.ndjson     all events
+///     store/echo/20261218T162140.250+0000/history.edn    the clients' operations
+///
+/// Writing does not throw. The first error is kept as `failure`, and stops all further writing.
 ///
 /// The folder needs no cleanup if the process is killed, because readers accept a truncated log,
 /// and results are renamed into place.
@@ -22,14 +27,14 @@ package final class RunStore {
         /// A history needs it, because a verdict without the final reads could be wrong in either
         /// direction. Every write ends with the marker, which the next write replaces and a
         /// finished run removes. The marker thus survives `kill -9` and copying.
-        let mark: [UInt8]
+        let marker: [UInt8]
         /// The buffered bytes that have not been written yet.
-        var block: [UInt8] = []
-        /// The number of bytes written, without the mark.
+        var buffer: [UInt8] = []
+        /// The number of bytes written, without the marker.
         var length: Int64 = 0
 
-        init(at path: String, mark: String = "") throws {
-            self.mark = Array(mark.utf8)
+        init(at path: String, marker: String = "") throws {
+            self.marker = Array(marker.utf8)
             descriptor = try .open(
                 FilePath(path), .writeOnly, options: [.create, .truncate, .closeOnExec],
                 permissions: [.ownerReadWrite, .groupRead, .otherRead])
@@ -37,28 +42,45 @@ package final class RunStore {
 
         /// Writes the buffered bytes. On failure, the file is left unchanged.
         mutating func flush() throws {
-            if block.isEmpty { return }
-            defer { block.removeAll(keepingCapacity: true) }
-            block += mark
+            if buffer.isEmpty { return }
+            defer { buffer.removeAll(keepingCapacity: true) }
+
+            buffer += marker
             do {
-                try writeOverMark(block)
+                try writeOverMarker(buffer)
             } catch {
-                try? removeMark()
-                try? writeOverMark(mark)
+                // Discard the part that was written, and restore the marker.
+                try? removeMarker()
+                try? writeOverMarker(marker)
                 throw error
             }
-            length += Int64(block.count - mark.count)
+            length += Int64(buffer.count - marker.count)
         }
 
-        private func writeOverMark(_ bytes: [UInt8]) throws {
+        private func writeOverMarker(_ bytes: [UInt8]) throws {
             try descriptor.seek(offset: length, from: .start)
             try descriptor.writeAll(bytes)
         }
 
-        func removeMark() throws { try descriptor.resize(to: length) }
+        func removeMarker() throws { try descriptor.resize(to: length) }
     }
 
-    private static let blockLength = 1 << 18
+    /// A symbolic link to the folder of a run. `target` is relative to the link's own folder.
+    private struct Link {
+        let path: String
+        let target: String
+
+        /// Creates or redirects the link. `--store` may name any folder, so anything at `path`
+        /// other than a link to a run is the user's, and stays.
+        func update() {
+            Folder.updateSymbolicLink(path, to: target) { oldTarget in
+                SourceTree.isRunFolderName(oldTarget.pathParts.name)
+            }
+        }
+    }
+
+    /// The number of buffered bytes beyond which the files are flushed.
+    private static let flushThreshold = 1 << 18
     /// The maximum size of a history in bytes. Each read of a set lists all its values.
     private static let maxHistorySize: Int64 = 1 << 28
 
@@ -67,69 +89,32 @@ package final class RunStore {
     private var log: AppendOnlyFile
     /// The history; nil if it grew too large and was deleted.
     private var history: AppendOnlyFile?
-    private let links: [(path: String, target: String)]
+    private let links: [Link]
     /// The error that stopped all writing; nil if there was none.
     package private(set) var failure: SystemFailure?
 
-    /// Returns the path of the log if `path` is the folder of a run, and otherwise `path` itself.
-    package static func logPath(in path: String) -> String {
-        let log = "\(path)/log.ndjson"
-        return LineFile.exists(at: log) ? log : path
+    /// The failure with advice, as a sentence without its full stop; nil if there is none.
+    package var failureMessage: String? {
+        failure.map {
+            "'\(path)' cannot be written: \($0): make room, or name another folder with '--store'"
+        }
     }
+
+    // MARK: Creating the folder
 
     /// Creates the folder for a run of `workload` in `root`. It is named after `time` (nil for
     /// now), or after the next free millisecond.
     init(in root: String, workload: String, at time: timespec? = nil) throws {
         var now = timespec()
         unsafe clock_gettime(CLOCK_REALTIME, &now)
-        let time = time ?? now
-        try Folder.create("\(root)/\(workload)")
-        var milliseconds = time.tv_sec * 1_000 + time.tv_nsec / 1_000_000
-        var name = Self.timestamp(milliseconds)
-        while try !Folder.createNew("\(root)/\(workload)/\(name)") {
-            milliseconds += 1
-            name = Self.timestamp(milliseconds)
-        }
+        let name = try Self.createRunFolder(in: "\(root)/\(workload)", at: time ?? now)
         path = "\(root)/\(workload)/\(name)"
+
         try Folder.create(NodeLogs.folder(in: path))
         log = try AppendOnlyFile(at: "\(path)/log.ndjson")
         history = try AppendOnlyFile(
-            at: "\(path)/history.edn", mark: "\(HistoryReader.unfinishedMark)\n")
+            at: "\(path)/history.edn", marker: "\(HistoryReader.unfinishedMark)\n")
         links = Self.links(to: name, of: workload, in: root)
-    }
-
-    /// Points `latest` and `current` at this folder.
-    ///
-    /// It replaces them only if they are links to a run, because `--store` may name any folder.
-    func linkAsLatest() {
-        for (path, target) in links { Self.link(path, toRunAt: target) }
-    }
-
-    /// Points `latest` and `current` in `root` at the earlier run in the folder `path`.
-    package static func linkAsLatest(_ path: String, in root: String) {
-        let (folder, name) = path.pathParts
-        guard SourceTree.isRunFolderName(name) else { return }
-        let workload = String(folder.dropLast()).pathParts.name
-        for (path, target) in links(to: name, of: workload, in: root) {
-            link(path, toRunAt: target)
-        }
-    }
-
-    private static func links(
-        to name: String, of workload: String, in root: String
-    ) -> [(path: String, target: String)] {
-        [
-            ("\(root)/latest", "\(workload)/\(name)"), ("\(root)/current", "\(workload)/\(name)"),
-            ("\(root)/\(workload)/latest", name),
-        ]
-    }
-
-    /// Points the symbolic link at `path` to the folder of a run. Anything at `path` other than a
-    /// link to a run is the user's, and stays.
-    private static func link(_ path: String, toRunAt target: String) {
-        Folder.updateSymbolicLink(path, to: target) {
-            SourceTree.isRunFolderName($0.pathParts.name)
-        }
     }
 
     deinit {
@@ -138,27 +123,68 @@ package final class RunStore {
         try? history?.descriptor.close()
     }
 
+    /// Creates a folder in `parent` for the first free millisecond from `time`. Returns its name.
+    private static func createRunFolder(in parent: String, at time: timespec) throws -> String {
+        try Folder.create(parent)
+
+        var milliseconds = time.tv_sec * 1_000 + time.tv_nsec / 1_000_000
+        while true {
+            let name = timestamp(milliseconds)
+            if try Folder.createNew("\(parent)/\(name)") { return name }
+            milliseconds += 1
+        }
+    }
+
     /// Returns the local time in Maelstrom's format, such as `20261218T162140.250+0000`, for a
     /// number of milliseconds since 1970.
     private static func timestamp(_ milliseconds: Int) -> String {
         var seconds = milliseconds / 1_000
-        var parts = unsafe tm()
-        unsafe localtime_r(&seconds, &parts)
-        let text = { (format: String) in
+        var localTime = unsafe tm()
+        unsafe localtime_r(&seconds, &localTime)
+
+        func formatted(_ format: String) -> String {
             var characters = [CChar](repeating: 0, count: 40)
-            let length = unsafe strftime(&characters, characters.count, format, &parts)
-            return String(
-                decoding: characters[..<length].map(UInt8.init(bitPattern:)), as: UTF8.self)
+            let length = unsafe strftime(&characters, characters.count, format, &localTime)
+            let bytes = characters[..<length].map(UInt8.init(bitPattern:))
+            return String(decoding: bytes, as: UTF8.self)
         }
+
+        // Adding 1,000 and dropping the leading 1 pads the fraction to three digits.
         let fraction = "\(1_000 + milliseconds % 1_000)".dropFirst()
-        return "\(text("%Y%m%dT%H%M%S")).\(fraction)\(text("%z"))"
+        return "\(formatted("%Y%m%dT%H%M%S")).\(fraction)\(formatted("%z"))"
     }
+
+    // MARK: Links
+
+    /// Points `latest` and `current` at this folder.
+    func linkAsLatest() {
+        for link in links { link.update() }
+    }
+
+    /// Points `latest` and `current` in `root` at the earlier run in the folder `path`.
+    package static func linkAsLatest(_ path: String, in root: String) {
+        let (parentWithSlash, name) = path.pathParts
+        guard SourceTree.isRunFolderName(name) else { return }
+
+        let workload = String(parentWithSlash.dropLast()).pathParts.name
+        for link in links(to: name, of: workload, in: root) { link.update() }
+    }
+
+    private static func links(to name: String, of workload: String, in root: String) -> [Link] {
+        [
+            Link(path: "\(root)/latest", target: "\(workload)/\(name)"),
+            Link(path: "\(root)/current", target: "\(workload)/\(name)"),
+            Link(path: "\(root)/\(workload)/latest", target: name),
+        ]
+    }
+
+    // MARK: Writing
 
     /// Appends whole lines to the log.
     func append(_ write: (inout [UInt8]) -> Void) {
         guard failure == nil else { return }
-        write(&log.block)
-        if log.block.count > Self.blockLength { flush() }
+        write(&log.buffer)
+        if log.buffer.count > Self.flushThreshold { flush() }
     }
 
     /// Appends a line to the log.
@@ -174,24 +200,29 @@ package final class RunStore {
     func append(_ operations: [HistoryOperation]) {
         guard failure == nil, var file = history.take() else { return }
         for operation in operations {
-            operation.writeEDNEntry(into: &file.block) { listed, bytes in
-                let start = bytes.count
-                for value in listed as? ValueSet ?? ValueSet() {
-                    if bytes.count > start { bytes.append(UInt8(ascii: " ")) }
-                    bytes.append(decimal: value.index)
-                }
-            }
+            operation.writeEDNEntry(into: &file.buffer, writeReadValues: Self.writeReadValues)
         }
-        let isLong = file.block.count > Self.blockLength
+        let needsFlush = file.buffer.count > Self.flushThreshold
         history = file
-        if isLong { flush() }
+
+        if needsFlush { flush() }
     }
 
-    /// Flushes the log and the history. After a failure, nothing more is written.
+    /// Appends the `ValueSet` of a read, with spaces between the values: `0 1 4`.
+    private static func writeReadValues(_ values: any Sendable, into bytes: inout [UInt8]) {
+        let start = bytes.count
+        for value in values as? ValueSet ?? ValueSet() {
+            if bytes.count > start { bytes.append(UInt8(ascii: " ")) }
+            bytes.append(decimal: value.index)
+        }
+    }
+
+    /// Flushes the log and the history. A history beyond `maxHistorySize` is deleted.
     func flush() {
         attempt {
             try log.flush()
             try history?.flush()
+
             if let length = history?.length, length > Self.maxHistorySize {
                 try history?.descriptor.close()
                 history = nil
@@ -203,7 +234,7 @@ package final class RunStore {
     /// Flushes the history, and removes the marker that prevents it from being judged.
     func finishHistory() {
         flush()
-        attempt { try history?.removeMark() }
+        attempt { try history?.removeMarker() }
     }
 
     /// Writes a file into the folder atomically.
@@ -220,7 +251,8 @@ package final class RunStore {
     /// Sets `failure` if the disk is full. The last page of the log may still have room when nodes
     /// can no longer write to standard error.
     func checkDiskSpace() {
-        attempt { try writeTemporary(Array(repeating: UInt8(ascii: " "), count: 1 << 14)) { _ in } }
+        let filler = Array(repeating: UInt8(ascii: " "), count: 16 * 1_024)
+        attempt { try writeTemporary(filler) { _ in } }
     }
 
     /// Writes a temporary file, and passes its path to `use`.
@@ -229,7 +261,8 @@ package final class RunStore {
         defer { unsafe unlink(temporaryPath) }
         var file = try AppendOnlyFile(at: temporaryPath)
         defer { try? file.descriptor.close() }
-        file.block = bytes
+
+        file.buffer = bytes
         try file.flush()
         try use(temporaryPath)
     }
@@ -244,25 +277,38 @@ package final class RunStore {
         }
     }
 
-    /// The failure with advice, as a sentence without its full stop; nil if there is none.
-    package var failureMessage: String? {
-        failure.map {
-            "'\(path)' cannot be written: \($0): make room, or name another folder with '--store'"
-        }
+    // MARK: Finding stored logs
+
+    /// Returns the path of the log if `path` is the folder of a run, and otherwise `path` itself.
+    package static func logPath(in path: String) -> String {
+        let log = "\(path)/log.ndjson"
+        return LineFile.exists(at: log) ? log : path
     }
 
     /// Returns true if the log at `path` belongs to an interrupted or ongoing run. Reads only the
-    /// log's first bytes and its end.
+    /// log's first bytes and its end. The log of a finished run has these lines:
+    ///
+    ///     {"trace":1,…}
+    ///     {…,"event":"entered","phase":"finished"}
+    ///     {…,"event":"end",…,"failure":null,…}
     package static func isUnfinished(logAt path: String) -> Bool {
-        let start = FilePart(of: path, atMost: 9).bytes
-        guard start.elementsEqual(#"{"trace":"#.utf8) else { return false }
-        let end = FilePart(of: path, atMost: 1 << 20) { max(0, $0 - 1 << 20) }.bytes
-        let events = end.split(separator: UInt8(ascii: "\n")).reversed().lazy.map {
+        let headerStart = #"{"trace":"#.utf8
+        let firstBytes = FilePart(of: path, atMost: Int64(headerStart.count)).bytes
+        guard firstBytes.elementsEqual(headerStart) else { return false }
+
+        let tailLength: Int64 = 1 << 20
+        let tail = FilePart(of: path, atMost: tailLength) { length in max(0, length - tailLength) }
+        let linesFromEnd = tail.bytes.split(separator: UInt8(ascii: "\n")).reversed().lazy.map {
             (try? JSONValue(parsing: $0)) ?? .null
         }
-        guard events.first?.value(at: "event") == "end" else { return true }
+        guard let lastLine = linesFromEnd.first, lastLine.value(at: "event") == "end" else {
+            return true
+        }
+
         // A run whose nodes never got ready has a failure.
-        return events.first?.value(at: "failure")?.string == nil
-            && events.first { $0.value(at: "event") == "entered" }?.value(at: "phase") != "finished"
+        if lastLine.value(at: "failure")?.string != nil { return false }
+
+        let lastPhaseChange = linesFromEnd.first { $0.value(at: "event") == "entered" }
+        return lastPhaseChange?.value(at: "phase") != "finished"
     }
 }

@@ -4,67 +4,116 @@ import Formats
 import Text
 import Workloads
 
-/// The verdicts in challenges, and the causes of missed limits.
+/// Judges a run in the challenges, and explains the limits that it has missed.
+///
+/// A *challenge* prescribes a workload, a cluster and a load. Challenges 3d and 3e also have
+/// *limits* on the latency and on the messages per operation. A missed limit gets a cause such as
+/// `The nodes are too slow: the slowest value took 8 hops of 100 ms.`
 extension TestRecord {
+    // MARK: Verdicts
+
     /// Returns the verdicts in the run's own challenge, and in those whose limits are meant for it.
     func challengeResults(isValid: Bool?, _ findings: Findings) -> [ChallengeResult] {
         let areLimitsMeant =
             ChallengeLimits.areMeant(for: plan.scenario) && !plan.scenario.hasFaults
             && !plan.isStressed
-        let challenges = Challenge.all.filter {
-            $0.name == plan.challengeName
-                || (areLimitsMeant && $0.limits != nil && $0.workload.name == plan.workload.name)
+        let challenges = Challenge.all.filter { challenge in
+            if challenge.name == plan.challengeName { return true }
+            return areLimitsMeant && challenge.limits != nil
+                && challenge.workload.name == plan.workload.name
         }
-        var values: [Metric: Double] = [:]
-        values[.messagesPerOperation] = measurements.traffic.messagesPerOperation
-        for entry in Quantiles(sorted: findings.stableLatencies).entries {
-            values[.stableLatency(entry.share)] = Double(entry.value)
-        }
+        let metrics = isJudged ? limitedMetrics(with: findings) : [:]
+
         return challenges.map { challenge in
             var evidence = ChallengeEvidence(
-                plan.scenario, measurements.disturbances, isValid: isValid
-            ) { [values, isJudged] in isJudged ? values[$0] : nil }
+                plan.scenario, measurements.disturbances, isValid: isValid,
+                measuring: { metrics[$0] })
             evidence.lateness = lateness
             if areLimitsMeant { evidence.longestPathTime = longestPathTime }
-            if isValid == true && defect != nil { evidence.failures.append(.defect) }
+            if isValid ?? false, defect != nil { evidence.failures.append(.defect) }
             evidence.gaps += plan.options(differingFrom: challenge).map { .option($0) }
+
+            let verdict = challenge.rules.verdict(on: evidence)
             return ChallengeResult(
-                name: challenge.name, limits: challenge.limits,
-                verdicts: [challenge.rules.verdict(on: evidence)])
+                name: challenge.name, limits: challenge.limits, verdicts: [verdict])
         }
+    }
+
+    /// Returns the messages per operation, and the quantiles of the stable latency.
+    private func limitedMetrics(with findings: Findings) -> [Metric: Double] {
+        var metrics: [Metric: Double] = [:]
+        metrics[.messagesPerOperation] = measurements.traffic.messagesPerOperation
+        for quantile in Quantiles(sorted: findings.stableLatencies).entries {
+            metrics[.stableLatency(quantile.share)] = Double(quantile.value)
+        }
+        return metrics
     }
 
     /// The latency along the diameter of the links in use; nil if values may also take other ways.
     private var longestPathTime: TimeSpan? {
-        let usesServices = receiversByNode.joined().contains { $0.index >= receiversByNode.count }
+        // Services are numbered after the nodes.
+        let nodeCount = receiversByNode.count
+        let usesServices = receiversByNode.joined().contains { $0.index >= nodeCount }
         guard !usesServices, forwardCount == 0 else { return nil }
-        let hops = TopologyGraph(neighbors: receiversByNode.map(Array.init)).hopStatistics()?
-            .diameter
-        return hops.map { plan.scenario.network.latency.mean * Int64($0) }
+
+        let linksInUse = TopologyGraph(neighbors: receiversByNode.map(Array.init))
+        guard let diameter = linksInUse.hopStatistics()?.diameter else { return nil }
+        return plan.scenario.network.latency.mean * Int64(diameter)
     }
+
+    // MARK: Causes of missed limits
 
     /// Returns a cause for each kind of limit among `excesses`, that of the latency first. They
     /// share their advice.
     func causes(of excesses: [ChallengeLimits.Excess]) -> [Mistake] {
-        var findings: [(kind: Mistake.Kind, text: String)] = []
+        let advice = adviceOnLimits.joined(separator: "\n")
+
+        var causes: [Mistake] = []
         if excesses.contains(where: \.metric.isTime) {
-            findings.append((.tooSlow, findingOnLatency))
+            causes.append(
+                Mistake(.tooSlow, of: Mistake.allNodes, at: end, findingOnLatency, advice: advice))
         }
         if excesses.contains(where: { !$0.metric.isTime }) {
-            findings.append((.tooCostly, findingOnCost))
+            causes.append(
+                Mistake(.tooCostly, of: Mistake.allNodes, at: end, findingOnCost, advice: advice))
+        }
+        return causes
+    }
+
+    /// A finding such as `are too slow: the slowest value took 8 hops of 100 ms`.
+    private var findingOnLatency: String {
+        let hopLatency = plan.scenario.network.latency.mean
+
+        var facts: [String] = []
+        if isCPUStarved {
+            facts.append("a node waited \(cpuWait.inSeconds.fixed(1)) s in all for a CPU")
+        }
+        if let slowestPath {
+            facts.append("the slowest value took \(slowestPath.text(withHopsOf: hopLatency))")
         }
 
-        let advice = adviceOnLimits.joined(separator: "\n")
-        return findings.map {
-            Mistake($0.kind, of: Mistake.allNodes, at: end, $0.text, advice: advice)
-        }
+        let guess =
+            "values take too many hops of \(hopLatency.spaced), or wait too long for batches"
+        return "are too slow: \(facts.isEmpty ? guess : facts.joined(separator: "; "))"
+    }
+
+    /// A finding such as `sent 160 messages per value: 24 useful, 24 sent back, …`.
+    private var findingOnCost: String {
+        let valueCount = measurements.traffic.broadcastCount
+        let messagesPerValue = measurements.traffic.serverSendCount.textPerValue(valueCount)
+        let total = "sent \(messagesPerValue) messages per value"
+
+        guard let trafficFindings, trafficFindings.outcomes != nil else { return total }
+        return "\(total): \(trafficFindings.breakdownText(per: valueCount))"
     }
 
     private var adviceOnLimits: [String] {
         var lines = trafficFindings?.advice ?? []
-        if !lines.isEmpty && trafficFindings?.predictedCost == nil {
-            lines = ["This log is from an earlier version. Test again to get advice."]
-        }
+
+        // Advice without a prediction comes from 0.12.0, and can make a node lose values.
+        let isOutdated = !lines.isEmpty && trafficFindings?.predictedCost == nil
+        if isOutdated { lines = ["This log is from an earlier version. Test again to get advice."] }
+
         if isCPUStarved {
             lines.append(
                 "The machine is too busy, with other programs or with the nodes themselves. Try "
@@ -73,41 +122,25 @@ extension TestRecord {
         return lines
     }
 
-    private var findingOnCost: String {
-        let valueCount = measurements.traffic.broadcastCount
-        let total =
-            "sent \(measurements.traffic.serverSendCount.textPerValue(valueCount)) messages per value"
-        guard let trafficFindings, trafficFindings.outcomes != nil else { return total }
-        return "\(total): \(trafficFindings.breakdownText(per: valueCount))"
-    }
+    // MARK: A busy machine
 
     /// The sentences that qualify a failure, if the machine lost at least a second and a tenth
     /// of the run; nil also if no delay can cause that failure.
     var busyMachineWarning: String? {
+        guard isJudged, let lateness else { return nil }
+
         let duration = plan.scenario.workload.timeLimit ?? end.sinceStart
-        guard isJudged, let lateness, lateness.total >= max(.seconds(1), duration / 10),
-            !verdict.findings.anomalies.contains(where: { $0.isForbidden && $0.isCertain })
-        else { return nil }
+        let hasLostMuchTime = lateness.total >= max(.seconds(1), duration / 10)
+        guard hasLostMuchTime, !hasProvenAnomaly else { return nil }
+
         return "\(lateness.text). That can delay messages and fire the time-outs of correct nodes, "
             + "so repeat the test on an idle machine"
     }
 
     /// True if a node waited for a CPU for a quarter of the time in which clients worked.
     var isCPUStarved: Bool {
-        plan.scenario.workload.timeLimit.map { cpuWait.inSeconds > $0.inSeconds / 4 } ?? false
-    }
-
-    private var findingOnLatency: String {
-        let hop = plan.scenario.network.latency.mean
-        let path = slowestPath.map {
-            "the slowest value took \($0.text(withHopsOf: hop))"
-        }
-        if isCPUStarved {
-            let wait = "a node waited \(cpuWait.inSeconds.fixed(1)) s in all for a CPU"
-            return "are too slow: \([wait, path].compactMap(\.self).joined(separator: "; "))"
-        }
-        let guess = "values take too many hops of \(hop.spaced), or wait too long for batches"
-        return "are too slow: \(path ?? guess)"
+        guard let timeLimit = plan.scenario.workload.timeLimit else { return false }
+        return cpuWait.inSeconds > timeLimit.inSeconds / 4
     }
 }
 
@@ -115,17 +148,24 @@ extension TestPlan {
     /// Returns the names of the tester's own options that make the run another or an easier test
     /// than `challenge`.
     fileprivate func options(differingFrom challenge: Challenge) -> [String] {
-        let model = challenge.consistencyModel.flatMap(ConsistencyModel.init(named:))
-        let hasModel = model.map { model in options.consistencyModels.contains { $0.implies(model) }
+        var names: [String] = []
+        if workload.name != challenge.workload.name { names.append("workload") }
+        if challenge.requiresTotalAvailability && availability != 1 { names.append("availability") }
+        if !checksConsistencyModel(of: challenge) { names.append("consistency-models") }
+        if isStressed && challenge.limits != nil { names.append("stress") }
+        if hasMonotonicSeqKV { names.append("seq-kv") }
+
+        for (name, _) in options.nonDefaultNumericOptions {
+            let affectsWorkload = workload.supportedOptions.contains { $0.rawValue == name }
+            if affectsWorkload { names.append(name) }
         }
-        let differences: [(name: String, isDifferent: Bool)] = [
-            ("workload", workload.name != challenge.workload.name),
-            ("availability", challenge.requiresTotalAvailability && availability != 1),
-            ("consistency-models", hasModel == false),
-            ("stress", isStressed && challenge.limits != nil), ("seq-kv", hasMonotonicSeqKV),
-        ]
-        let numbers: [String] = options.nonDefaultNumericOptions.map { "\($0.0)" }
-        return differences.filter(\.isDifferent).map(\.name)
-            + numbers.filter { name in workload.supportedOptions.contains { $0.rawValue == name } }
+        return names
+    }
+
+    /// Returns true if the run checks the challenge's model or a stronger one, or if it has none.
+    private func checksConsistencyModel(of challenge: Challenge) -> Bool {
+        guard let required = challenge.consistencyModel.flatMap(ConsistencyModel.init(named:))
+        else { return true }
+        return options.consistencyModels.contains { $0.implies(required) }
     }
 }

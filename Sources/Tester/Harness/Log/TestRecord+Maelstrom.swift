@@ -5,26 +5,31 @@ import Maelstrom
 import Text
 import Workloads
 
-/// The output that scripts written for Maelstrom expect.
+/// The output that scripts written for Maelstrom expect: the files `results.edn` and `jepsen.log`,
+/// and a last line such as `Everything looks good! …`.
 extension TestRecord {
     /// The contents of `results.edn`: Maelstrom's parts in its layout.
     ///
     /// `workload` precedes `net`, which has a `lost-count` of messages that Maelstrom lacks.
     /// Scripts that take the first `:lost-count` thus get the checker's.
     var resultsEDNText: String {
-        let (results, parts) = (json, ["stats", "availability", "workload", "net", "valid?"])
-        return ResultsEDN(JSONValue(members: parts.map { ($0, results.value(at: $0) ?? .null) }))
-            .text()
+        let results = json
+        let keys = ["stats", "availability", "workload", "net", "valid?"]
+        let members = keys.map { key in (key, results.value(at: key) ?? .null) }
+        return ResultsEDN(JSONValue(members: members)).text()
     }
 
     /// The contents of `jepsen.log`: the command, the mistakes, and Maelstrom's last lines.
     var jepsenLogText: String {
         let command = (["gossip-lab", "test"] + plan.commandLine).shellCommand
-        let lines = mistakes.map { mistake in
-            "\(mistake.at.sinceStart.inSeconds) s\tWARN\t\(mistake.sentence.onOneLine.terminalEscaped)"
+
+        var lines = ["0.0 s\tINFO\tCommand line:", command]
+        for mistake in mistakes {
+            let sentence = mistake.sentence.onOneLine.terminalEscaped
+            lines.append("\(mistake.at.sinceStart.inSeconds) s\tWARN\t\(sentence)")
         }
-        return (["0.0 s\tINFO\tCommand line:", command] + lines + [maelstromClosingText])
-            .joined(separator: "\n")
+        lines.append(maelstromClosingText)
+        return lines.joined(separator: "\n")
     }
 
     /// The lines with which Maelstrom ends: the results, and the verdict in a sentence.

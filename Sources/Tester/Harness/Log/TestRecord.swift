@@ -7,6 +7,11 @@ package import Workloads
 /// The record of a run of real nodes: its plan, its events, and the verdict so far.
 ///
 /// It is a fold of the run's log, so it is the same during the run and when the log is read back.
+///
+/// The *verdict* is Maelstrom's, and follows from the clients' operations. A *mistake*, such as a
+/// line that is not a message, may explain it. A run is not judged if it could not start or
+/// continue (`failure`), if a node has exited (`nodeExits`), or if it was ended early, for example
+/// by Ctrl-C (`isPartial`).
 package struct TestRecord: Sendable {
     /// The plan of the run. Options that an old log lacks have their default values.
     package let plan: TestPlan
@@ -27,6 +32,7 @@ package struct TestRecord: Sendable {
     /// The reason for falling back from virtual to real time; nil if there was no fallback.
     package var virtualTimeObstacle: String?
     package private(set) var eventCount = 0
+    /// The time of the latest event.
     package private(set) var end = Instant.zero
     private var phase = RunPhase.operating
     /// The number of messages that nodes have forwarded under a client's name.
@@ -55,6 +61,8 @@ package struct TestRecord: Sendable {
         measurements = Measurements(nodeCount: plan.nodeNames.count)
     }
 
+    // MARK: Recording
+
     /// Adds an event with the message that belongs to it. Returns the operations that it begins or
     /// ends, and a mistake if a reply shows one.
     mutating func record(
@@ -62,6 +70,7 @@ package struct TestRecord: Sendable {
     ) -> (operations: [HistoryOperation], mistake: Mistake?) {
         eventCount += 1
         end = entry.instant
+
         switch entry.event {
         case .entered(let phase): self.phase = phase
         case .sent(let message) where message.source.index < receiversByNode.count:
@@ -72,28 +81,41 @@ package struct TestRecord: Sendable {
         }
         if phase == .recovering { finalReads.record(entry.event, message, of: plan.workload) }
         measurements.fold(entry.event, at: entry.instant)
+
         let (operations, remark) = judge.record(entry.event, at: entry.instant, message)
-        guard let remark, case .completed(let operation) = entry.event else {
-            return (operations, nil)
-        }
-        var node = plan.nodeNames[operation.node.index]
-        if case .reply(_, let other?)? = message { node = plan.nodeNames[other.index] }
+        guard let remark else { return (operations, nil) }
+        return (operations, newMistake(from: remark, on: entry, message))
+    }
+
+    /// Returns the mistake for the judge's remark on a reply; nil if the node that replied has made
+    /// this kind of mistake before.
+    private func newMistake(
+        from remark: ReplyMistake, on entry: TimedEvent, _ message: ClientMessage?
+    ) -> Mistake? {
+        guard case .completed(let operation) = entry.event else { return nil }
+
+        // The reply may come from another node than the node that was asked.
+        var replier = operation.node
+        if case .reply(_, from: let otherNode?) = message { replier = otherNode }
+        let name = plan.nodeNames[replier.index]
+
         let kind: Mistake.Kind = remark.isHarmful ? .wrongReply : .oddReply
-        let isNew = !mistakes.contains { $0.kind == kind && $0.node == node }
-        let mistake = Mistake(
-            kind, of: node, at: entry.instant, remark.finding, advice: remark.advice)
-        return (operations, isNew ? mistake : nil)
+        let isKnown = mistakes.contains { $0.kind == kind && $0.node == name }
+        if isKnown { return nil }
+        return Mistake(kind, of: name, at: entry.instant, remark.finding, advice: remark.advice)
     }
 
     /// Records a mistake, a withdrawal or a forwarded message.
-    mutating func record(_ news: ProcessRun.Notification) {
-        switch news {
+    mutating func record(_ notification: ProcessRun.Notification) {
+        switch notification {
         case .mistake(let mistake): mistakes.append(mistake)
         case .withdrawn(let mistake): mistakes.removeAll { $0 == mistake }
         case .forwarded: forwardCount += 1
         case .event, .counterexample, .clientMessage: break
         }
     }
+
+    // MARK: Verdict
 
     /// The verdict from the workload's checker and the operation counts. It is recomputed on each
     /// access until the run ends.
@@ -103,16 +125,18 @@ package struct TestRecord: Sendable {
 
     /// Computes the verdict on everything so far.
     func verdict(isPartial: Bool) -> Verdict {
-        let obstacle = mistakes.first { $0.kind == .longReply }.map {
-            "\($0.clause), which is too long to be read"
-        }
+        let longReply = mistakes.first { $0.kind == .longReply }
+        let obstacle = longReply.map { "\($0.clause), which is too long to be read" }
         return judge.verdict(
             availability: plan.availability, isPartial: isPartial, obstacle: obstacle)
     }
 
     /// Discards all findings about the nodes, because the run failed for another reason.
     mutating func discard(because reason: String) {
-        (failure, nodeExits, mistakes, observations) = (reason, [], [], [])
+        failure = reason
+        nodeExits = []
+        mistakes = []
+        observations = []
         finalVerdict = judge.verdict(obstacle: reason)
     }
 
@@ -125,12 +149,14 @@ package struct TestRecord: Sendable {
         judge.checker.keyHistory(ofKey: key)
     }
 
-    /// True if lateness cannot explain a failure: no request timed out, or there is an anomaly that
-    /// a correct program never shows, however late it is.
+    /// True if the history has an anomaly that a correct program never shows, however late it is.
+    var hasProvenAnomaly: Bool {
+        verdict.findings.anomalies.contains { $0.isForbidden && $0.isCertain }
+    }
+
+    /// True if lateness cannot explain a failure: no request timed out, or an anomaly is proven.
     var isProvenInvalid: Bool {
-        isJudged
-            && (measurements.traffic.timeOutCount == 0
-                || verdict.findings.anomalies.contains { $0.isForbidden && $0.isCertain })
+        isJudged && (measurements.traffic.timeOutCount == 0 || hasProvenAnomaly)
     }
 
     /// The first value that was lost or, if none was, that a final read lacks; nil if there is
@@ -148,27 +174,31 @@ package struct TestRecord: Sendable {
     /// Long means the usual recovery period, within which even slow batches must be sent. After an
     /// earlier end, the next request could prompt the repair that a node otherwise lacks.
     package var lacksPartitions: Bool {
-        let scenario = plan.scenario
-        let areRandom = scenario.faults.isEmpty && scenario.nemesis.families.contains(.partition)
-        guard areRandom, let limit = scenario.workload.timeLimit,
-            let separation = measurements.disturbances.latestSeparation
-        else { return plan.requiresPartitions }
+        guard plan.requiresPartitions else { return false }
 
-        let latestStart = limit - min(Scenario().recovery, limit / 2)
-        let isTested =
-            separation.lowerBound.sinceStart <= latestStart
-            && separation.upperBound.sinceStart >= limit
-        return plan.requiresPartitions && !isTested
+        let scenario = plan.scenario
+        let arePartitionsRandom =
+            scenario.faults.isEmpty && scenario.nemesis.families.contains(.partition)
+        guard arePartitionsRandom, let timeLimit = scenario.workload.timeLimit,
+            let separation = measurements.disturbances.latestSeparation
+        else { return true }
+
+        let requiredLength = min(Scenario().recovery, timeLimit / 2)
+        let beginsEarlyEnough = separation.lowerBound.sinceStart <= timeLimit - requiredLength
+        let lastsUntilClientsStop = separation.upperBound.sinceStart >= timeLimit
+        return !(beginsEarlyEnough && lastsUntilClientsStop)
     }
+
+    // MARK: How the run has ended
 
     /// True if the run was ended early, or its log is cut off.
     package var isPartial: Bool { failure == nil && (phase != .finished || lacksEndLine) }
 
     /// True if the history has all operations of the run, or the run never started.
-    var isHistoryComplete: Bool { phase == .finished || eventCount == 0 && failure != nil }
+    var isHistoryComplete: Bool { phase == .finished || (eventCount == 0 && failure != nil) }
 
     /// True if operations were made, but not all of them, so that missing values prove nothing.
-    private var isCutShort: Bool { isPartial || failure != nil && eventCount > 0 }
+    private var isCutShort: Bool { isPartial || (failure != nil && eventCount > 0) }
 
     /// True if Maelstrom would give a verdict.
     package var isJudged: Bool { failure == nil && nodeExits.isEmpty && !isPartial }
@@ -176,26 +206,38 @@ package struct TestRecord: Sendable {
     /// The exit status that Maelstrom would have.
     package var exitStatus: Int32 { isJudged ? verdict.validity.exitStatus : 255 }
 
+    /// True if the run was not ended early, and yet has no valid verdict.
+    var hasEndedInFailure: Bool { exitStatus != 0 && !isPartial }
+
     // MARK: Causes
 
     /// The mistakes to report, one of each kind, with causes first. Likely consequences of a
     /// decisive mistake are omitted.
     package var mistakesToReport: [Mistake] {
-        let kinds = Mistake.Kind.allCases.filter { kind in mistakes.contains { $0.kind == kind } }
-        let isClear = kinds.contains(where: \.isDecisive)
-        return kinds.filter { kind in
-            !(isClear && kind.isConsequence) && !(kind == .noReply && kinds.contains(.lateReply))
-        }.compactMap { kind in mistakes.first { $0.kind == kind } }
+        let firstOfEachKind = Mistake.Kind.allCases.compactMap { kind in
+            mistakes.first { $0.kind == kind }
+        }
+        let hasDecisiveMistake = firstOfEachKind.contains(where: \.kind.isDecisive)
+        let hasLateReply = firstOfEachKind.contains { $0.kind == .lateReply }
+
+        return firstOfEachKind.filter { mistake in
+            if hasDecisiveMistake && mistake.kind.isConsequence { return false }
+            if hasLateReply && mistake.kind == .noReply { return false }
+            return true
+        }
     }
 
     /// The mistake that explains why the run is not valid; nil if it is valid, or no mistake does.
     package var likelyCause: Mistake? {
-        guard !isJudged || verdict.validity != .valid else { return nil }
-        let causes = mistakesToReport
+        if isJudged && verdict.validity == .valid { return nil }
+
+        let candidates = mistakesToReport
+        if let decisive = candidates.first(where: \.kind.isDecisive) { return decisive }
+
+        // Any mistake may explain the verdict, unless a replicated workload has a wrong result.
         let findings = verdict.findings
         let hasWrongResult = findings.validity == .invalid || findings.worstForbiddenAnomaly != nil
-        // Any mistake may explain the verdict, unless a replicated workload has a wrong result.
-        return causes.first(where: \.kind.isDecisive)
-            ?? (hasWrongResult && plan.workload.needsReplication ? nil : causes.first)
+        if hasWrongResult && plan.workload.needsReplication { return nil }
+        return candidates.first
     }
 }

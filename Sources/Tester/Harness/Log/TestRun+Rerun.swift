@@ -4,6 +4,10 @@ import Workloads
 
 /// A second run in real time, after a failure for which virtual time or the machine may be to
 /// blame.
+///
+/// For virtual time, the tester *traces* the nodes with ptrace, which denies them a few operations.
+/// A node must not fail because of the tester, so the second run has no tracing. See "Reruns
+/// without tracing" in `docs/development/tester.md`.
 package struct Rerun: Sendable {
     /// The suspected cause of the first run's result.
     package enum Cause: Sendable {
@@ -25,11 +29,13 @@ package struct Rerun: Sendable {
     package var announcement: String {
         switch cause {
         case .tracingRefusal:
-            "\(plan.reasonForRealTime ?? ""). The run is repeated in real time, without tracing."
-        case .failedStartup: "a node did not get ready, so all nodes are started once more."
+            let refusal = plan.reasonForRealTime ?? ""
+            return "\(refusal). The run is repeated in real time, without tracing."
+        case .failedStartup:
+            return "a node did not get ready, so all nodes are started once more."
         case .busyMachine:
-            "the machine was busy, so this attempt does not count. It is repeated"
-                + (followsRealTime ? "." : " in real time.")
+            let ending = followsRealTime ? "." : " in real time."
+            return "the machine was busy, so this attempt does not count. It is repeated\(ending)"
         }
     }
 }
@@ -38,55 +44,68 @@ extension TestPlan {
     /// Returns the same plan with nodes that are not traced. The report gives `reason`, if any.
     func untraced(because reason: String?) -> TestPlan {
         var plan = self
-        (plan.usesVirtualTime, plan.isPaced, plan.reasonForRealTime) = (false, false, reason)
+        plan.usesVirtualTime = false
+        plan.isPaced = false
+        plan.reasonForRealTime = reason
         return plan
     }
 }
 
+/// Decides whether a finished run is repeated.
 extension TestRun {
     /// The CPU wait beyond which load may explain a failure. Time-outs are seldom shorter than
     /// this. Under stress, nodes must tolerate stalls of 0.2 s anyway, and a real-time rerun would
     /// have none.
-    private var maxLateness: TimeSpan { .milliseconds(record.plan.isStressed ? 500 : 100) }
+    private var toleratedCPUWait: TimeSpan { .milliseconds(record.plan.isStressed ? 500 : 100) }
 
     /// The rerun that replaces this finished run; nil if the result stands.
     package var rerun: Rerun? {
-        (rerunWithoutTracing ?? rerunForLimits).map {
-            Rerun(
-                plan: $0.plan.usingDataSubfolder("again"), cause: $0.cause,
-                followsRealTime: !record.plan.usesVirtualTime)
-        }
+        guard let rerun = rerunWithoutTracing ?? rerunForLimits else { return nil }
+        return Rerun(
+            plan: rerun.plan.usingDataSubfolder("again"), cause: rerun.cause,
+            followsRealTime: !record.plan.usesVirtualTime)
     }
 
     /// The second attempt at a run whose limits could not be judged, because the machine was busy.
     private var rerunForLimits: Rerun? {
-        guard record.exitStatus == 0, record.plan.isUnattended, !record.plan.isSecondAttempt,
-            case let gaps = record.judgement.reasonsNotJudged, !gaps.isEmpty,
-            gaps.allSatisfy(\.isBusyMachine)
-        else { return nil }
+        guard record.exitStatus == 0, record.plan.isUnattended, !record.plan.isSecondAttempt else {
+            return nil
+        }
+
+        let gaps = record.judgement.reasonsNotJudged
+        guard !gaps.isEmpty, gaps.allSatisfy(\.isBusyMachine) else { return nil }
 
         var plan = record.plan.untraced(because: record.plan.reasonForRealTime)
         plan.isSecondAttempt = true
         return Rerun(plan: plan, cause: .busyMachine)
     }
 
+    /// The rerun of a traced run that has failed, by the first rule that applies:
+    ///
+    /// 1. Tracing has denied an operation to a node.
+    /// 2. A node never got ready.
+    /// 3. The load of the machine may explain the failure.
     private var rerunWithoutTracing: Rerun? {
-        guard processRun.machine.isTraced, record.exitStatus != 0, !record.isPartial,
-            store.failure == nil
-        else { return nil }
+        guard processRun.machine.isTraced, record.hasEndedInFailure, store.failure == nil else {
+            return nil
+        }
         let plan = record.plan
+
         // On the dashboard, the user may have caused a wrong result on purpose.
-        if let refusal = processRun.machine.tracingRefusal, !plan.isPaced || !record.isJudged {
+        let mayBeIntended = plan.isPaced && record.isJudged
+        if let refusal = processRun.machine.tracingRefusal, !mayBeIntended {
             return Rerun(plan: plan.untraced(because: refusal), cause: .tracingRefusal)
         }
+
         // A second start catches effects of tracing that nobody has foreseen. It costs 10 s if a
         // node never replies to `init`.
         if let failure = record.failure, !processRun.clientTracker.pendingSetupCalls.isEmpty {
             // A node that is starved of CPU time misses its deadline with or without tracing.
-            let isLate = record.nodeExits.isEmpty && longestCPUWait > maxLateness
-            let reason = isLate ? nil : "\(failure) in virtual time"
+            let wasStarved = record.nodeExits.isEmpty && longestCPUWait > toleratedCPUWait
+            let reason = wasStarved ? nil : "\(failure) in virtual time"
             return Rerun(plan: plan.untraced(because: reason), cause: .failedStartup)
         }
+
         guard mayBeDueToLoad, !plan.isPaced else { return nil }
         return Rerun(plan: plan.untraced(because: nil), cause: .busyMachine)
     }
@@ -99,23 +118,30 @@ extension TestRun {
     /// True if the run may have failed only because virtual time gave the nodes no slack on a busy
     /// machine. Load never explains a crash, a malformed message or a deadlock.
     private var mayBeDueToLoad: Bool {
-        let faults: [Mistake.Kind] = [
+        guard record.isJudged else { return false }
+
+        let wasStarved = record.skippedTime > .zero && longestCPUWait > toleratedCPUWait
+        let mayHaveBeenLate = wasStarved && !record.isProvenInvalid
+        guard mayHaveBeenLate || hasBacklog else { return false }
+
+        let unrelatedToLoad: [Mistake.Kind] = [
             .threadEnded, .uncaughtError, .notAMessage, .mixedLines, .malformedReply,
             .unknownReceiver, .wrongReply, .deadlock,
         ]
-        let isLate =
-            record.skippedTime > .zero && longestCPUWait > maxLateness && !record.isProvenInvalid
-        return record.isJudged && (isLate || hasBacklog)
-            && !record.mistakes.contains { faults.contains($0.kind) }
+        return !record.mistakes.contains { unrelatedToLoad.contains($0.kind) }
     }
 
     /// True if the nodes were busy for most of the recovery period after stress, and more time
     /// might repair every anomaly. Stalls slow traced nodes down on a busy machine.
     private var hasBacklog: Bool {
-        guard let skipped = processRun.skippedUnderStress, record.plan.workload.hasFinalReads,
-            record.virtualTimeObstacle == nil, provenInvalidAt == nil
+        guard let skippedBeforeRecovery = processRun.skippedUnderStress,
+            record.plan.workload.hasFinalReads, record.virtualTimeObstacle == nil,
+            provenInvalidAt == nil
         else { return false }
-        return (record.skippedTime - skipped) * 2 < record.plan.scenario.recovery
-            && !record.verdict.findings.anomalies.contains { $0.isForbidden && $0.isCertain }
+
+        // Time is skipped only while all nodes sleep.
+        let idleTimeInRecovery = record.skippedTime - skippedBeforeRecovery
+        let wereMostlyBusy = idleTimeInRecovery * 2 < record.plan.scenario.recovery
+        return wereMostlyBusy && !record.hasProvenAnomaly
     }
 }

@@ -1,6 +1,9 @@
 import Engine
 
-/// The division of a finished run's messages, and the advice that follows from it.
+/// Finds out where the messages of a finished run went, and what advice follows from that.
+///
+/// An *audit* gives each message a role, which the report shows as in `160 messages per value: 24
+/// useful, 24 sent back, …`. For that, it must know in which fields the messages carry values.
 extension TestRun {
     /// Returns where the messages went; nil if there are none, or if the run has no values.
     func trafficFindings(_ diagnosis: Diagnosis) -> TrafficFindings? {
@@ -12,11 +15,12 @@ extension TestRun {
         if !messageReader.explainsShownValues {
             // After Ctrl-C, there is no time to search all messages for values.
             guard !record.isPartial else { return nil }
-            guard let fields = diagnosis.valueFlow?.valueFields,
-                let second = self.audit(with: fields)
+
+            guard let inferredFields = diagnosis.valueFlow?.valueFields,
+                let secondAudit = auditLog(withValuesIn: inferredFields)
             else { return findings }
-            findings.valueFields = fields
-            audit = second
+            findings.valueFields = inferredFields
+            audit = secondAudit
         }
         findings.countsByRole = audit.countsByRole
 
@@ -32,25 +36,31 @@ extension TestRun {
     ///
     /// The audit during the run knows only the values under `--value-keys`, because other fields
     /// are inferred at the end. The last line of the log stores the inferred fields.
-    private func audit(with fields: [String]) -> TrafficAudit? {
+    private func auditLog(withValuesIn fields: [String]) -> TrafficAudit? {
         store.flush()
         guard !fields.isEmpty, store.failure == nil else { return nil }
 
         var reader = MessageReader(record.plan, fields: fields)
-        let isRead = (try? reader.readLog(at: RunStore.logPath(in: store.path))) != nil
-        return isRead && reader.explainsShownValues ? reader.audit : nil
+        do {
+            try reader.readLog(at: RunStore.logPath(in: store.path))
+        } catch {
+            // The report can do without the roles of the messages.
+            return nil
+        }
+        return reader.explainsShownValues ? reader.audit : nil
     }
 
     /// Returns the advisor for the run's challenge or, without one, for the last that it has
     /// missed; nil unless the design of valid nodes is to blame.
     private func advisor(for audit: TrafficAudit) -> CostAdvisor? {
         let judgement = record.judgement
-        guard judgement.cause?.kind.isMissedLimit == true,
+        guard let cause = judgement.cause, cause.kind.isMissedLimit,
             let limits = judgement.decisiveResults.last?.limits
         else { return nil }
 
         let isOnlySlow = judgement.exceededLimits.allSatisfy(\.metric.isTime)
-        let isDueToMachine = record.isCPUStarved && isOnlySlow && audit.deliveries.maxHops <= 2
+        let hasPathsAsShortAsAStar = audit.deliveries.maxHops <= 2
+        let isDueToMachine = record.isCPUStarved && isOnlySlow && hasPathsAsShortAsAStar
         return isDueToMachine ? nil : CostAdvisor(audit, of: record, limits: limits)
     }
 }
