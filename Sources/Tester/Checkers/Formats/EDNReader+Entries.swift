@@ -1,17 +1,28 @@
 import JSON
 
+/// The entries of a history in EDN or JSON. An *entry* is the invocation or the completion of an
+/// operation, written as a map or as a list:
+///
+///     {:type :invoke, :process 0, :f :read, :value nil}
+///     [0 :ok :read 7]
 extension EDNReader {
-    /// Skips the bracket that encloses all entries. Returns its position; nil if there is none.
+    /// The error message for text that is not an entry.
+    static let expectedEntryMessage = "expected an operation, such as {:type :invoke, :process 0 …}"
+
+    /// Skips the bracket that encloses all entries, such as the first in `[[0 :invoke :read nil]]`.
+    /// Returns its position; nil if there is none.
     mutating func openHistory() throws(HistoryError) -> Int? {
         guard let byte = try peekValueStart(), Self.opensList(byte) else { return nil }
-        var reader = self
-        let start = try reader.openBracket()
-        // An entry may be a list as well: [0 :invoke :read nil].
-        if let next = try reader.peekValueStart(), next != UInt8(ascii: "{"), !Self.opensList(next)
-        {
-            return nil
+
+        // The bracket may also begin an entry, `[0 :invoke :read nil]`, so a copy looks inside.
+        var inside = self
+        let start = try inside.openBracket()
+        if let first = try inside.peekValueStart() {
+            let beginsEntry = first == UInt8(ascii: "{") || Self.opensList(first)
+            guard beginsEntry else { return nil }
         }
-        self = reader
+
+        self = inside
         return start
     }
 
@@ -24,17 +35,16 @@ extension EDNReader {
     mutating func nextEntry(at index: Int) throws(HistoryError) -> HistoryEntryPairer.Entry? {
         guard let byte = try peekValueStart() else { return nil }
         entryStart = position
-        if byte == UInt8(ascii: "{") { return try readEntry() }
+        if byte == UInt8(ascii: "{") { return try readMapEntry() }
+
         guard Self.opensList(byte), case .array(let fields) = try readRequiredValue(),
             let entry = HistoryEntryPairer.Entry(fields, index: index)
-        else {
-            throw failure(
-                "expected an operation, such as {:type :invoke, :process 0 …}", at: entryStart)
-        }
+        else { throw failure(Self.expectedEntryMessage, at: entryStart) }
         return entry
     }
 
-    private mutating func readEntry() throws(HistoryError) -> HistoryEntryPairer.Entry {
+    /// Reads `{:index 0, :time 5000000, :type :invoke, :process 0, :f :write, :value [7 3]}`.
+    private mutating func readMapEntry() throws(HistoryError) -> HistoryEntryPairer.Entry {
         let start = try openBracket()
         var entry = HistoryEntryPairer.Entry()
         while let field = try nextKey() {
@@ -55,26 +65,31 @@ extension EDNReader {
         }
         try closeBracket(start)
         if entry.type.isEmpty { throw failure("an operation has no :type", at: start) }
+
         // Elle ignores the `:f` of transactions, so some histories omit it or use another name.
         let steps = entry.function == "txn" ? [] : entry.value.arrayOrEmpty
         if !steps.isEmpty, steps.allSatisfy(\.isTransactionStep) { entry.function = "txn" }
         return entry
     }
 
-    /// Reads the next value; returns nil if it is not an integer.
+    /// Reads the next value, such as `5000000`; returns nil if it is not an integer.
     private mutating func nextInteger() throws(HistoryError) -> Int? {
         _ = try peekSignificantByte()
+
+        // A fast path for plain digits, which needs no `JSONValue`.
         let start = position
         var number = 0
-        while position < bytes.count, position - start < 18 {
+        while position < bytes.count, position - start < Self.safeDigitCount {
+            // Bytes below "0" wrap around, so one comparison rejects all bytes but digits.
             let digit = bytes[position] &- UInt8(ascii: "0")
             guard digit < 10 else { break }
             number = number * 10 + Int(digit)
             position += 1
         }
-        if position > start, position == bytes.count || Self.isDelimiter(bytes[position]) {
-            return number
-        }
+        let isAtEndOfWord = position == bytes.count || Self.isDelimiter(bytes[position])
+        if position > start, isAtEndOfWord { return number }
+
+        // Anything else, such as `-1`, `2.0` or `:nemesis`, is read again as a general value.
         position = start
         return try readRequiredValue().wholeNumber
     }

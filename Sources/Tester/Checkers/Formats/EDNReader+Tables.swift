@@ -3,44 +3,68 @@ import JSON
 /// The entries of a history in a log or a table: lines with the process, the type, the
 /// function, the value and the error.
 ///
-/// Maelstrom and Jepsen write such lines to `history.txt`, and to `jepsen.log` after other words.
+/// Maelstrom and Jepsen write such lines to `history.txt`, and to `jepsen.log` after other words:
+///
+///     3  :info  :write  2  indeterminate: no answer
+///     INFO  jepsen.util - 0  :ok  :read  7
 extension EDNReader {
-    private static let types = [":invoke", ":ok", ":fail", ":info"].map { Array($0.utf8) }
+    private static let entryTypes = [":invoke", ":ok", ":fail", ":info"].map { Array($0.utf8) }
 
     /// Reads the next line. Returns its entry, with `index` entries before it; nil if it has none.
     mutating func nextLoggedEntry(at index: Int) throws(HistoryError) -> HistoryEntryPairer.Entry? {
         entryStart = position
-        let end = bytes[position...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.count
-        position = end + 1
-        return try entry(in: bytes[entryStart..<end], at: index)
-    }
+        let lineEnd = bytes[position...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.count
+        position = lineEnd + 1
 
-    private func entry(
-        in line: ArraySlice<UInt8>, at index: Int
-    ) throws(HistoryError) -> HistoryEntryPairer.Entry? {
-        let words = line.split { $0 <= 0x20 }
-        guard
-            let type = words.firstIndex(where: { word in
-                word.first == UInt8(ascii: ":") && Self.types.contains { $0.elementsEqual(word) }
-            }), type > 0, words.count > type + 1
-        else { return nil }
-        // The process, the type and the function precede the value.
-        var reader = EDNReader(Array(line[words[type - 1].startIndex...]))
+        let line = bytes[entryStart..<lineEnd]
+        guard let processStart = Self.startOfProcess(in: line) else { return nil }
+
+        var lineReader = EDNReader(Array(line[processStart...]))
         do {
-            var fields: [JSONValue] = []
-            for _ in 0..<3 { fields.append(try reader.readRequiredValue()) }
-            // An entry without a value may have plain error text in its place.
-            let value = try? reader.next()
-            var entry = HistoryEntryPairer.Entry(fields + [value ?? .null], index: index)
-            let rest = reader.bytes[min(reader.position, reader.bytes.count)...]
-            let error = String(decoding: rest, as: UTF8.self).split(whereSeparator: \.isWhitespace)
-                .joined(separator: " ")
-            if !error.isEmpty {
-                entry?.error = .string(error.hasPrefix(":") ? String(error.dropFirst()) : error)
-            }
-            return entry
+            return try lineReader.readTableRow(at: index)
         } catch {
+            // The error's position is relative to the copied row, not to this reader's text.
             throw failure(error.reason, at: entryStart)
         }
+    }
+
+    /// Returns the index at which the process begins, the `0` in `INFO 0 :ok :read 7`; nil if the
+    /// line has no type with a word on each side.
+    private static func startOfProcess(in line: ArraySlice<UInt8>) -> Int? {
+        let words = line.split { $0 <= UInt8(ascii: " ") }
+        guard let typeIndex = words.firstIndex(where: isEntryType) else { return nil }
+
+        let hasProcessAndFunction = typeIndex > 0 && typeIndex + 1 < words.count
+        return hasProcessAndFunction ? words[typeIndex - 1].startIndex : nil
+    }
+
+    private static func isEntryType(_ word: ArraySlice<UInt8>) -> Bool {
+        word.first == UInt8(ascii: ":") && entryTypes.contains { $0.elementsEqual(word) }
+    }
+
+    /// Reads the whole text as one entry, such as `3 :info :write 2 :net-timeout`.
+    private mutating func readTableRow(
+        at index: Int
+    ) throws(HistoryError) -> HistoryEntryPairer.Entry? {
+        let process = try readRequiredValue()
+        let type = try readRequiredValue()
+        let function = try readRequiredValue()
+        // An entry without a value may have plain error text in its place.
+        let value = try? next()
+        var entry = HistoryEntryPairer.Entry(
+            [process, type, function, value ?? .null], index: index)
+
+        let error = remainingWords()
+        if !error.isEmpty {
+            entry?.error = .string(error.hasPrefix(":") ? String(error.dropFirst()) : error)
+        }
+        return entry
+    }
+
+    /// Returns the unread text, with one space between its words.
+    private func remainingWords() -> String {
+        let rest = bytes[min(position, bytes.count)...]
+        let words = String(decoding: rest, as: UTF8.self).split(whereSeparator: \.isWhitespace)
+        return words.joined(separator: " ")
     }
 }

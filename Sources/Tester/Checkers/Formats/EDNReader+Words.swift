@@ -1,44 +1,60 @@
 import JSON
 
+/// The values without elements: words, strings and characters. A *word* is a run of bytes up to the
+/// next delimiter, such as `42`, `:read` or `nil`.
 extension EDNReader {
-    /// Reads a number, a keyword, a symbol or a name such as `nil`.
+    /// The number of digits that always fit in an `Int`.
+    static var safeDigitCount: Int { 18 }
+
+    /// Reads a number, a keyword, a symbol or a constant: `-3`, `:read`, `eq`, `nil`.
     mutating func readWord() -> JSONValue {
         let start = position
-        var isNumber = true
+        var looksLikeInteger = true
         while position < bytes.count, !Self.isDelimiter(bytes[position]) {
             let byte = bytes[position]
             if byte < UInt8(ascii: "0") || byte > UInt8(ascii: "9") {
-                isNumber = isNumber && byte == UInt8(ascii: "-") && position == start
+                let isLeadingMinus = byte == UInt8(ascii: "-") && position == start
+                if !isLeadingMinus { looksLikeInteger = false }
             }
             position += 1
         }
         let word = bytes[start..<position]
+
         // A fast path for positive integers, which make up most reads of sets.
-        if isNumber, let first = word.first, first > UInt8(ascii: "0") {
+        if looksLikeInteger, let first = word.first, first > UInt8(ascii: "0") {
             return .number(JSONNumber(validated: String(decoding: word, as: UTF8.self)))
         }
-        if isNumber, let number = Self.integer(word) { return JSONValue(number) }
-        if word.first == UInt8(ascii: ":") {
-            return .string(String(decoding: word.dropFirst(), as: UTF8.self))
-        }
-        let text = String(decoding: word, as: UTF8.self)
+        if looksLikeInteger, let number = Self.integer(word) { return JSONValue(number) }
+
+        let isKeyword = word.first == UInt8(ascii: ":")
+        if isKeyword { return .string(String(decoding: word.dropFirst(), as: UTF8.self)) }
+
+        return Self.value(ofOtherWord: String(decoding: word, as: UTF8.self))
+    }
+
+    /// Returns the value of a constant (`nil`), of a number that is no plain integer (`2.50M`), or
+    /// of a symbol (`eq`).
+    private static func value(ofOtherWord text: String) -> JSONValue {
         switch text {
         case "nil", "null": return .null
         case "true": return true
         case "false": return false
         default: break
         }
+
         // Decimal numbers end in M, and large ones in N.
-        let digits = text.hasSuffix("N") || text.hasSuffix("M") ? text.dropLast() : text[...]
+        let hasNumberSuffix = text.hasSuffix("N") || text.hasSuffix("M")
+        let digits = hasNumberSuffix ? text.dropLast() : text[...]
         if let number = try? JSONValue(parsing: Array(digits.utf8)[...]), case .number = number {
             return number
         }
         return .string(text)
     }
 
+    /// Returns true if the byte ends a word.
     static func isDelimiter(_ byte: UInt8) -> Bool {
         switch byte {
-        case 0...0x20, UInt8(ascii: ","), UInt8(ascii: "\""), UInt8(ascii: ";"),
+        case 0...UInt8(ascii: " "), UInt8(ascii: ","), UInt8(ascii: "\""), UInt8(ascii: ";"),
             UInt8(ascii: "("), UInt8(ascii: ")"), UInt8(ascii: "["), UInt8(ascii: "]"),
             UInt8(ascii: "{"), UInt8(ascii: "}"):
             true
@@ -46,16 +62,17 @@ extension EDNReader {
         }
     }
 
-    /// Returns the number with these digits; nil if there are none, or too many.
-    private static func integer(_ digits: ArraySlice<UInt8>) -> Int? {
-        let isNegative = digits.first == UInt8(ascii: "-")
-        let digits = isNegative ? digits.dropFirst() : digits
-        guard (1...18).contains(digits.count) else { return nil }
-        let size = digits.reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) }
-        return isNegative ? -size : size
+    /// Returns the number in a word such as `-3` or `007`; nil if it has no digits, or too many.
+    private static func integer(_ word: ArraySlice<UInt8>) -> Int? {
+        let isNegative = word.first == UInt8(ascii: "-")
+        let digits = isNegative ? word.dropFirst() : word
+        guard (1...safeDigitCount).contains(digits.count) else { return nil }
+
+        let magnitude = digits.reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) }
+        return isNegative ? -magnitude : magnitude
     }
 
-    /// Reads the string that begins with the quotation mark at `position`.
+    /// Reads the string that begins with the quotation mark at `position`, such as `"x\ny"`.
     mutating func readString() throws(HistoryError) -> String {
         position += 1
         let start = position
@@ -70,8 +87,9 @@ extension EDNReader {
         guard position < bytes.count else {
             throw failure("unterminated string", at: start - 1)
         }
-        defer { position += 1 }
+
         let content = bytes[start..<position]
+        position += 1
         return hasEscapes ? Self.unescaped(content) : String(decoding: content, as: UTF8.self)
     }
 
@@ -88,10 +106,14 @@ extension EDNReader {
         guard position < bytes.count else {
             throw failure("a character is missing after '\\'")
         }
+
+        // The first byte belongs to the character even if it is a delimiter, as in `\(`.
         let start = position
         position += 1
         while position < bytes.count, !Self.isDelimiter(bytes[position]) { position += 1 }
+
         let name = String(decoding: bytes[start..<position], as: UTF8.self)
-        return ["newline": "\n", "space": " ", "tab": "\t", "return": "\r"][name] ?? name
+        let namedCharacters = ["newline": "\n", "space": " ", "tab": "\t", "return": "\r"]
+        return namedCharacters[name] ?? name
     }
 }

@@ -2,13 +2,17 @@ import JSON
 
 /// Reads EDN, the notation of Jepsen's histories, as JSON values.
 ///
+///     {:f :txn, :value [[:r 7 nil]]}   becomes   {"f":"txn","value":[["r",7,null]]}
+///
 /// Keywords, symbols and characters become strings, and sets and lists become arrays. The tags of
 /// records are ignored. The keys of maps become text: `{3 4}` and `{"3" 4}` are the same. JSON is
 /// read as well.
 struct EDNReader {
+    /// The reader recurses, so deeper nesting could overflow the stack.
     private static let depthLimit = 512
 
     let bytes: [UInt8]
+    /// The index of the next byte to read.
     var position = 0
     /// The nesting depth at `position`.
     private var depth = 0
@@ -28,7 +32,8 @@ struct EDNReader {
         case UInt8(ascii: "\""): return .string(try readString())
         case UInt8(ascii: "\\"): return .string(try readCharacter())
         case UInt8(ascii: "#"):
-            // A set, a pattern, or a number such as ##Inf.
+            // A set `#{1 2}`, a pattern `#"a+"`, or a number such as `##Inf`. `peekValueStart` has
+            // checked that the bytes after the `#` exist.
             position += 1
             if bytes[position] == UInt8(ascii: "{") { return .array(try readList()) }
             if bytes[position] == UInt8(ascii: "\"") { return .string(try readString()) }
@@ -44,56 +49,64 @@ struct EDNReader {
         return value
     }
 
+    // MARK: Text between values
+
     /// Skips tags and metadata. Returns the first byte of the next value; nil at the end of the
     /// file, and before a closing bracket.
+    ///
+    ///     #inst "2026-01-01"    a tag before a string
+    ///     ^{:a 1} [true]        metadata before a list
     mutating func peekValueStart() throws(HistoryError) -> UInt8? {
-        // Few values have a tag.
+        // A fast path, because few values have a tag.
         guard let first = try peekSignificantByte() else { return nil }
         if first != UInt8(ascii: "#"), first != UInt8(ascii: "^") {
-            return Self.closesList(first) ? nil : first
+            return Self.isClosingBracket(first) ? nil : first
         }
-        var isMarked = false
-        while let byte = try peekSignificantByte(), !Self.closesList(byte) {
+
+        while let byte = try peekSignificantByte(), !Self.isClosingBracket(byte) {
             if byte == UInt8(ascii: "^") {
                 position += 1
                 try skipValue()
-            } else if byte == UInt8(ascii: "#"), try !isBeforeValue() {
+            } else if byte == UInt8(ascii: "#"), try isAtTag() {
                 _ = readWord()
             } else {
                 return byte
             }
-            isMarked = true
         }
-        if isMarked { throw failure("a value is missing after a tag") }
-        return nil
+        throw failure("a value is missing after a tag")
     }
 
-    /// Returns true if the `#` at `position` begins a value, and false if it begins a tag.
-    private func isBeforeValue() throws(HistoryError) -> Bool {
-        let next = position + 1 < bytes.count ? bytes[position + 1] : 0
-        switch next {
-        case UInt8(ascii: "{"), UInt8(ascii: "\""): return true
-        case UInt8(ascii: "#"):
-            guard position + 2 < bytes.count, !Self.isDelimiter(bytes[position + 2]) else { break }
-            return true
-        default: if !Self.isDelimiter(next) { return false }
+    /// Returns true if the `#` at `position` begins a tag, as in `#inst`, and false if it begins a
+    /// value, as in `#{1 2}`, `#"a+"` or `##Inf`. Throws if it begins neither.
+    private func isAtTag() throws(HistoryError) -> Bool {
+        if position + 1 < bytes.count {
+            let next = bytes[position + 1]
+            switch next {
+            case UInt8(ascii: "{"), UInt8(ascii: "\""):
+                return false
+            case UInt8(ascii: "#"):
+                let hasName = position + 2 < bytes.count && !Self.isDelimiter(bytes[position + 2])
+                if hasName { return false }
+            default:
+                if !Self.isDelimiter(next) { return true }
+            }
         }
         throw failure("expected a tag right after '#'")
     }
 
-    /// Returns the next byte that is not whitespace or part of a comment; nil at the end.
+    /// Skips whitespace, commas, comments (`; a history`) and discarded values (`#_ 5`). Returns
+    /// the byte after them; nil at the end.
     mutating func peekSignificantByte() throws(HistoryError) -> UInt8? {
         while position < bytes.count {
             let byte = bytes[position]
             if byte == UInt8(ascii: ";") {
-                while position < bytes.count, bytes[position] != 0x0A { position += 1 }
+                skipToEndOfLine()
             } else if byte == UInt8(ascii: "#"), position + 1 < bytes.count,
                 bytes[position + 1] == UInt8(ascii: "_")
             {
-                // `#_` discards the next value.
                 position += 2
                 try skipValue()
-            } else if byte > 0x20 && byte != UInt8(ascii: ",") {
+            } else if byte > UInt8(ascii: " ") && byte != UInt8(ascii: ",") {
                 return byte
             } else {
                 position += 1
@@ -102,13 +115,18 @@ struct EDNReader {
         return nil
     }
 
+    private mutating func skipToEndOfLine() {
+        while position < bytes.count, bytes[position] != UInt8(ascii: "\n") { position += 1 }
+    }
+
     private mutating func skipValue() throws(HistoryError) {
-        try enter()
+        // A chain such as `#_ #_ #_` recurses without any bracket, so it counts as nesting.
+        try increaseDepth()
         _ = try readRequiredValue()
         depth -= 1
     }
 
-    private mutating func enter() throws(HistoryError) {
+    private mutating func increaseDepth() throws(HistoryError) {
         depth += 1
         guard depth <= Self.depthLimit else {
             throw failure("more than \(Self.depthLimit) levels of nesting")
@@ -119,7 +137,7 @@ struct EDNReader {
 
     /// Skips the bracket at `position`. Returns its position.
     mutating func openBracket() throws(HistoryError) -> Int {
-        try enter()
+        try increaseDepth()
         defer { position += 1 }
         return position
     }
@@ -138,25 +156,26 @@ struct EDNReader {
 
     /// Skips the closing bracket that matches `bracket`. Returns false at the end of the text.
     mutating func skipClosingBracket(matching bracket: UInt8) throws(HistoryError) -> Bool {
-        let end: Character =
+        let expected: Character =
             switch bracket {
             case UInt8(ascii: "["): "]"
             case UInt8(ascii: "("): ")"
             default: "}"
             }
         guard let byte = try peekSignificantByte() else { return false }
-        guard byte == end.asciiValue else {
-            throw failure("expected '\(end)', found '\(Character(Unicode.Scalar(byte)))'")
+        guard byte == expected.asciiValue else {
+            throw failure("expected '\(expected)', found '\(Character(Unicode.Scalar(byte)))'")
         }
         position += 1
         depth -= 1
         return true
     }
 
-    static func closesList(_ byte: UInt8) -> Bool {
+    private static func isClosingBracket(_ byte: UInt8) -> Bool {
         byte == UInt8(ascii: "]") || byte == UInt8(ascii: "}") || byte == UInt8(ascii: ")")
     }
 
+    /// Reads `[1 2]`, `(1 2)`, or the `{1 2}` of a set.
     private mutating func readList() throws(HistoryError) -> [JSONValue] {
         let start = try openBracket()
         var elements: [JSONValue] = []
@@ -167,6 +186,7 @@ struct EDNReader {
         return elements
     }
 
+    /// Reads `{:code 20, :text "no such key"}` or `{"code": 20}`.
     private mutating func readMap() throws(HistoryError) -> JSONObject {
         let start = try openBracket()
         var object = JSONObject()
@@ -175,11 +195,13 @@ struct EDNReader {
         return object
     }
 
-    /// Reads the key of a map as text; returns nil at the end of the map.
+    /// Reads the key of a map, such as `:code` or `"code":`, as text; returns nil at the end of the
+    /// map.
     mutating func nextKey() throws(HistoryError) -> String? {
         let isQuoted = try peekSignificantByte() == UInt8(ascii: "\"")
         guard let key = try next() else { return nil }
-        // The colon of JSON.
+
+        // In JSON, a colon follows the key.
         if isQuoted, try peekSignificantByte() == UInt8(ascii: ":") { position += 1 }
         return key.plainText
     }

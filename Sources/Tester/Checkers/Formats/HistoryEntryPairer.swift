@@ -1,12 +1,18 @@
 import JSON
 
 /// Pairs the invocations and completions of a history into operations.
+///
+/// A *process* is a client with at most one open operation, so a completion belongs to the latest
+/// invocation of its process. These entries become one read that returned 7:
+///
+///     {:type :invoke, :process 0, :f :read, :value nil}
+///     {:type :ok,     :process 0, :f :read, :value 7}
 struct HistoryEntryPairer {
     /// An entry, as Jepsen records it.
     struct Entry {
         /// The number of the client; nil if the history has a single one without a number.
         var process: Int?
-        /// False for an entry of the nemesis.
+        /// False for an entry of the nemesis, the process that injects faults.
         var isClient = true
         /// `invoke`, `ok`, `fail` or `info`.
         var type = ""
@@ -14,52 +20,84 @@ struct HistoryEntryPairer {
         var value = JSONValue.null
         /// The time since the start of the run; nil if the entry has none.
         var nanoseconds: Int64?
+        /// True for an entry of the final phase.
         var isFinal = false
         /// The error that the client got instead of a valid reply; null if there was none.
         var error = JSONValue.null
 
         init() {}
 
-        /// Creates an entry from the process, the type, the function and the value. A time in
-        /// milliseconds may follow, or `"final"`. Without a time, entries are 10 ms apart. Returns
-        /// nil for anything else.
+        /// Creates an entry from a list such as `[0, "ok", "write", [7, 3], 20, "final"]`: the
+        /// process, the type, the function and the value. A time in milliseconds may follow, or
+        /// `"final"`. Without a time, entries are 10 ms apart. Returns nil for anything else.
         init?(_ fields: [JSONValue], index: Int) {
             // The nemesis has a name instead of a number.
             if case .string? = fields.first {
                 isClient = false
                 return
             }
+
             guard fields.count >= 4, let process = fields[0].integer,
                 case .string(let type) = fields[1], case .string(let function) = fields[2]
             else { return nil }
-            let milliseconds = fields.dropFirst(4).first?.integer ?? index * 10
             self.process = process
             self.type = type
             self.function = function
             value = fields[3]
-            nanoseconds = Int64(clamping: milliseconds.multipliedReportingOverflow(by: 1_000_000).0)
-            isFinal = fields.dropFirst(4).contains("final")
+
+            let optionalFields = fields.dropFirst(4)
+            let milliseconds = optionalFields.first?.integer ?? index * 10
+            nanoseconds = Int64(milliseconds &* 1_000_000)
+            isFinal = optionalFields.contains("final")
+        }
+
+        /// The client in an error message, such as `process 4`.
+        fileprivate var clientName: String {
+            guard let process else { return "a client without a :process" }
+            return "process \(process)"
         }
     }
 
-    private var begun: [Int: (entry: Entry, moment: HistoryOperation.Moment)] = [:]
+    /// The entry that began an operation, with its place in the history.
+    private struct Invocation {
+        let entry: Entry
+        let moment: HistoryOperation.Moment
+    }
+
+    /// About three years. A first time above this is taken for Unix time, which some tools write.
+    private static var longestRunNanoseconds: Int64 { 100_000_000_000_000_000 }
+
     /// The number of entries so far.
     private(set) var count = 0
-    /// Three years in nanoseconds.
-    private static let longestRun = 100_000_000_000_000_000 as Int64
-    /// The time at which the history begins; nil before the first entry with a time.
-    private var start: Int64?
-    /// The time of the last entry that has one.
-    private var now = -1 as Int64
-    /// The number of completions without an invocation. Elle's examples have no invocations.
-    private var orphanCount = 0
+    /// The invocations without a completion so far, by process.
+    private var openInvocations: [Int: Invocation] = [:]
     /// The completed operations that have not been taken, in completion order.
     private var ended: [HistoryOperation] = []
     /// The number of all operations that have ended.
     private var endedCount = 0
+    /// The number of completions without an invocation. Elle's examples have no invocations.
+    private var orphanCount = 0
+
+    /// The recorded time at which the history begins; nil before the first entry with a time.
+    private var startNanoseconds: Int64?
+    /// The time since the start, of the last entry that has a time; -1 before the first.
+    private var elapsedNanoseconds: Int64 = -1
 
     /// The history index of the oldest open invocation.
-    var oldestOpenIndex: Int { begun.values.map(\.moment.index).min() ?? count }
+    var oldestOpenIndex: Int { openInvocations.values.map(\.moment.index).min() ?? count }
+
+    /// The operations not yet taken: completed operations in completion order, then open
+    /// operations.
+    var operations: [HistoryOperation] {
+        let oldestFirst = openInvocations.values.sorted { $0.moment.index < $1.moment.index }
+        let open = oldestFirst.map { invocation in
+            let entry = invocation.entry
+            return HistoryOperation(
+                process: entry.process ?? 0, function: entry.function, request: entry.value,
+                begin: invocation.moment, isFinal: entry.isFinal)
+        }
+        return ended + open
+    }
 
     /// Removes and returns the operations that have ended.
     mutating func takeEnded() -> [HistoryOperation] {
@@ -69,68 +107,80 @@ struct HistoryEntryPairer {
 
     /// Adds the next entry. Returns an error message if it is inconsistent with earlier entries.
     mutating func add(_ entry: Entry) -> String? {
-        // Differences of times must not overflow.
-        if let time = entry.nanoseconds.map({ min(max($0, 0), .max / 2) }) {
-            // Some tools write Unix time.
-            let start = start ?? (time > Self.longestRun ? time : 0)
-            self.start = start
-            now = max(0, time - start)
-        }
-        let moment = HistoryOperation.Moment(index: count, nanoseconds: now)
+        if let time = entry.nanoseconds { setClock(to: time) }
+        let moment = HistoryOperation.Moment(index: count, nanoseconds: elapsedNanoseconds)
         count += 1
         guard entry.isClient else { return nil }
-        let process = entry.process ?? 0
-        let client = entry.process.map { "process \($0)" } ?? "a client without a :process"
-        guard entry.type != "invoke" else {
-            guard orphanCount == 0 else {
-                return "operations have ended before the first one began, so the start of the "
-                    + "history seems to be missing"
-            }
-            let previous = begun.updateValue((entry, moment), forKey: process)
-            return previous.map { _ in
-                "\(client) begins an operation before its previous one has ended"
-            }
-        }
-        let outcome: HistoryOperation.Outcome
+
         switch entry.type {
-        case "ok": outcome = .ok
-        case "fail": outcome = .failed
-        case "info": outcome = .indeterminate
+        case "invoke": return addInvocation(entry, at: moment)
+        case "ok": return addCompletion(entry, .ok, at: moment)
+        case "fail": return addCompletion(entry, .failed, at: moment)
+        case "info": return addCompletion(entry, .indeterminate, at: moment)
         default: return "the type '\(entry.type)' is not invoke, ok, fail or info"
         }
-        guard let (request, begin) = begun.removeValue(forKey: process) ?? implicitInvocation(entry)
-        else {
-            return "\(client) ends an operation that it has not begun"
+    }
+
+    private mutating func setClock(to recordedNanoseconds: Int64) {
+        // Differences of times must not overflow.
+        let time = min(max(recordedNanoseconds, 0), .max / 2)
+
+        let isUnixTime = time > Self.longestRunNanoseconds
+        let start = startNanoseconds ?? (isUnixTime ? time : 0)
+        startNanoseconds = start
+        elapsedNanoseconds = max(0, time - start)
+    }
+
+    /// Begins an operation. Returns an error message, or nil.
+    private mutating func addInvocation(
+        _ entry: Entry, at moment: HistoryOperation.Moment
+    ) -> String? {
+        guard orphanCount == 0 else {
+            return "operations have ended before the first one began, so the start of the "
+                + "history seems to be missing"
         }
+
+        let invocation = Invocation(entry: entry, moment: moment)
+        let previous = openInvocations.updateValue(invocation, forKey: entry.process ?? 0)
+        guard previous == nil else {
+            return "\(entry.clientName) begins an operation before its previous one has ended"
+        }
+        return nil
+    }
+
+    /// Ends the open operation of the entry's process. Returns an error message, or nil.
+    private mutating func addCompletion(
+        _ entry: Entry, _ outcome: HistoryOperation.Outcome, at moment: HistoryOperation.Moment
+    ) -> String? {
+        let process = entry.process ?? 0
+        let recorded = openInvocations.removeValue(forKey: process)
+        guard let invocation = recorded ?? implicitInvocation(for: entry) else {
+            return "\(entry.clientName) ends an operation that it has not begun"
+        }
+
+        let request = invocation.entry
         var operation = HistoryOperation(
-            process: process, function: request.function, request: request.value, begin: begin,
-            end: (moment, outcome, entry.value), isFinal: request.isFinal)
+            process: process, function: request.function, request: request.value,
+            begin: invocation.moment, end: (moment, outcome, entry.value), isFinal: request.isFinal)
         operation.error = entry.error
         ended.append(operation)
         endedCount += 1
         return nil
     }
 
-    /// Returns the completion `entry` as its own invocation, if the history has no invocations. Its
-    /// start is unknown, so it follows no other operation. That suffices for transactions and logs.
-    private mutating func implicitInvocation(
-        _ entry: Entry
-    ) -> (entry: Entry, moment: HistoryOperation.Moment)? {
-        guard begun.isEmpty, endedCount == orphanCount,
-            ["txn", "send", "poll", "assign", "subscribe"].contains(entry.function)
-        else { return nil }
-        orphanCount += 1
-        return (entry, HistoryOperation.Moment(index: count - Int.max / 2, nanoseconds: now))
-    }
-
-    /// The operations not yet taken: completed operations in completion order, then open
-    /// operations.
-    var operations: [HistoryOperation] {
-        let open = begun.values.sorted { $0.moment.index < $1.moment.index }.map { entry, begin in
-            HistoryOperation(
-                process: entry.process ?? 0, function: entry.function, request: entry.value,
-                begin: begin, isFinal: entry.isFinal)
+    /// Returns the completion as its own invocation, if the history has no invocations. Its start
+    /// is unknown, so it follows no other operation. That suffices for transactions and logs.
+    private mutating func implicitInvocation(for completion: Entry) -> Invocation? {
+        let hasNoInvocations = openInvocations.isEmpty && endedCount == orphanCount
+        let transactionAndLogFunctions = ["txn", "send", "poll", "assign", "subscribe"]
+        guard hasNoInvocations, transactionAndLogFunctions.contains(completion.function) else {
+            return nil
         }
-        return ended + open
+        orphanCount += 1
+
+        let indexBeforeAllEntries = count - Int.max / 2
+        let moment = HistoryOperation.Moment(
+            index: indexBeforeAllEntries, nanoseconds: elapsedNanoseconds)
+        return Invocation(entry: completion, moment: moment)
     }
 }

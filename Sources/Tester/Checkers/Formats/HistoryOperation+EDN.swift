@@ -1,12 +1,16 @@
 import JSON
 
+/// Operations as lines of Maelstrom's `history.edn`, which other checkers can read:
+///
+///     {:index 3, :time 8500000, :type :ok, :process 0, :f :write, :value [7 3]}
 extension HistoryOperation {
-    /// Appends the latest entry of the operation as a line of Maelstrom's `history.edn`: its
-    /// outcome or, if it is open, its request. `writeListed` appends the values of `listed`, if
-    /// there are any, with spaces between them.
+    /// Appends the line for the latest entry of the operation: its outcome or, if it is open, its
+    /// request.
+    ///
+    /// If the operation has `compactReadValues`, `writeReadValues` must append them, with spaces
+    /// between them.
     package func writeEDNEntry(
-        into bytes: inout [UInt8],
-        writeReadValues writeListed: (any Sendable, inout [UInt8]) -> Void
+        into bytes: inout [UInt8], writeReadValues: (any Sendable, inout [UInt8]) -> Void
     ) {
         let moment = end ?? begin
         let type =
@@ -18,50 +22,61 @@ extension HistoryOperation {
             }
         bytes += "{:index \(moment.index), :time \(moment.nanoseconds), :type :\(type)".utf8
         bytes += ", :process \(process), :f :\(function), :value ".utf8
+
         if let compactReadValues {
             bytes.append(UInt8(ascii: "["))
-            writeListed(compactReadValues, &bytes)
+            writeReadValues(compactReadValues, &bytes)
             bytes.append(UInt8(ascii: "]"))
         } else if case .array(let steps) = result, ["txn", "send", "poll"].contains(function) {
-            bytes.appendList(steps) { $0.append(edn: $1, isNamed: true) }
+            bytes.appendList(steps) { bytes, step in bytes.append(edn: step, startsWithName: true) }
         } else {
             bytes.append(edn: result)
         }
+
         if isFinal { bytes += ", :final? true".utf8 }
         if error != .null {
             bytes += ", :error ".utf8
-            bytes.append(edn: error, isNamed: true)
+            bytes.append(edn: error, startsWithName: true)
         }
         bytes += "}\n".utf8
     }
 }
 
 extension [UInt8] {
-    /// Appends a value as EDN. If `isNamed` is true, a leading string becomes a keyword, as in
-    /// `[:r 7 nil]`.
-    fileprivate mutating func append(edn value: JSONValue, isNamed: Bool = false) {
+    /// Appends a value as EDN. If `startsWithName` is true, a string that stands alone or first
+    /// in a list becomes a keyword, as in `:net-timeout` and `[:r 7 nil]`.
+    fileprivate mutating func append(edn value: JSONValue, startsWithName: Bool = false) {
         switch value {
-        case .string(let name) where isNamed: self += JSONValue.ednKeywordOrString(for: name).utf8
-        case .number(let number): self += number.text.utf8
-        case .null, .bool, .string: self += value.scalarEDN.utf8
+        case .string(let name) where startsWithName:
+            self += JSONValue.ednKeywordOrString(for: name).utf8
+        case .number(let number):
+            self += number.text.utf8
+        case .null, .bool, .string:
+            self += value.scalarEDN.utf8
         case .array(let elements):
-            var isName = isNamed
+            var expectsName = startsWithName
             appendList(elements) { bytes, element in
-                bytes.append(edn: element, isNamed: isName && element.string != nil)
-                isName = false
+                bytes.append(edn: element, startsWithName: expectsName && element.string != nil)
+                expectsName = false
             }
         case .object(let object):
-            append(UInt8(ascii: "{"))
-            for (index, member) in object.distinctMembers.enumerated() {
-                if index > 0 { self += ", ".utf8 }
-                self += JSONValue.ednKeywordOrString(for: member.key).utf8
-                append(UInt8(ascii: " "))
-                append(edn: member.value)
-            }
-            append(UInt8(ascii: "}"))
+            appendMap(object)
         }
     }
 
+    /// Appends a map such as `{:code 20, :text "no such key"}`.
+    private mutating func appendMap(_ object: JSONObject) {
+        append(UInt8(ascii: "{"))
+        for (index, member) in object.distinctMembers.enumerated() {
+            if index > 0 { self += ", ".utf8 }
+            self += JSONValue.ednKeywordOrString(for: member.key).utf8
+            append(UInt8(ascii: " "))
+            append(edn: member.value)
+        }
+        append(UInt8(ascii: "}"))
+    }
+
+    /// Appends a list such as `[7 3]`, with `write` for each element.
     fileprivate mutating func appendList(
         _ elements: [JSONValue], _ write: (inout [UInt8], JSONValue) -> Void
     ) {

@@ -5,17 +5,36 @@ import JSON
 ///
 /// The file has one operation per line, or one list of all operations, as EDN or JSON. It may also
 /// be a table or a log; see `nextLoggedEntry`. Entries of the nemesis are skipped.
+///
+/// Call `read` with each piece of the file, and then `finish`. A piece may end anywhere, even
+/// inside a number. The reader therefore parses one *step* at a time, an entry or a bracket, and
+/// repeats a step later if it came too close to the end of the text so far.
 package struct HistoryReader {
     /// The part of the file that the reader expects next.
     private enum Stage {
+        /// The first text, which shows the format.
         case start
+        /// The lines of a table or a log.
         case table
-        /// Entries, inside the enclosing bracket if there is one. `unclosed` is the error to throw
-        /// if the text ends before the closing bracket.
-        case entries(list: (bracket: UInt8, unclosed: HistoryError)?)
+        /// Entries in EDN or JSON, inside the enclosing list if there is one.
+        case entries(in: EnclosingList?)
         /// Only whitespace; anything else is reported as `mistake`.
         case end(mistake: String)
         case done
+    }
+
+    /// The list around all entries, as in `[{:type :invoke :f :read} {:type :ok :value 7}]`.
+    private struct EnclosingList {
+        let openingBracket: UInt8
+        /// The error to throw if the file ends before the closing bracket. It is made in advance,
+        /// because the text with the opening bracket may have been discarded by then.
+        let unclosedError: HistoryError
+    }
+
+    /// The result of reading one entry or bracket.
+    private struct Step {
+        let nextStage: Stage
+        var entry: HistoryEntryPairer.Entry?
     }
 
     /// The last line of a `history.edn` whose run has not finished. It is a comment in EDN.
@@ -27,11 +46,11 @@ package struct HistoryReader {
     private static let lookahead = 3
 
     private var stage = Stage.start
-    private var entries = HistoryEntryPairer()
+    private var pairer = HistoryEntryPairer()
     /// The text that has not been read yet.
     private var text: [UInt8] = []
-    /// The line and the column at which `text` begins, from 1.
-    private var origin = (line: 1, column: 1)
+    /// The line and the column at which `text` begins.
+    private var origin = HistoryError.Location.startOfFile
     /// The length that `text` must reach before it is parsed. It doubles while an entry is
     /// incomplete, so that a long entry is not parsed again for each piece. The initial length
     /// suffices to detect the format.
@@ -43,90 +62,128 @@ package struct HistoryReader {
 
     /// The history index of the oldest open invocation. All operations invoked earlier have been
     /// returned.
-    package var oldestOpenIndex: Int { entries.oldestOpenIndex }
+    package var oldestOpenIndex: Int { pairer.oldestOpenIndex }
 
     /// Adds the next piece of the text. Returns completed operations, in completion order.
     package mutating func read(_ piece: [UInt8]) throws(HistoryError) -> [HistoryOperation] {
         text += piece
         guard text.count >= wantedLength else { return [] }
-        try readText(isWhole: false)
+
+        try readText(isAtEndOfFile: false)
         guard text.count <= Self.maxEntryLength else {
-            throw placed(HistoryError("an operation is longer than 1 GiB", at: 0, in: []))
+            throw locatedInFile(HistoryError("an operation is longer than 1 GiB", at: 0, in: []))
         }
         wantedLength = 2 * text.count
-        return entries.takeEnded()
+        return pairer.takeEnded()
     }
 
     /// Ends the text. Returns the remaining operations, completed before open.
     package mutating func finish() throws(HistoryError) -> [HistoryOperation] {
         let mark = Self.unfinishedMark.utf8
-        isUnfinished = text.suffix(mark.count + 2).firstRange(of: mark) != nil
-        try readText(isWhole: true)
-        return entries.operations
+        let longestLineEnding = "\r\n".utf8.count
+        isUnfinished = text.suffix(mark.count + longestLineEnding).firstRange(of: mark) != nil
+
+        try readText(isAtEndOfFile: true)
+        return pairer.operations
     }
 
     /// Reads and removes as much of the text as cannot depend on what follows.
-    private mutating func readText(isWhole: Bool) throws(HistoryError) {
+    private mutating func readText(isAtEndOfFile: Bool) throws(HistoryError) {
         var reader = EDNReader(text)
-        var start = 0
+        var consumedCount = 0
         while true {
             if case .done = stage { return }
-            let step: (stage: Stage, entry: HistoryEntryPairer.Entry?)
+
+            // Near the end of the text, the next piece may change a result or resolve an error.
+            let step: Step
             do {
                 step = try nextStep(&reader)
             } catch {
-                if isWhole || reader.position + Self.lookahead < text.count { throw placed(error) }
-                break
+                guard isAtEndOfFile || hasLookahead(after: reader.position) else { break }
+                throw locatedInFile(error)
             }
-            guard isWhole || reader.position + Self.lookahead < text.count else { break }
-            if case .start = stage, case .table = step.stage { reader.position = start }
-            (stage, start) = (step.stage, reader.position)
-            if let entry = step.entry, let mistake = entries.add(entry) {
-                throw placed(reader.failure(mistake, at: reader.entryStart))
+            guard isAtEndOfFile || hasLookahead(after: reader.position) else { break }
+
+            // Detecting the format skipped text by the rules of EDN, which a table does not follow.
+            if case .start = stage, case .table = step.nextStage { reader.position = consumedCount }
+
+            stage = step.nextStage
+            consumedCount = reader.position
+            if let entry = step.entry, let mistake = pairer.add(entry) {
+                throw locatedInFile(reader.failure(mistake, at: reader.entryStart))
             }
         }
-        let next = placed(reader.failure("", at: start))
-        origin = (next.line, next.column)
-        text = Array(text[start...])
+        discardText(before: consumedCount)
     }
 
-    /// Reads the next entry or bracket. Returns the stage after it, and the entry.
-    private func nextStep(
-        _ reader: inout EDNReader
-    ) throws(HistoryError) -> (Stage, HistoryEntryPairer.Entry?) {
+    private func hasLookahead(after position: Int) -> Bool {
+        position + Self.lookahead < text.count
+    }
+
+    private mutating func discardText(before index: Int) {
+        origin = HistoryError.Location(of: index, in: text[...]).inFile(textOrigin: origin)
+        text = Array(text[index...])
+    }
+
+    /// Reads the next entry or bracket. Only `reader` changes, so the step can be repeated.
+    private func nextStep(_ reader: inout EDNReader) throws(HistoryError) -> Step {
         switch stage {
         case .start:
-            // A table starts with something other than EDN, such as a number or a date.
-            if let first = try reader.peekSignificantByte(), !"{[(#^\"".utf8.contains(first) {
-                return (.table, nil)
-            }
-            let list = try reader.openHistory().map { start in
-                (text[start], placed(reader.unclosedBracketError(at: start)))
-            }
-            return (.entries(list: list), nil)
+            return Step(nextStage: try detectFormat(&reader))
+
         case .table:
-            guard reader.position >= text.count else {
-                return (.table, try reader.nextLoggedEntry(at: entries.count))
+            if reader.position < text.count {
+                return Step(nextStage: .table, entry: try reader.nextLoggedEntry(at: pairer.count))
             }
-            if entries.count > 0 { return (.done, nil) }
-            let reason = "expected an operation, such as {:type :invoke, :process 0 …}"
-            throw HistoryError(reason, at: 0, in: []).locatedInFile(textOrigin: (1, 1))
+            guard pairer.count > 0 else {
+                // No line was an entry, so the error is about the file as a whole.
+                let error = HistoryError(EDNReader.expectedEntryMessage, at: 0, in: [])
+                throw error.locatedInFile(textOrigin: .startOfFile)
+            }
+            return Step(nextStage: .done)
+
         case .entries(let list):
-            if let entry = try reader.nextEntry(at: entries.count) { return (stage, entry) }
-            guard let list else {
-                return (.end(mistake: "unmatched closing bracket"), nil)
+            if let entry = try reader.nextEntry(at: pairer.count) {
+                return Step(nextStage: stage, entry: entry)
             }
-            guard try reader.skipClosingBracket(matching: list.bracket) else { throw list.unclosed }
-            return (.end(mistake: "unexpected text after the history"), nil)
+            guard let list else {
+                return Step(nextStage: .end(mistake: "unmatched closing bracket"))
+            }
+            guard try reader.skipClosingBracket(matching: list.openingBracket) else {
+                throw list.unclosedError
+            }
+            return Step(nextStage: .end(mistake: "unexpected text after the history"))
+
         case .end(let mistake):
             if try reader.peekSignificantByte() != nil { throw reader.failure(mistake) }
-            return (.done, nil)
-        case .done: return (.done, nil)
+            return Step(nextStage: .done)
+
+        case .done:
+            return Step(nextStage: .done)
         }
+    }
+
+    /// Returns the stage for the file's format, and skips the bracket around all entries.
+    ///
+    ///     0 :invoke :read nil           a table
+    ///     {:type :invoke :f :read}      entries
+    ///     [{:type :invoke :f :read}]    entries in an enclosing list
+    private func detectFormat(_ reader: inout EDNReader) throws(HistoryError) -> Stage {
+        // A table starts with something other than EDN, such as a number or a date.
+        let firstBytesOfEDN = "{[(#^\"".utf8
+        if let first = try reader.peekSignificantByte(), !firstBytesOfEDN.contains(first) {
+            return .table
+        }
+
+        guard let bracketIndex = try reader.openHistory() else { return .entries(in: nil) }
+        let list = EnclosingList(
+            openingBracket: text[bracketIndex],
+            unclosedError: locatedInFile(reader.unclosedBracketError(at: bracketIndex)))
+        return .entries(in: list)
     }
 
     /// Returns an error about `text` with its line and column in the whole file.
-    private func placed(_ error: HistoryError) -> HistoryError {
+    private func locatedInFile(_ error: HistoryError) -> HistoryError {
         error.locatedInFile(textOrigin: origin)
     }
 }

@@ -15,19 +15,26 @@ extension JSONValue {
         }
     }
 
-    /// Returns the text as a keyword if it has only letters, digits and `-_?!*.` after a first
-    /// letter, and otherwise as a string.
+    /// Returns the text as a keyword (`:net-timeout`) if it has only letters, digits and `-_?!*.`
+    /// after a first letter, and otherwise as a string (`"no such key"`).
     package static func ednKeywordOrString(for name: String) -> String {
-        let isLetter = { (byte: UInt8) in
-            (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20)
+        isKeywordName(name) ? ":\(name)" : JSONValue.string(name).scalarEDN
+    }
+
+    private static func isKeywordName(_ name: String) -> Bool {
+        guard let first = name.utf8.first, isLetter(first) else { return false }
+        return name.utf8.allSatisfy { byte in
+            isLetter(byte) || isDigit(byte) || "-_?!*.".utf8.contains(byte)
         }
-        let isKeyword =
-            name.utf8.first.map(isLetter) == true
-            && name.utf8.allSatisfy { byte in
-                isLetter(byte) || (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
-                    || "-_?!*.".utf8.contains(byte)
-            }
-        return isKeyword ? ":\(name)" : JSONValue.string(name).scalarEDN
+    }
+
+    private static func isLetter(_ byte: UInt8) -> Bool {
+        let lowercaseBit: UInt8 = 0x20
+        return (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | lowercaseBit)
+    }
+
+    private static func isDigit(_ byte: UInt8) -> Bool {
+        (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
     }
 
     private static func escaped(_ text: String) -> String {
@@ -52,7 +59,14 @@ extension JSONObject {
     /// key.
     package var distinctMembers: [Member] {
         guard members.count > 1 else { return members }
-        var keys: Set<JSONValue> = []
-        return members.reversed().filter { keys.insert(.string($0.key)).inserted }.reversed()
+
+        // Unlike `String`, `JSONValue` treats only the same Unicode scalars as equal.
+        var seenKeys: Set<JSONValue> = []
+        var lastOccurrences: [Member] = []
+        for member in members.reversed() {
+            let isNew = seenKeys.insert(.string(member.key)).inserted
+            if isNew { lastOccurrences.append(member) }
+        }
+        return lastOccurrences.reversed()
     }
 }

@@ -1,6 +1,13 @@
 package import JSON
 
 /// An error that clients received, as recorded in a history.
+///
+/// The history has only the error's text, from which the properties extract what they can. Typical
+/// texts are a name, an error reply of a node, and Maelstrom's complaint about a malformed reply:
+///
+///     net-timeout
+///     indeterminate: throw+: {:code 20, :body {:code 20, :text "no such key"}}
+///     … This is malformed because: {:message disallowed-key} See doc/protocol.md …
 package struct RecordedError: Sendable {
     /// The kind of request that failed, such as `read`.
     package let function: String
@@ -9,14 +16,20 @@ package struct RecordedError: Sendable {
     /// The first text in full.
     package let text: String
 
-    /// A short description of the error, without the objects that Maelstrom appends.
+    /// The number of characters after which `summary` cuts a text.
+    private static let summaryLength = 120
+
+    /// A short description of the error, without the objects that Maelstrom appends, such as
+    /// `error 20, "no such key"`.
     package var summary: String {
-        if let body = object(after: ":body "), let code = body["code"] {
-            return "error \(code)" + (body["text"].map { ", \($0)" } ?? "")
+        if let body = replyBody, let code = body["code"] {
+            guard let explanation = body["text"] else { return "error \(code)" }
+            return "error \(code), \(explanation)"
         }
-        let words = (cause ?? text[...]).split(whereSeparator: \.isWhitespace)
+
+        let words = Self.essentialPart(of: text).split(whereSeparator: \.isWhitespace)
         let line = words.joined(separator: " ")
-        return line.count > 120 ? "\(line.prefix(120)) …" : line
+        return line.count > Self.summaryLength ? "\(line.prefix(Self.summaryLength)) …" : line
     }
 
     /// Maelstrom's names for the error codes.
@@ -28,8 +41,10 @@ package struct RecordedError: Sendable {
 
     /// The error code, if a node replied with an error.
     package var code: Int? {
-        object(after: ":body ")?["code"]?.integer
-            ?? Self.namesByCode.first { text.hasPrefix("\($0.value): ") }?.key
+        if let code = replyBody?["code"]?.integer { return code }
+
+        // The text may begin with the code's name instead, as in `abort: later`.
+        return Self.namesByCode.first { text.hasPrefix("\($0.value): ") }?.key
     }
 
     /// True if the request timed out.
@@ -38,6 +53,8 @@ package struct RecordedError: Sendable {
     }
 
     /// The request and its reply, if Maelstrom refused the reply; nil for other errors.
+    ///
+    ///     … the following request: {:type "broadcast"} … but instead received {:message 1} …
     package var rejectedExchange: (request: JSONObject, reply: JSONObject)? {
         guard let request = object(after: "the following request:"),
             let reply = object(after: "but instead received")
@@ -45,17 +62,22 @@ package struct RecordedError: Sendable {
         return (request, reply)
     }
 
-    /// The mistake that Maelstrom found in a reply; nil for other errors.
-    private var cause: Substring? { Self.cause(in: text) }
+    /// The body of a node's error reply, from `:body {:code 20, :text "no such key"}`.
+    private var replyBody: JSONObject? { object(after: ":body ") }
 
-    fileprivate static func cause(in text: String) -> Substring? {
-        guard let start = text.firstRange(of: "This is malformed because:")?.upperBound else {
-            return nil
+    /// Returns the mistake that Maelstrom found in a reply, or the whole text of any other error.
+    ///
+    ///     … This is malformed because: {:message disallowed-key} See doc/protocol.md …
+    fileprivate static func essentialPart(of text: String) -> Substring {
+        guard let introduction = text.firstRange(of: "This is malformed because:") else {
+            return text[...]
         }
-        let rest = text[start...]
-        return rest[..<(rest.firstRange(of: "See doc/")?.lowerBound ?? rest.endIndex)]
+        let rest = text[introduction.upperBound...]
+        let end = rest.firstRange(of: "See doc/")?.lowerBound ?? rest.endIndex
+        return rest[..<end]
     }
 
+    /// Returns the EDN map that follows the first occurrence of `words` in the text.
     private func object(after words: String) -> JSONObject? {
         guard let start = text.firstRange(of: words)?.upperBound else { return nil }
         var reader = EDNReader(Array(text[start...].utf8))
@@ -65,34 +87,52 @@ package struct RecordedError: Sendable {
 
 /// The errors that clients received. Errors that differ only in numbers are counted together.
 package struct RecordedErrors: Sendable {
+    /// The errors, in the order of their first occurrence.
     private var errors: [RecordedError] = []
+    /// The index in `errors` for each grouping key.
     private var indices: [String: Int] = [:]
 
     package init() {}
 
-    /// The errors, the most frequent first.
+    /// The errors, the most frequent first. Of equally frequent errors, the earlier comes first.
     package var ranked: [RecordedError] {
-        errors.enumerated().sorted { ($1.element.count, $0.offset) < ($0.element.count, $1.offset) }
-            .map(\.element)
+        let ranking = errors.indices.sorted { left, right in
+            if errors[left].count == errors[right].count { return left < right }
+            return errors[left].count > errors[right].count
+        }
+        return ranking.map { errors[$0] }
     }
 
     /// Adds the error of an operation, if it has one.
     package mutating func add(_ operation: HistoryOperation) {
-        let text: String
-        switch operation.error {
-        case .null: return
-        // Some errors are a name with its explanation.
-        case .array(let parts): text = parts.map(\.plainText).joined(separator: ": ")
-        case let error: text = error.plainText
-        }
-        let withoutDigits = (RecordedError.cause(in: text) ?? text[...]).utf8.lazy
-            .filter { !(UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
-        let key = "\(operation.function) \(String(decoding: Array(withoutDigits), as: UTF8.self))"
+        guard let text = Self.text(of: operation.error) else { return }
+
+        let key = Self.groupingKey(function: operation.function, text: text)
         if let index = indices[key] {
             errors[index].count += 1
         } else {
             indices[key] = errors.count
             errors.append(RecordedError(function: operation.function, text: text))
         }
+    }
+
+    private static func text(of error: JSONValue) -> String? {
+        switch error {
+        case .null:
+            return nil
+        case .array(let parts):
+            // Some errors are a name with its explanation: `[:abort "later"]`.
+            return parts.map(\.plainText).joined(separator: ": ")
+        default:
+            return error.plainText
+        }
+    }
+
+    /// Returns a key that `node 3 is gone` and `node 12 is gone` share, for the same function.
+    private static func groupingKey(function: String, text: String) -> String {
+        let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
+        let withoutDigits = RecordedError.essentialPart(of: text).utf8.lazy
+            .filter { !digits.contains($0) }
+        return "\(function) \(String(decoding: Array(withoutDigits), as: UTF8.self))"
     }
 }

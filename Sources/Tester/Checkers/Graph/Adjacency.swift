@@ -1,4 +1,7 @@
 /// A directed graph in compressed sparse row form: the edges are sorted by source.
+///
+/// The edges 0→1, 0→2 and 2→0 have the `starts` `[0, 2, 2, 3]`, so the edges of node 0 are
+/// `edges[0..<2]`, and node 1 has none.
 struct Adjacency {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge
@@ -28,71 +31,132 @@ struct Adjacency {
         /// The number of nodes in each component.
         fileprivate(set) var sizes: [Int32] = []
 
+        func component(of node: Int32) -> Int { Int(componentOfNode[Int(node)]) }
+
         /// Returns true if both ends of the edge are in the same component.
         func containsBothEnds(_ edge: Edge) -> Bool {
-            componentOfNode[Int(edge.source)] == componentOfNode[Int(edge.target)]
+            component(of: edge.source) == component(of: edge.target)
         }
 
         /// Returns true if the node lies on a cycle.
-        func isOnCycle(_ node: Int32) -> Bool { sizes[Int(componentOfNode[Int(node)])] > 1 }
+        func isOnCycle(_ node: Int32) -> Bool { sizes[component(of: node)] > 1 }
 
         /// True if there is any cycle.
         var hasCycles: Bool { sizes.contains { $0 > 1 } }
     }
 
     /// Returns the strongly connected components of the edges of `kinds`. O(nodes + edges).
-    ///
-    /// Tarjan's algorithm, with an explicit stack instead of recursion.
     func components(_ kinds: Kinds) -> Components {
-        var result = Components(componentOfNode: [Int32](repeating: -1, count: nodeCount))
-        var order = [Int32](repeating: 0, count: nodeCount)
-        var lowLink = order
-        var nextEdge = order
-        var stack: [Int32] = []
-        var path: [Int32] = []
-        var count: Int32 = 0
-        for root in 0..<Int32(nodeCount) where order[Int(root)] == 0 {
-            path.append(root)
-            while let node = path.last {
-                let index = Int(node)
-                if order[index] == 0 {
-                    count += 1
-                    (order[index], lowLink[index]) = (count, count)
-                    nextEdge[index] = starts[index]
-                    stack.append(node)
-                }
-                var child: Int32?
-                while nextEdge[index] < starts[index + 1] {
-                    let edge = edges[Int(nextEdge[index])]
-                    nextEdge[index] += 1
-                    guard kinds.contains(edge.kind) else { continue }
-                    let target = Int(edge.target)
-                    if order[target] == 0 {
-                        child = edge.target
-                        break
+        var search = TarjanSearch(self, kinds: kinds)
+        search.visitAllNodes()
+        return search.components
+    }
+}
+
+extension Adjacency {
+    /// Tarjan's algorithm for strongly connected components, with an explicit stack instead of
+    /// recursion.
+    ///
+    /// A depth-first search numbers the nodes as it discovers them. A finished node that leads back
+    /// to no earlier node without a component is the root of a component.
+    private struct TarjanSearch {
+        private static var undiscovered: Int32 { 0 }
+        private static var noComponent: Int32 { -1 }
+
+        private let graph: Adjacency
+        private let kinds: Kinds
+        private(set) var components: Components
+
+        private var discoveredCount: Int32 = 0
+        /// For each node, its number in the order of discovery, from 1.
+        private var discoveryNumber: [Int32]
+        /// For each node, the lowest discovery number among the nodes without a component that it
+        /// is known to reach.
+        private var lowLink: [Int32]
+        /// For each discovered node, the index of its first edge that has not been examined.
+        private var nextEdge: [Int32]
+        /// The nodes from the start of the search to the current node: the stack of the recursion.
+        private var path: [Int32] = []
+        /// The discovered nodes without a component, in the order of discovery.
+        private var unassigned: [Int32] = []
+
+        init(_ graph: Adjacency, kinds: Kinds) {
+            self.graph = graph
+            self.kinds = kinds
+            components = Components(
+                componentOfNode: Array(repeating: Self.noComponent, count: graph.nodeCount))
+            discoveryNumber = Array(repeating: Self.undiscovered, count: graph.nodeCount)
+            lowLink = Array(repeating: 0, count: graph.nodeCount)
+            nextEdge = Array(repeating: 0, count: graph.nodeCount)
+        }
+
+        mutating func visitAllNodes() {
+            for start in 0..<Int32(graph.nodeCount) where !isDiscovered(start) {
+                discover(start)
+                while let node = path.last {
+                    if let child = nextUndiscoveredTarget(from: node) {
+                        discover(child)
+                    } else {
+                        finish(node)
                     }
-                    if result.componentOfNode[target] < 0 {
-                        lowLink[index] = min(lowLink[index], order[target])
-                    }
                 }
-                if let child {
-                    path.append(child)
-                    continue
-                }
-                path.removeLast()
-                if let parent = path.last {
-                    lowLink[Int(parent)] = min(lowLink[Int(parent)], lowLink[index])
-                }
-                guard lowLink[index] == order[index] else { continue }
-                var size: Int32 = 0
-                while let member = stack.popLast() {
-                    result.componentOfNode[Int(member)] = Int32(result.sizes.count)
-                    size += 1
-                    if member == node { break }
-                }
-                result.sizes.append(size)
             }
         }
-        return result
+
+        private func isDiscovered(_ node: Int32) -> Bool {
+            discoveryNumber[Int(node)] != Self.undiscovered
+        }
+
+        private mutating func discover(_ node: Int32) {
+            let index = Int(node)
+            discoveredCount += 1
+            discoveryNumber[index] = discoveredCount
+            lowLink[index] = discoveredCount
+            nextEdge[index] = graph.starts[index]
+            path.append(node)
+            unassigned.append(node)
+        }
+
+        /// Examines the edges of `node` until one leads to an undiscovered node, and returns that
+        /// node. The edges that it passes may lower the low link of `node`.
+        private mutating func nextUndiscoveredTarget(from node: Int32) -> Int32? {
+            let index = Int(node)
+            while nextEdge[index] < graph.starts[index + 1] {
+                let edge = graph.edges[Int(nextEdge[index])]
+                nextEdge[index] += 1
+                guard kinds.contains(edge.kind) else { continue }
+                guard isDiscovered(edge.target) else { return edge.target }
+
+                let target = Int(edge.target)
+                if components.componentOfNode[target] == Self.noComponent {
+                    lowLink[index] = min(lowLink[index], discoveryNumber[target])
+                }
+            }
+            return nil
+        }
+
+        /// Leaves the last node of `path`, all of whose edges have been examined.
+        private mutating func finish(_ node: Int32) {
+            let index = Int(node)
+            path.removeLast()
+            if let parent = path.last {
+                lowLink[Int(parent)] = min(lowLink[Int(parent)], lowLink[index])
+            }
+
+            let isRoot = lowLink[index] == discoveryNumber[index]
+            if isRoot { addComponent(root: node) }
+        }
+
+        /// Makes a component of `root` and the unassigned nodes that were discovered after it.
+        private mutating func addComponent(root: Int32) {
+            let component = Int32(components.sizes.count)
+            var size: Int32 = 0
+            while let member = unassigned.popLast() {
+                components.componentOfNode[Int(member)] = component
+                size += 1
+                if member == root { break }
+            }
+            components.sizes.append(size)
+        }
     }
 }

@@ -1,11 +1,14 @@
 /// A consistency model, with the anomalies that it forbids according to Maelstrom.
+///
+/// An anomaly is identified by its *type*, which is its name in Maelstrom. For example,
+/// `read-committed` forbids the cycle `G1c` and the aborted read `G1a`, but allows `lost-update`.
 package struct ConsistencyModel: Hashable, Sendable {
     /// The name in Maelstrom, such as `read-committed`.
     package let name: String
     /// The ordering edges that a forbidden cycle may contain.
     let ordering: Cycle.OrderingLevel
     /// The types of all forbidden anomalies.
-    private let types: Set<String>
+    private let forbiddenTypes: Set<String>
 
     /// Creates the model with this name or alias, such as `PL-SI`; nil if Maelstrom has no such
     /// model.
@@ -15,42 +18,58 @@ package struct ConsistencyModel: Hashable, Sendable {
         self = model
     }
 
-    /// Returns true if this model forbids every anomaly that `other` forbids.
-    package func implies(_ other: ConsistencyModel) -> Bool { types.isSuperset(of: other.types) }
-
-    private init(
-        _ name: String, _ forms: Set<Cycle.Form> = [], _ time: Cycle.OrderingLevel = .none,
-        _ types: Set<String> = []
-    ) {
+    /// Creates a model that forbids none of the anomalies that Maelstrom detects.
+    private init(forbiddingNothing name: String) {
         self.name = name
-        self.ordering = time
-        let times = Cycle.OrderingLevel.allCases.filter { $0 <= time }
-        self.types = types.union(
-            forms.flatMap { form in
-                times.flatMap { [form.name + $0.anomalySuffix, form.cycleExistsName($0)] }
-            })
+        ordering = .none
+        forbiddenTypes = []
+    }
+
+    /// Creates a model that forbids `otherTypes`, and the cycles from G0 up to `lastForm` whose
+    /// ordering edges go up to `ordering`.
+    private init(
+        _ name: String, upTo lastForm: Cycle.Form, _ ordering: Cycle.OrderingLevel,
+        and otherTypes: Set<String>
+    ) {
+        var types = otherTypes
+        for form in Cycle.Form.allCases where form <= lastForm {
+            for level in Cycle.OrderingLevel.allCases where level <= ordering {
+                types.insert(form.name + level.anomalySuffix)
+                types.insert(form.cycleExistsName(level))
+            }
+        }
+
+        self.name = name
+        self.ordering = ordering
+        forbiddenTypes = types
     }
 
     /// Returns true if the model forbids anomalies of this type.
-    package func forbids(_ type: String) -> Bool { types.contains(type) }
+    package func forbids(_ type: String) -> Bool { forbiddenTypes.contains(type) }
+
+    /// Returns true if this model forbids every anomaly that `other` forbids.
+    package func implies(_ other: ConsistencyModel) -> Bool {
+        forbiddenTypes.isSuperset(of: other.forbiddenTypes)
+    }
 
     /// Returns true if every history that satisfies `other` satisfies this model, but not the other
     /// way round.
-    func isWeaker(than other: ConsistencyModel) -> Bool { types.isStrictSubset(of: other.types) }
+    func isWeaker(than other: ConsistencyModel) -> Bool {
+        forbiddenTypes.isStrictSubset(of: other.forbiddenTypes)
+    }
 }
 
+// MARK: The known models
+
 extension ConsistencyModel {
-    private static let uncommitted: Set = ["cyclic-versions", "duplicate-elements"]
-    private static let committed = uncommitted.union([
+    // The anomalies besides dependency cycles. Each set is named after a model that forbids it.
+    private static let readUncommitted: Set = ["cyclic-versions", "duplicate-elements"]
+    private static let readCommitted = readUncommitted.union([
         "G1a", "G1b", "dirty-update", "future-read", "incompatible-order",
     ])
-    private static let updating = committed.union(["lost-update"])
-    private static let atomic = committed.union(["internal"])
-    private static let whole = updating.union(atomic)
-
-    private static let g1c: Set<Cycle.Form> = [.g0, .g1c]
-    private static let snapshots = g1c.union([.gSingle, .gNonadjacent])
-    private static let every = Set(Cycle.Form.allCases)
+    private static let cursorStability = readCommitted.union(["lost-update"])
+    private static let readAtomic = readCommitted.union(["internal"])
+    private static let updateAtomic = cursorStability.union(readAtomic)
 
     /// The best known models, the weakest first.
     package static let commonModels = [
@@ -60,12 +79,12 @@ extension ConsistencyModel {
 
     /// All models that Maelstrom knows.
     package static let all: [ConsistencyModel] =
-        families
+        modelsWithAnomalies
         + [
             "1SR", "PRAM", "causal", "linearizable", "monotonic-reads", "monotonic-writes",
             "read-your-writes", "sequential", "session-serializable", "view-serializable",
             "writes-follow-reads",
-        ].map { ConsistencyModel($0) }
+        ].map { ConsistencyModel(forbiddingNothing: $0) }
 
     /// Adya's names and the other aliases that Maelstrom accepts.
     private static let aliases = [
@@ -80,56 +99,66 @@ extension ConsistencyModel {
     ]
 
     /// The models that forbid at least one anomaly.
-    private static let families: [ConsistencyModel] = [
-        .init("read-uncommitted", [.g0], .none, uncommitted),
-        .init("strong-session-read-uncommitted", [.g0], .process, uncommitted),
-        .init("strong-read-uncommitted", [.g0], .realtime, uncommitted),
-        .init("read-committed", g1c, .none, committed),
-        .init("monotonic-atomic-view", g1c, .none, committed),
-        .init("monotonic-snapshot-read", g1c, .none, committed),
-        .init("monotonic-view", g1c, .none, committed),
-        .init("strong-session-read-committed", g1c, .process, committed),
-        .init("strong-read-committed", g1c, .realtime, committed),
-        .init("read-atomic", g1c, .none, atomic),
-        .init("causal-cerone", g1c, .none, atomic),
-        .init("prefix", g1c, .none, atomic),
-        .init("cursor-stability", g1c, .none, updating),
-        .init("update-atomic", g1c, .none, whole),
-        .init("parallel-snapshot-isolation", g1c, .none, whole),
-        .init("consistent-view", g1c.union([.gSingle]), .none, updating),
-        .init("forward-consistent-view", g1c.union([.gSingle]), .none, updating),
-        .init("update-serializable", g1c.union([.gSingle]), .none, updating),
-        .init("snapshot-isolation", snapshots, .none, whole),
-        .init("strong-session-snapshot-isolation", snapshots, .process, whole),
-        .init("strong-snapshot-isolation", snapshots, .realtime, whole),
-        .init("repeatable-read", every, .none, updating),
-        .init("serializable", every, .none, whole),
-        .init("conflict-serializable", every, .none, whole),
-        .init("strong-session-serializable", every, .process, whole),
-        .init("strict-serializable", every, .realtime, whole),
-        .init("strong-serializable", every, .realtime, whole),
+    private static let modelsWithAnomalies: [ConsistencyModel] = [
+        .init("read-uncommitted", upTo: .g0, .none, and: readUncommitted),
+        .init("strong-session-read-uncommitted", upTo: .g0, .process, and: readUncommitted),
+        .init("strong-read-uncommitted", upTo: .g0, .realtime, and: readUncommitted),
+        .init("read-committed", upTo: .g1c, .none, and: readCommitted),
+        .init("monotonic-atomic-view", upTo: .g1c, .none, and: readCommitted),
+        .init("monotonic-snapshot-read", upTo: .g1c, .none, and: readCommitted),
+        .init("monotonic-view", upTo: .g1c, .none, and: readCommitted),
+        .init("strong-session-read-committed", upTo: .g1c, .process, and: readCommitted),
+        .init("strong-read-committed", upTo: .g1c, .realtime, and: readCommitted),
+        .init("read-atomic", upTo: .g1c, .none, and: readAtomic),
+        .init("causal-cerone", upTo: .g1c, .none, and: readAtomic),
+        .init("prefix", upTo: .g1c, .none, and: readAtomic),
+        .init("cursor-stability", upTo: .g1c, .none, and: cursorStability),
+        .init("update-atomic", upTo: .g1c, .none, and: updateAtomic),
+        .init("parallel-snapshot-isolation", upTo: .g1c, .none, and: updateAtomic),
+        .init("consistent-view", upTo: .gSingle, .none, and: cursorStability),
+        .init("forward-consistent-view", upTo: .gSingle, .none, and: cursorStability),
+        .init("update-serializable", upTo: .gSingle, .none, and: cursorStability),
+        .init("snapshot-isolation", upTo: .gNonadjacent, .none, and: updateAtomic),
+        .init(
+            "strong-session-snapshot-isolation", upTo: .gNonadjacent, .process, and: updateAtomic),
+        .init("strong-snapshot-isolation", upTo: .gNonadjacent, .realtime, and: updateAtomic),
+        .init("repeatable-read", upTo: .g2, .none, and: cursorStability),
+        .init("serializable", upTo: .g2, .none, and: updateAtomic),
+        .init("conflict-serializable", upTo: .g2, .none, and: updateAtomic),
+        .init("strong-session-serializable", upTo: .g2, .process, and: updateAtomic),
+        .init("strict-serializable", upTo: .g2, .realtime, and: updateAtomic),
+        .init("strong-serializable", upTo: .g2, .realtime, and: updateAtomic),
     ]
+}
 
-    /// Returns up to three names that are closest to `name`.
+// MARK: Suggestions for a misspelled name
+
+extension ConsistencyModel {
+    /// Returns up to three names that are closest to `name`. Ties are broken by name.
     package static func names(near name: String) -> [String] {
-        (all.map(\.name) + aliases.keys)
-            .map { ($0, editDistance(from: Array(name.utf8), to: Array($0.utf8))) }
-            .sorted { ($0.1, $0.0) < ($1.1, $1.0) }
-            .prefix(3).map(\.0)
+        let knownNames = all.map(\.name) + aliases.keys
+        let candidates = knownNames.map { known in
+            (name: known, distance: editDistance(from: Array(name.utf8), to: Array(known.utf8)))
+        }
+        let closestFirst = candidates.sorted { ($0.distance, $0.name) < ($1.distance, $1.name) }
+        return closestFirst.prefix(3).map(\.name)
     }
 
     /// Returns the Levenshtein distance.
-    private static func editDistance(from left: [UInt8], to right: [UInt8]) -> Int {
-        var row = Array(0...right.count)
-        for (leftIndex, letter) in left.enumerated() {
-            var corner = row[0]
-            row[0] = leftIndex + 1
-            for (index, other) in right.enumerated() {
-                let changed = corner + (letter == other ? 0 : 1)
-                corner = row[index + 1]
-                row[index + 1] = min(changed, row[index] + 1, corner + 1)
+    private static func editDistance(from source: [UInt8], to target: [UInt8]) -> Int {
+        // `row[n]` is the distance from the part of `source` so far to the first n target bytes.
+        var row = Array(0...target.count)
+        for (sourceIndex, sourceByte) in source.enumerated() {
+            var diagonal = row[0]
+            row[0] = sourceIndex + 1
+            for (index, targetByte) in target.enumerated() {
+                let substitution = diagonal + (sourceByte == targetByte ? 0 : 1)
+                let insertion = row[index] + 1
+                let deletion = row[index + 1] + 1
+                diagonal = row[index + 1]
+                row[index + 1] = min(substitution, insertion, deletion)
             }
         }
-        return row[right.count]
+        return row[target.count]
     }
 }

@@ -1,6 +1,11 @@
 /// A dependency cycle: each transaction precedes the next, and the last precedes the first.
+///
+/// No serial order of the transactions can satisfy such a cycle. Its `form` and `ordering` name the
+/// anomaly. For example, if A completed before B began, but B missed A's write, the cycle has a
+/// real-time edge and one anti-dependency: `G-single-item-realtime`.
 struct Cycle {
-    /// The classes of cycles, by their edges, as in Adya's and Elle's anomalies.
+    /// The classes of cycles, by their edges, as in Adya's and Elle's anomalies. The most
+    /// severe comes first.
     enum Form: CaseIterable, Comparable {
         /// Only write-write dependencies: a write cycle.
         case g0
@@ -16,20 +21,32 @@ struct Cycle {
         /// Returns true if every model that forbids `other` also forbids this form, and either both
         /// forms or neither have anti-dependencies.
         func implies(_ other: Form) -> Bool {
-            self <= other && (self < .gSingle) == (other < .gSingle)
+            self <= other && hasAntiDependencies == other.hasAntiDependencies
         }
 
-        /// Returns Maelstrom's name for a cycle that has parallel edges of other kinds, which make
-        /// it look like a less severe form.
-        func cycleExistsName(_ time: OrderingLevel) -> String {
+        private var hasAntiDependencies: Bool { self >= .gSingle }
+
+        /// The kinds of edges to follow, besides ordering edges, from the first edge of such a
+        /// cycle back to its start. The one anti-dependency of G-single is that first edge.
+        var kinds: DependencyGraph.Kinds {
+            switch self {
+            case .g0: [.writeWrite, .continuation]
+            case .g1c, .gSingle: [.writeWrite, .writeRead, .continuation]
+            case .gNonadjacent, .g2: .data
+            }
+        }
+
+        /// Returns Maelstrom's name, such as `PL-1-cycle-exists`, for a cycle that has parallel
+        /// edges of other kinds, which make it look like a less severe form.
+        func cycleExistsName(_ ordering: OrderingLevel) -> String {
             let level =
                 switch self {
                 case .g0: "PL-1"
                 case .g1c: "PL-2"
-                case .gSingle, .gNonadjacent: time == .none ? "PL-SI" : "snapshot-isolation"
-                case .g2: time == .none ? "PL-3" : "serializable"
+                case .gSingle, .gNonadjacent: ordering == .none ? "PL-SI" : "snapshot-isolation"
+                case .g2: ordering == .none ? "PL-3" : "serializable"
                 }
-            return time.modelPrefix + level + "-cycle-exists"
+            return ordering.modelPrefix + level + "-cycle-exists"
         }
 
         /// The name in Maelstrom, without the suffix for ordering edges.
@@ -97,6 +114,8 @@ struct Cycle {
     init(_ edges: [DependencyGraph.Edge]) {
         var steps: [Step] = []
         for edge in edges {
+            // A continuation is part of the preceding step. At most one edge of a step has a
+            // version, and the others have -1, so `max` selects it.
             if edge.kind == .continuation, let last = steps.last {
                 steps[steps.count - 1].version = max(last.version, edge.version)
             } else {
@@ -110,18 +129,23 @@ struct Cycle {
     var isSimple: Bool { Set(steps.map(\.transaction)).count == steps.count }
 
     var form: Form {
-        let antiDependencies = steps.map { $0.kind == .readWrite }
-        switch antiDependencies.count(where: \.self) {
+        switch steps.count(where: { $0.kind == .readWrite }) {
         case 0: return steps.contains { $0.kind == .writeRead } ? .g1c : .g0
         case 1: return .gSingle
-        default:
-            let areAdjacent = antiDependencies.indices.contains {
-                antiDependencies[$0] && antiDependencies[($0 + 1) % antiDependencies.count]
-            }
-            return areAdjacent ? .g2 : .gNonadjacent
+        default: return hasAdjacentAntiDependencies ? .g2 : .gNonadjacent
         }
     }
 
+    private var hasAdjacentAntiDependencies: Bool {
+        steps.indices.contains { index in
+            steps[index].kind == .readWrite && step(after: index).kind == .readWrite
+        }
+    }
+
+    /// Returns the step that follows the step at `index`. The first step follows the last.
+    func step(after index: Int) -> Step { steps[(index + 1) % steps.count] }
+
+    /// The lowest level that allows all ordering edges of the cycle.
     var ordering: OrderingLevel {
         if steps.contains(where: { $0.kind == .realtime }) { return .realtime }
         return steps.contains { $0.kind == .process } ? .process : .none

@@ -3,6 +3,10 @@
 /// Strongly connected components decide whether a cycle of a form exists, in time linear in the
 /// number of edges. The examples are the shortest that a bounded search finds. The verdict stands
 /// even if that search finds no example.
+///
+/// `Cycle.Form` lists the forms, which differ mainly in their *anti-dependencies* (`readWrite`
+/// edges). One `CycleSearch` handles one ordering level: no ordering edges, process order, or
+/// real-time order.
 struct CycleSearch {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge
@@ -12,7 +16,7 @@ struct CycleSearch {
     struct Finding {
         let form: Cycle.Form
         let ordering: Cycle.OrderingLevel
-        /// The name in Maelstrom.
+        /// The name in Maelstrom, such as `G-single-item-realtime`.
         let type: String
         /// The number of strongly connected components with such cycles.
         let componentCount: Int
@@ -20,158 +24,221 @@ struct CycleSearch {
         let example: Cycle?
     }
 
+    /// The outcome of the search for cycles with exactly one anti-dependency.
+    private struct GSingleOutcome {
+        /// True if such a cycle exists, even without an example.
+        let exists: Bool
+        let componentsWithExample: Set<Int>
+    }
+
     /// The number of edges that the search may visit for the examples of one form.
     private static let budget = 2_000_000
 
     /// The edges between transactions that lie on cycles.
     private let graph: Adjacency
-    private let time: Cycle.OrderingLevel
+    private let ordering: Cycle.OrderingLevel
+    /// The components of all edges at this ordering level. Findings are counted in these.
+    private let components: Components
     private let hasRegisters: Bool
     private var walker: CycleWalker
+    /// The findings of the lower ordering levels, followed by those of this level.
     private var findings: [Finding]
 
-    /// Returns the cycles of `graph`, with ordering edges up to `last`.
-    static func findings(in graph: DependencyGraph, upTo last: Cycle.OrderingLevel) -> [Finding] {
-        let whole = Adjacency(nodeCount: graph.nodeCount, edges: graph.edges)
-        let all = whole.components(Kinds.data.union(last.kinds))
-        guard all.hasCycles else { return [] }
-        let componentGraph = Adjacency(
-            nodeCount: graph.nodeCount, edges: whole.edges.filter { all.containsBothEnds($0) })
-        let hasProcesses = componentGraph.edges.contains { $0.kind == .process }
-        let times = Cycle.OrderingLevel.allCases.filter {
-            $0 <= last && ($0 != .process || hasProcesses)
-        }
-        return times.reduce(into: []) { findings, time in
+    /// Returns the cycles of `graph`, with ordering edges up to `highestLevel`.
+    static func findings(
+        in graph: DependencyGraph, upTo highestLevel: Cycle.OrderingLevel
+    ) -> [Finding] {
+        // An edge between two components lies on no cycle, so the searches can do without it.
+        let wholeGraph = Adjacency(nodeCount: graph.nodeCount, edges: graph.edges)
+        let wholeComponents = wholeGraph.components(Kinds.data.union(highestLevel.kinds))
+        guard wholeComponents.hasCycles else { return [] }
+        let innerEdges = wholeGraph.edges.filter { wholeComponents.containsBothEnds($0) }
+        let cyclicGraph = Adjacency(nodeCount: graph.nodeCount, edges: innerEdges)
+        let hasProcessEdges = cyclicGraph.edges.contains { $0.kind == .process }
+
+        var findings: [Finding] = []
+        for level in Cycle.OrderingLevel.allCases where level <= highestLevel {
+            if level == .process, !hasProcessEdges { continue }
+            let components = cyclicGraph.components(Kinds.data.union(level.kinds))
+            guard components.hasCycles else { continue }
+
             var search = CycleSearch(
-                graph: componentGraph, time: time, hasRegisters: graph.hasRegisters,
-                walker: CycleWalker(componentGraph), findings: findings)
+                graph: cyclicGraph, ordering: level, components: components,
+                hasRegisters: graph.hasRegisters, walker: CycleWalker(cyclicGraph),
+                findings: findings)
             search.findAll(loops: graph.loops)
             findings = search.findings
         }
+        return findings
     }
+
+    // MARK: The forms
 
     /// Searches for cycles of all forms. For each component, records only the most severe form with
     /// anti-dependencies and the most severe form without.
     private mutating func findAll(loops: [Edge]) {
-        let all = graph.components(Kinds.data.union(time.kinds))
-        guard all.hasCycles else { return }
-        let g0 = graph.components(Cycle.Form.g0.kinds.union(time.kinds))
-        var explained: Set<Int32> = []
-        if g0.hasCycles {
-            let starts = edges(.writeWrite) { g0.containsBothEnds($0) }
-            explained = find(.g0, from: starts, in: all, isCertain: true)
-            // A register's overwriter is known only because it read the value, so both forms exist.
-            if hasRegisters { explained = [] }
-        }
-        let g1c = graph.components(Cycle.Form.g1c.kinds.union(time.kinds))
-        if g1c.hasCycles {
-            let starts = edges(.writeRead) {
-                g1c.containsBothEnds($0) && !explained.contains(all.componentOfNode[Int($0.source)])
-            }
-            _ = find(.g1c, from: starts, in: all, isCertain: true)
-        }
-        // Maelstrom reports a read of a transaction's own later write only on a larger cycle.
-        let joined = loops.filter { all.isOnCycle($0.source) }
-        if let loop = joined.first, !findings.contains(where: { $0.form == .g1c }) {
-            record(.g1c, count: joined.count, Cycle([loop]))
-        }
-        findAntiDependencyCycles(in: all, order: g1c)
+        let componentsWithG0 = findG0()
+
+        // A register's overwriter is known only because it read the value, so both forms exist.
+        let g1cComponents = graph.components(kinds(for: .g1c))
+        findG1c(g1cComponents, skipping: hasRegisters ? [] : componentsWithG0)
+        recordReadsOfOwnLaterWrites(loops)
+
+        findAntiDependencyCycles(g1cComponents)
     }
 
-    private mutating func findAntiDependencyCycles(in all: Components, order g1c: Components) {
-        let nonadjacent = graph.nonadjacentComponents(time.kinds)
-        var starts = edges(.readWrite) { nonadjacent.hasCycleThrough($0) }
-        let hasGNonadjacent = !starts.isEmpty
-        let (hasGSingle, gSingleComponents) = findGSingle(starts, in: all, order: g1c)
-        starts.removeAll { gSingleComponents.contains(all.componentOfNode[Int($0.source)]) }
+    /// Searches for write cycles, and returns the components in which an example was found.
+    private mutating func findG0() -> Set<Int> {
+        let g0Components = graph.components(kinds(for: .g0))
+        guard g0Components.hasCycles else { return [] }
+
+        let starts = edges(.writeWrite) { g0Components.containsBothEnds($0) }
+        return find(.g0, from: starts, isCertain: true)
+    }
+
+    /// Searches for circular information flow, except in the `explained` components.
+    private mutating func findG1c(_ g1cComponents: Components, skipping explained: Set<Int>) {
+        guard g1cComponents.hasCycles else { return }
+
+        let starts = edges(.writeRead) { edge in
+            g1cComponents.containsBothEnds(edge) && !explained.contains(component(of: edge))
+        }
+        _ = find(.g1c, from: starts, isCertain: true)
+    }
+
+    private mutating func recordReadsOfOwnLaterWrites(_ loops: [Edge]) {
+        // Maelstrom reports a read of a transaction's own later write only on a larger cycle.
+        let loopsOnCycles = loops.filter { components.isOnCycle($0.source) }
+        if let loop = loopsOnCycles.first, !hasFinding(of: .g1c) {
+            record(.g1c, count: loopsOnCycles.count, example: Cycle([loop]))
+        }
+    }
+
+    /// Searches for G-single, G-nonadjacent and G2, each in the components that have no example of
+    /// the forms before it.
+    private mutating func findAntiDependencyCycles(_ g1cComponents: Components) {
+        let nonadjacent = graph.nonadjacentComponents(ordering.kinds)
+        let candidates = edges(.readWrite) { nonadjacent.hasCycleThrough($0) }
+
+        let gSingle = findGSingle(from: candidates, g1cComponents)
+        var explained = gSingle.componentsWithExample
+
         // A detour through a cycle without anti-dependencies does not separate two
         // anti-dependencies.
-        var explained = find(
-            .gNonadjacent, from: starts, in: all, isCertain: !hasGSingle && !g1c.hasCycles)
-        explained.formUnion(gSingleComponents)
-        starts = edges(.readWrite) {
-            all.containsBothEnds($0) && !explained.contains(all.componentOfNode[Int($0.source)])
+        let mayHaveDetours = g1cComponents.hasCycles
+        let gNonadjacentStarts = candidates.filter { !explained.contains(component(of: $0)) }
+        let componentsWithGNonadjacent = find(
+            .gNonadjacent, from: gNonadjacentStarts, isCertain: !gSingle.exists && !mayHaveDetours)
+        explained.formUnion(componentsWithGNonadjacent)
+
+        let g2Starts = edges(.readWrite) { edge in
+            components.containsBothEnds(edge) && !explained.contains(component(of: edge))
         }
-        let isCertain = !g1c.hasCycles && !hasGNonadjacent
-        _ = find(.g2, from: starts, in: all, isCertain: isCertain)
+        _ = find(.g2, from: g2Starts, isCertain: candidates.isEmpty && !mayHaveDetours)
     }
+
+    /// Searches for cycles with exactly one anti-dependency, and records them.
+    private mutating func findGSingle(
+        from starts: [Edge], _ g1cComponents: Components
+    ) -> GSingleOutcome {
+        let found = find(.gSingle, from: starts, isCertain: false)
+        if !found.isEmpty { return GSingleOutcome(exists: true, componentsWithExample: found) }
+        if walker.budget > 0 {
+            return GSingleOutcome(exists: hasFinding(of: .gSingle), componentsWithExample: [])
+        }
+
+        // The search ran out of budget, so reachability decides which edges lie on such cycles.
+        let certainStarts = graph.antiDependenciesOnCycles(
+            among: starts, kinds: kinds(for: .gSingle), order: g1cComponents)
+        return GSingleOutcome(
+            exists: !certainStarts.isEmpty,
+            componentsWithExample: find(.gSingle, from: certainStarts, isCertain: true))
+    }
+
+    // MARK: Examples
+
+    /// Searches for cycles of `form` that start with an edge of `starts`, and records them. Returns
+    /// the components in which an example was found.
+    ///
+    /// Pass true for `isCertain` if every edge of `starts` is known to lie on such a cycle. The
+    /// form is then recorded even without an example, unless an earlier finding implies it.
+    private mutating func find(
+        _ form: Cycle.Form, from starts: [Edge], isCertain: Bool
+    ) -> Set<Int> {
+        guard !starts.isEmpty else { return [] }
+
+        walker.budget = Self.budget
+        let kinds = kinds(for: form)
+        var shortestByComponent: [Int: Cycle] = [:]
+        for start in starts {
+            let component = component(of: start)
+            let lengthToBeat = shortestByComponent[component]?.steps.count ?? .max
+            let cycle = walker.findShortestCycle(
+                form, from: start, kinds: kinds, shorterThan: lengthToBeat)
+            // A cycle without an ordering edge of this level belongs to a lower level.
+            if let cycle, cycle.ordering == ordering { shortestByComponent[component] = cycle }
+            if walker.budget <= 0 { break }
+        }
+
+        // The first transaction breaks ties, so that the dictionary's order does not matter.
+        let example = shortestByComponent.values.min {
+            ($0.steps.count, $0.steps[0].transaction) < ($1.steps.count, $1.steps[0].transaction)
+        }
+        if let example {
+            record(form, count: shortestByComponent.count, example: example)
+        } else if isCertain && !findings.contains(where: { $0.form.implies(form) }) {
+            record(form, count: 1, example: nil)
+        }
+        return Set(shortestByComponent.keys)
+    }
+
+    private func kinds(for form: Cycle.Form) -> Kinds { form.kinds.union(ordering.kinds) }
+
+    private func component(of edge: Edge) -> Int { components.component(of: edge.source) }
 
     private func edges(_ kind: Kinds, where isWanted: (Edge) -> Bool) -> [Edge] {
         graph.edges.filter { $0.kind == kind && isWanted($0) }
     }
 
-    /// Searches for cycles of `form` that start with an edge of `starts`, and records them. Returns
-    /// the components that have such cycles.
-    ///
-    /// Pass true for `isCertain` if every edge of `starts` is known to lie on such a cycle.
-    private mutating func find(
-        _ form: Cycle.Form, from starts: [Edge], in components: Components, isCertain: Bool
-    ) -> Set<Int32> {
-        guard !starts.isEmpty else { return [] }
-        walker.budget = Self.budget
-        var best: [Int32: Cycle] = [:]
-        for start in starts {
-            let component = components.componentOfNode[Int(start.source)]
-            let cycle = walker.findShortestCycle(
-                form, from: start, kinds: form.kinds.union(time.kinds),
-                shorterThan: best[component]?.steps.count ?? .max)
-            if let cycle, cycle.ordering == time { best[component] = cycle }
-            if walker.budget <= 0 { break }
-        }
-        let example = best.values.min {
-            ($0.steps.count, $0.steps[0].transaction) < ($1.steps.count, $1.steps[0].transaction)
-        }
-        if let example {
-            record(form, count: best.count, example)
-        } else if isCertain && !findings.contains(where: { $0.form.implies(form) }) {
-            record(form, count: 1, nil)
-        }
-        return Set(best.keys)
+    // MARK: Findings and their names
+
+    private func hasFinding(of form: Cycle.Form) -> Bool { findings.contains { $0.form == form } }
+
+    private mutating func record(_ form: Cycle.Form, count: Int, example: Cycle?) {
+        let type = example.map { name(of: $0, form) } ?? form.name + ordering.anomalySuffix
+        let finding = Finding(
+            form: form, ordering: ordering, type: type, componentCount: count, example: example)
+        findings.append(finding)
     }
 
-    private mutating func record(_ form: Cycle.Form, count: Int, _ example: Cycle?) {
-        let type = example.map { name(of: $0, form) } ?? form.name + time.anomalySuffix
-        findings.append(
-            Finding(form: form, ordering: time, type: type, componentCount: count, example: example)
-        )
-    }
-
-    /// Searches for cycles with exactly one anti-dependency, and records them. Returns whether any
-    /// exist, and the components in which an example was found.
-    private mutating func findGSingle(
-        _ starts: [Edge], in components: Components, order: Components
-    ) -> (exists: Bool, components: Set<Int32>) {
-        let found = find(.gSingle, from: starts, in: components, isCertain: false)
-        if !found.isEmpty { return (true, found) }
-        guard walker.budget <= 0 else {
-            return (findings.contains { $0.form == .gSingle }, found)
-        }
-        // The search ran out of budget, so reachability decides which edges lie on such cycles.
-        let fitting = graph.antiDependenciesOnCycles(
-            among: starts, kinds: Cycle.Form.gSingle.kinds.union(time.kinds), order: order)
-        return (!fitting.isEmpty, find(.gSingle, from: fitting, in: components, isCertain: true))
-    }
-
-    /// Returns Maelstrom's name for a cycle. Between two transactions, Maelstrom prefers a data
-    /// dependency to an ordering edge.
+    /// Returns Maelstrom's name for a cycle of `form`: a name such as `G0` or, if the edges that
+    /// Maelstrom prefers make the cycle look different, a name such as `PL-1-cycle-exists`.
     private func name(of cycle: Cycle, _ form: Cycle.Form) -> String {
-        let steps = cycle.steps
-        let preferred: [Kinds] =
+        let apparent = withPreferredEdges(cycle)
+        let isAsSevere =
+            apparent.form == form || (form == .gSingle && apparent.form == .gNonadjacent)
+        guard isAsSevere, apparent.ordering == ordering else {
+            return form.cycleExistsName(ordering)
+        }
+        return apparent.form.name + ordering.anomalySuffix
+    }
+
+    /// Returns the cycle as Maelstrom sees it. Between two transactions, Maelstrom prefers a data
+    /// dependency to an ordering edge. Anti-dependencies stay as they are.
+    private func withPreferredEdges(_ cycle: Cycle) -> Cycle {
+        let preferredKinds: [Kinds] =
             hasRegisters
             ? [.writeRead, .writeWrite, .readWrite] : [.writeWrite, .writeRead, .readWrite]
-        let named = Cycle(
-            steps: zip(steps, steps.dropFirst() + steps.prefix(1)).map { step, next in
-                let kinds = graph.edgeIndices(from: step.transaction).map { graph.edges[$0] }
-                    .filter { $0.target == next.transaction }.map(\.kind)
-                let kind = preferred.first(where: kinds.contains)
-                return Cycle.Step(
-                    transaction: step.transaction,
-                    kind: step.kind == .readWrite ? step.kind : kind ?? step.kind,
-                    version: step.version)
-            })
-        let isSame = named.ordering == time && named.form.implies(form) && form.implies(named.form)
-        let isAsSevere = form == .gSingle && named.form == .gNonadjacent && named.ordering == time
-        return isSame || isAsSevere
-            ? named.form.name + time.anomalySuffix : form.cycleExistsName(time)
+
+        var steps = cycle.steps
+        for (index, step) in cycle.steps.enumerated() where step.kind != .readWrite {
+            let successor = cycle.step(after: index).transaction
+            let outgoing = graph.edges[graph.edgeIndices(from: step.transaction)]
+            let parallelKinds = outgoing.filter { $0.target == successor }.map(\.kind)
+            guard let kind = preferredKinds.first(where: parallelKinds.contains) else { continue }
+            steps[index] = Cycle.Step(
+                transaction: step.transaction, kind: kind, version: step.version)
+        }
+        return Cycle(steps: steps)
     }
 }

@@ -1,40 +1,57 @@
 /// A breadth-first search for the shortest cycle of a form through a given edge.
+///
+/// The search starts at the edge's target, and ends when it returns to the edge's source. Some
+/// forms restrict the sequence of anti-dependencies (`readWrite` edges), so it visits *states*: a
+/// node together with a summary of the anti-dependencies on the path to it.
 struct CycleWalker {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge
 
-    /// A node, with two flag bits that summarize the path to it.
     private struct State {
         let node: Int32
-        let flags: UInt8
-        var index: Int { Int(node) * 4 + Int(flags) }
+        let flags: PathFlags
+
+        /// The index of the state in `visits`.
+        var index: Int { Int(node) * PathFlags.combinationCount + Int(flags.rawValue) }
+    }
+
+    /// The way in which a search reached a state.
+    private struct Visit {
+        /// The number of that search; 0 if no search has reached the state.
+        var search: Int32 = 0
+        /// The index of the edge into the state; -1 for the start of the search.
+        var edgeIndex: Int32 = -1
+        /// The index of the state that this edge leaves.
+        var previousState: Int32 = -1
     }
 
     private let graph: Adjacency
     /// The number of edges that may still be visited.
     var budget = 0
-    private var round: Int32 = 0
-    /// For each state, the last search that reached it, with the edge and the preceding state.
-    private var reached: [(round: Int32, edge: Int32, before: Int32)]
+    /// The number of the current search, from 1. It saves clearing `visits` between searches.
+    private var search: Int32 = 0
+    /// The latest visit of each state.
+    private var visits: [Visit]
 
     init(_ graph: Adjacency) {
         self.graph = graph
-        reached = Array(repeating: (0, 0, 0), count: graph.nodeCount * 4)
+        visits = Array(repeating: Visit(), count: graph.nodeCount * PathFlags.combinationCount)
     }
 
     /// Returns the shortest cycle of `form` that starts with `first` and has fewer than `limit`
-    /// transactions; nil if there is none or the budget runs out.
+    /// transactions; nil if there is none, if the shortest way back repeats a transaction, or if
+    /// the budget runs out.
     mutating func findShortestCycle(
         _ form: Cycle.Form, from first: Edge, kinds: Kinds, shorterThan limit: Int
     ) -> Cycle? {
-        round += 1
-        let start = State(node: first.target, flags: form == .gNonadjacent ? 1 : 0)
-        reached[start.index] = (round, -1, -1)
+        search += 1
+        let start = State(node: first.target, flags: form.initialFlags)
+        visits[start.index] = Visit(search: search)
+
         var layer = [start]
         var length = 1
         while !layer.isEmpty, length < limit {
-            var next: [State] = []
-            // A link continues the preceding edge, so its target belongs to the same layer.
+            var nextLayer: [State] = []
             var index = 0
             while index < layer.count {
                 let state = layer[index]
@@ -43,73 +60,97 @@ struct CycleWalker {
                     budget -= 1
                     let edge = graph.edges[edgeIndex]
                     guard kinds.contains(edge.kind),
-                        let flags = form.flags(after: edge.kind, state.flags)
+                        let target = visit(along: edge, at: edgeIndex, from: state, for: form)
                     else { continue }
-                    let target = State(node: edge.target, flags: flags)
-                    guard reached[target.index].round != round else { continue }
-                    reached[target.index] = (round, Int32(edgeIndex), Int32(state.index))
+
                     if target.node == first.source {
-                        if flags == form.finalFlags { return cycle(from: first, to: target) }
+                        if target.flags == form.finalFlags { return cycle(from: first, to: target) }
                     } else if edge.kind == .continuation {
+                        // It is part of the preceding edge, so its target is in the same layer.
                         layer.append(target)
                     } else {
-                        next.append(target)
+                        nextLayer.append(target)
                     }
                 }
                 guard budget > 0 else { return nil }
             }
-            layer = next
+            layer = nextLayer
             length += 1
         }
         return nil
     }
 
+    /// Marks the state at the end of `edge` as visited, and returns it; nil if `form` does not
+    /// allow the edge here, or if this search has already visited that state.
+    private mutating func visit(
+        along edge: Edge, at edgeIndex: Int, from state: State, for form: Cycle.Form
+    ) -> State? {
+        guard let flags = form.flags(state.flags, after: edge.kind) else { return nil }
+        let target = State(node: edge.target, flags: flags)
+        guard visits[target.index].search != search else { return nil }
+
+        visits[target.index] = Visit(
+            search: search, edgeIndex: Int32(edgeIndex), previousState: Int32(state.index))
+        return target
+    }
+
+    /// Returns the cycle of `first` and the path to `end`; nil if it repeats a transaction.
     private func cycle(from first: Edge, to end: State) -> Cycle? {
-        var edges: [Edge] = []
-        var state = end.index
-        while reached[state].edge >= 0 {
-            edges.append(graph.edges[Int(reached[state].edge)])
-            state = Int(reached[state].before)
+        var edgesBackwards: [Edge] = []
+        var visit = visits[end.index]
+        while visit.edgeIndex >= 0 {
+            edgesBackwards.append(graph.edges[Int(visit.edgeIndex)])
+            visit = visits[Int(visit.previousState)]
         }
-        let cycle = Cycle([first] + edges.reversed())
+
+        let cycle = Cycle([first] + edgesBackwards.reversed())
         return cycle.isSimple ? cycle : nil
     }
 }
 
-extension Cycle.Form {
-    /// The kinds of edges that the form may have besides ordering edges.
-    var kinds: DependencyGraph.Kinds {
-        switch self {
-        case .g0: [.writeWrite, .continuation]
-        case .g1c, .gSingle: [.writeWrite, .writeRead, .continuation]
-        case .gNonadjacent, .g2: .data
-        }
-    }
+/// A summary of the anti-dependencies on a path, including the edge that the cycle starts with.
+private struct PathFlags: OptionSet {
+    let rawValue: UInt8
 
-    /// The flags at the end of a complete cycle.
-    fileprivate var finalFlags: UInt8 {
+    /// The last edge is an anti-dependency. Only G-nonadjacent tracks this.
+    static var endsWithAntiDependency: PathFlags { PathFlags(rawValue: 1) }
+    static var hasSecondAntiDependency: PathFlags { PathFlags(rawValue: 2) }
+
+    static var combinationCount: Int { 4 }
+}
+
+/// The sequences of edges that each form allows, as a state machine over `PathFlags`.
+extension Cycle.Form {
+    /// The flags after the first edge.
+    fileprivate var initialFlags: PathFlags { self == .gNonadjacent ? .endsWithAntiDependency : [] }
+
+    /// The flags at the end of a complete cycle. G-nonadjacent must not end with an
+    /// anti-dependency, which would be adjacent to the first edge.
+    fileprivate var finalFlags: PathFlags {
         switch self {
-        case .g0, .g1c, .gSingle: 0
-        case .gNonadjacent: 2
-        case .g2: 1
+        case .g0, .g1c, .gSingle: []
+        case .gNonadjacent, .g2: .hasSecondAntiDependency
         }
     }
 
     /// Returns the flags after an edge of `kind`; nil if the form does not allow that edge next.
-    fileprivate func flags(after kind: DependencyGraph.Kinds, _ flags: UInt8) -> UInt8? {
+    fileprivate func flags(_ flags: PathFlags, after kind: DependencyGraph.Kinds) -> PathFlags? {
         switch self {
         case .g0, .g1c, .gSingle:
-            return 0
+            return []
+
         case .gNonadjacent:
-            // Bit 0: the last edge was an anti-dependency. Bit 1: there was a second
-            // anti-dependency.
             if kind == .continuation { return flags }
-            guard kind == .readWrite else { return flags & 2 }
-            return flags & 1 == 0 ? 3 : nil
+            guard kind == .readWrite else { return flags.intersection(.hasSecondAntiDependency) }
+            if flags.contains(.endsWithAntiDependency) { return nil }
+            return PathFlags.endsWithAntiDependency.union(.hasSecondAntiDependency)
+
         case .g2:
-            // 1 once a second anti-dependency has directly followed the first.
-            if flags == 1 || kind == .readWrite { return 1 }
-            return kind == .continuation ? 0 : nil
+            // A second anti-dependency must directly follow the first. After it, any edge may come.
+            if flags == .hasSecondAntiDependency || kind == .readWrite {
+                return .hasSecondAntiDependency
+            }
+            return kind == .continuation ? flags : nil
         }
     }
 }

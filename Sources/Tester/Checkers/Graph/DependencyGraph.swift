@@ -1,7 +1,12 @@
 /// The dependency graph of transactions: an edge leads to a transaction that must come later.
 ///
 /// The first nodes are the transactions. Auxiliary nodes connect groups of transactions, so that
-/// two groups do not need an edge for every pair.
+/// two groups do not need an edge for every pair. A path through auxiliary nodes counts as one
+/// edge, of the kind that it starts with:
+///
+///     reader A ──readWrite──▶             ──continuation──▶ writer C
+///                             (auxiliary)
+///     reader B ──readWrite──▶             ──continuation──▶ writer D
 struct DependencyGraph {
     /// The kinds of edges, from a first transaction to a second.
     struct Kinds: OptionSet, Hashable {
@@ -25,12 +30,19 @@ struct DependencyGraph {
     }
 
     struct Edge {
+        /// The `version` of an edge that has none.
+        static var noVersion: Int32 { -1 }
+
         let source: Int32
         let target: Int32
         let kind: Kinds
-        /// The version that was written or read; -1 for an ordering edge.
+        /// The version that was written or read; `noVersion` for an ordering edge, and for an edge
+        /// to an auxiliary node.
         let version: Int32
     }
+
+    /// A transaction, with a version that it wrote.
+    typealias Write = (transaction: Int32, version: Int32)
 
     private(set) var nodeCount: Int
     private(set) var edges: [Edge] = []
@@ -41,8 +53,8 @@ struct DependencyGraph {
     /// True for registers, where a transaction is known to have overwritten only what it read.
     /// Transactions may then depend on themselves.
     let hasRegisters: Bool
-    /// The kinds of ordering edges in the graph.
-    private var timeKinds: Kinds = []
+    /// The kinds of ordering edges (`process` and `realtime`) in the graph.
+    private var orderingKinds: Kinds = []
 
     init(transactionCount: Int, hasRegisters: Bool) {
         self.hasRegisters = hasRegisters
@@ -50,14 +62,19 @@ struct DependencyGraph {
         edges.reserveCapacity(transactionCount * 4)
     }
 
-    /// Adds an edge.
-    mutating func add(_ kind: Kinds, from source: Int32, to target: Int32, version: Int32 = -1) {
+    /// Adds an edge. Of the edges from a transaction to itself, only a register's `writeRead` is
+    /// kept, in `loops`.
+    mutating func add(
+        _ kind: Kinds, from source: Int32, to target: Int32, version: Int32 = Edge.noVersion
+    ) {
         guard source != target || hasRegisters else { return }
+
         if Kinds.data.contains(kind) {
             hasDataDependencies = true
         } else {
-            timeKinds.formUnion(kind)
+            orderingKinds.formUnion(kind)
         }
+
         let edge = Edge(source: source, target: target, kind: kind, version: version)
         if source != target {
             edges.append(edge)
@@ -66,68 +83,88 @@ struct DependencyGraph {
         }
     }
 
-    /// Returns true if the graph has an ordering edge of the kinds of `time`.
-    func hasOrderingEdges(_ time: Cycle.OrderingLevel) -> Bool {
-        !timeKinds.isDisjoint(with: time.kinds)
+    /// Returns true if the graph has an ordering edge of the kinds of `level`.
+    func hasOrderingEdges(_ level: Cycle.OrderingLevel) -> Bool {
+        !orderingKinds.isDisjoint(with: level.kinds)
     }
 
-    private mutating func link(_ source: Int32, to target: Int32, version: Int32 = -1) {
+    private mutating func addContinuation(
+        from source: Int32, to target: Int32, version: Int32 = Edge.noVersion
+    ) {
         edges.append(Edge(source: source, target: target, kind: .continuation, version: version))
     }
 
-    private mutating func addNode() -> Int32 {
+    private mutating func addAuxiliaryNode() -> Int32 {
         defer { nodeCount += 1 }
         return Int32(nodeCount)
     }
 
-    /// Adds edges from every source to every target, which is a transaction with the version that
-    /// it wrote. O(sources + targets).
-    mutating func connect(
-        _ kind: Kinds, from sources: [Int32], to targets: [(transaction: Int32, version: Int32)]
-    ) {
-        guard sources.count * targets.count > 4 * (sources.count + targets.count) else {
-            for source in sources {
-                for (target, version) in targets {
-                    add(kind, from: source, to: target, version: version)
-                }
-            }
+    // MARK: Edges between groups
+
+    /// Adds edges from every source to every target. O(sources + targets).
+    mutating func connect(_ kind: Kinds, from sources: [Int32], to targets: [Write]) {
+        // Auxiliary nodes cost about four edges per target, so they pay off only for large groups.
+        let pairCount = sources.count * targets.count
+        if pairCount > 4 * (sources.count + targets.count) {
+            connectThroughChains(kind, from: sources, to: targets)
             return
         }
-        hasDataDependencies = true
-        // A source that is also a target must reach every target but itself. It gets an edge to the
-        // chain of the targets before it, and another to the chain of the targets after it.
-        var indices: [Int32: (first: Int, last: Int)] = [:]
-        for (index, target) in targets.enumerated() {
-            indices[target.transaction, default: (index, index)].last = index
-        }
-        let up = chain(targets)
-        let down = chain(targets.reversed())
+
         for source in sources {
-            guard let (first, last) = indices[source] else {
-                add(kind, from: source, to: up[targets.count - 1])
-                continue
-            }
-            if first > 0 { add(kind, from: source, to: up[first - 1]) }
-            if last < targets.count - 1 {
-                add(kind, from: source, to: down[targets.count - 2 - last])
-            }
-            for (target, version) in targets[first...last] {
-                add(kind, from: source, to: target, version: version)
+            for target in targets {
+                add(kind, from: source, to: target.transaction, version: target.version)
             }
         }
     }
 
-    /// Returns auxiliary nodes, where node i reaches targets 0 through i.
-    private mutating func chain(_ targets: [(transaction: Int32, version: Int32)]) -> [Int32] {
+    /// Connects the groups through two chains of auxiliary nodes.
+    ///
+    /// A source that is also a target must reach every target but itself. It gets an edge to the
+    /// chain of the targets before it, and another to the chain of the targets after it.
+    private mutating func connectThroughChains(
+        _ kind: Kinds, from sources: [Int32], to targets: [Write]
+    ) {
+        hasDataDependencies = true
+
+        // The first and the last index of each transaction in `targets`.
+        var spans: [Int32: (first: Int, last: Int)] = [:]
+        for (index, target) in targets.enumerated() {
+            spans[target.transaction, default: (index, index)].last = index
+        }
+
+        // Element i of these reaches the first i + 1 targets, or the last i + 1 targets.
+        let prefixNodes = addChain(to: targets)
+        let suffixNodes = addChain(to: targets.reversed())
+
+        for source in sources {
+            guard let span = spans[source] else {
+                add(kind, from: source, to: prefixNodes[targets.count - 1])
+                continue
+            }
+
+            let countBefore = span.first
+            let countAfter = targets.count - 1 - span.last
+            if countBefore > 0 { add(kind, from: source, to: prefixNodes[countBefore - 1]) }
+            if countAfter > 0 { add(kind, from: source, to: suffixNodes[countAfter - 1]) }
+            for target in targets[span.first...span.last] {
+                add(kind, from: source, to: target.transaction, version: target.version)
+            }
+        }
+    }
+
+    /// Adds and returns auxiliary nodes, where node i reaches targets 0 through i.
+    private mutating func addChain(to targets: [Write]) -> [Int32] {
         var nodes: [Int32] = []
-        for (target, version) in targets {
-            let node = addNode()
-            link(node, to: target, version: version)
-            if let last = nodes.last { link(node, to: last) }
+        for target in targets {
+            let node = addAuxiliaryNode()
+            addContinuation(from: node, to: target.transaction, version: target.version)
+            if let previous = nodes.last { addContinuation(from: node, to: previous) }
             nodes.append(node)
         }
         return nodes
     }
+
+    // MARK: Real-time order
 
     /// An invocation or a completion, for the real-time order.
     struct Event {
@@ -139,23 +176,36 @@ struct DependencyGraph {
     /// Adds the real-time order: a transaction follows all transactions that completed before it
     /// began.
     ///
-    /// `events` are the relevant invocations and completions, in history order.
+    /// `events` are the relevant invocations and completions, in history order. Auxiliary nodes
+    /// form a timeline: a completion leads into the timeline, and the timeline leads to each later
+    /// invocation.
     mutating func addRealtime(_ events: [Event]) {
-        var latest: Int32?
-        var hasSuccessors = false
+        var timelineEnd: Int32?
+        var hasInvocationAfterEnd = false
         for event in events {
-            if event.isCompletion {
-                // Completions without an invocation between them share a node.
-                let node = (hasSuccessors ? nil : latest) ?? addNode()
-                if let latest, latest != node { link(latest, to: node) }
-                (latest, hasSuccessors) = (node, false)
-                edges.append(
-                    Edge(source: event.transaction, target: node, kind: .realtime, version: -1))
-            } else if let latest {
-                link(latest, to: event.transaction)
-                hasSuccessors = true
-                timeKinds.formUnion(.realtime)
+            guard event.isCompletion else {
+                if let timelineEnd {
+                    addContinuation(from: timelineEnd, to: event.transaction)
+                    hasInvocationAfterEnd = true
+                    orderingKinds.formUnion(.realtime)
+                }
+                continue
             }
+
+            // Completions without an invocation between them share a node.
+            let node: Int32
+            if let timelineEnd, !hasInvocationAfterEnd {
+                node = timelineEnd
+            } else {
+                node = addAuxiliaryNode()
+                if let timelineEnd { addContinuation(from: timelineEnd, to: node) }
+            }
+            timelineEnd = node
+            hasInvocationAfterEnd = false
+
+            let edge = Edge(
+                source: event.transaction, target: node, kind: .realtime, version: Edge.noVersion)
+            edges.append(edge)
         }
     }
 }

@@ -1,4 +1,7 @@
 /// Lists indexed by a group number, stored in two flat arrays.
+///
+/// The lists `[a, b]`, `[]` and `[c]` have the `members` `[a, b, c]` and the `starts`
+/// `[0, 2, 2, 3]`.
 struct GroupedLists<Member> {
     /// The index of each list's first member, followed by the number of members.
     let starts: [Int32]
@@ -7,16 +10,19 @@ struct GroupedLists<Member> {
 
     /// Groups `members` by a number below `count`, with a counting sort. O(members + count).
     init(_ members: [Member], count: Int, by group: (Member) -> Int32) {
+        // A list starts at the total size of the lists before it.
         var starts = [Int32](repeating: 0, count: count + 1)
         for member in members { starts[Int(group(member)) + 1] += 1 }
         for number in 0..<count { starts[number + 1] += starts[number] }
-        var next = starts
+
+        var nextFreeIndex = starts
         var sorted = members
         for member in members {
             let number = Int(group(member))
-            sorted[Int(next[number])] = member
-            next[number] += 1
+            sorted[Int(nextFreeIndex[number])] = member
+            nextFreeIndex[number] += 1
         }
+
         self.starts = starts
         self.members = sorted
     }
