@@ -1,20 +1,32 @@
-/// Finds the anomalies of a log by Maelstrom's rules.
+/// Finds the anomalies in a history of sends and polls, by Maelstrom's rules.
 ///
-/// Each message gets an index within its key: the rank of its offset among all observed offsets.
+/// Offsets may have gaps, so the rules compare *ranks*: if the observed offsets of a key are 10, 20
+/// and 50, their ranks are 0, 1 and 2. The analysis has three passes:
+///
+/// 1. For each key, it ranks the offsets, and looks for duplicated and lost messages.
+/// 2. For each process, it checks that the ranks of its sends and of its polls ascend.
+/// 3. It looks for messages that were polled before they were sent.
 struct KafkaAnalysis {
-    /// The types of anomalies, causes before consequences, with the rule that each breaks.
+    private typealias KeyID = KafkaHistory.KeyID
+    private typealias MessageID = KafkaHistory.MessageID
+
+    /// The types of anomalies, causes before consequences, with the rule that each breaks. The
+    /// prefix `int-` means that the anomaly lies within one operation.
     private static let rules: KeyValuePairs = [
-        "inconsistent-offsets":
-            "Each offset of a key belongs to one message.",
+        "inconsistent-offsets": "Each offset of a key belongs to one message.",
         "duplicate": "Each message has one offset, which 'send_ok' and polls return.",
         "lost-write": "An acknowledged message stays in the log, at its offset.",
         "G1a":
             "A refused message must not be in the log. If that is not certain, reply with error "
             + "13 instead of a definite error.",
-        "int-nonmonotonic-poll": orderOfPolls, "nonmonotonic-poll": orderOfPolls,
-        "int-poll-skip": startOfPolls, "poll-skip": startOfPolls,
-        "nonmonotonic-send": orderOfSends, "int-nonmonotonic-send": orderOfSends,
-        "G1c": orderOfTime, "G1c-realtime": orderOfTime,
+        "int-nonmonotonic-poll": orderOfPolls,
+        "nonmonotonic-poll": orderOfPolls,
+        "int-poll-skip": startOfPolls,
+        "poll-skip": startOfPolls,
+        "nonmonotonic-send": orderOfSends,
+        "int-nonmonotonic-send": orderOfSends,
+        "G1c": orderOfTime,
+        "G1c-realtime": orderOfTime,
         "unseen": "Polls must eventually return every acknowledged message.",
         "int-send-skip": orderOfTime,
     ]
@@ -25,229 +37,320 @@ struct KafkaAnalysis {
         "Each new message needs an offset above all earlier ones of its key."
     private static let orderOfTime = "A message must not appear in polls before it was sent."
 
-    private let log: KafkaHistory
-    private var list: [Anomaly] = []
+    private let history: KafkaHistory
+    /// One anomaly of each type, in the order of discovery.
+    private var found: [Anomaly] = []
     /// True if no send or poll is known to follow another.
     private(set) var hasEmptyTransactionGraph = false
 
-    /// The index of each message, by its last offset if it has several; nil if it has no offset.
-    private var indices: [Int?]
-    /// The messages of each key by index.
-    private var orders: [[Int32]]
+    /// The rank of each message, by its last offset if it has several; nil if it has no offset.
+    private var ranks: [Int?]
+    /// The log of each key: its messages by rank.
+    private var logs: [[MessageID]]
 
-    init(_ log: KafkaHistory) {
-        self.log = log
-        indices = Array(repeating: nil, count: log.messages.count)
-        orders = Array(repeating: [], count: log.keys.values.count)
-        let messages = GroupedLists(Array(0..<Int32(indices.count)), count: orders.count) {
-            log.messages[Int($0)].key
+    init(_ history: KafkaHistory) {
+        self.history = history
+        let keyCount = history.keys.values.count
+        ranks = Array(repeating: nil, count: history.messages.count)
+        logs = Array(repeating: [], count: keyCount)
+
+        let allMessages = Array(0..<MessageID(history.messages.count))
+        let messagesByKey = GroupedLists(allMessages, count: keyCount) {
+            history.messages[Int($0)].key
         }
-        for key in 0..<Int32(orders.count) { checkOffsets(key, messages[key]) }
-        checkSequences()
-        checkTime()
+        for key in 0..<KeyID(keyCount) {
+            let messages = messagesByKey[key]
+            let firstRanks = rankOffsets(of: messages, in: key)
+            checkDelivery(of: messages, firstRanks: firstRanks)
+        }
+        checkProcesses()
+        checkCausality()
     }
 
     /// The anomalies, causes before consequences.
     var anomalies: [Anomaly] {
+        var anomalies = found.ranked(by: Self.rules)
+
         // If all polls are empty, that is the first thing to report.
-        let pollsAreAlwaysEmpty =
-            log.messages.allSatisfy { $0.firstPollOperation == nil }
-            && log.operations.contains { $0.outcome == .ok && $0.isPoll }
-        var anomalies = list.ranked(by: Self.rules)
         if pollsAreAlwaysEmpty, let index = anomalies.firstIndex(where: { $0.type == "unseen" }) {
             anomalies.insert(anomalies.remove(at: index), at: 0)
         }
-        return anomalies.map { anomaly in
-            var anomaly = anomaly
-            anomaly.isForbidden = anomaly.type != "int-send-skip"
+
+        for index in anomalies.indices {
+            let type = anomalies[index].type
+            anomalies[index].isForbidden = type != "int-send-skip"
             // A later poll may show the message.
-            anomaly.isCertain = !["lost-write", "unseen"].contains(anomaly.type)
-            return anomaly
+            anomalies[index].isCertain = !["lost-write", "unseen"].contains(type)
         }
+        return anomalies
+    }
+
+    /// True if polls succeeded, but none returned a message.
+    private var pollsAreAlwaysEmpty: Bool {
+        history.messages.allSatisfy { $0.firstPollOperation == nil }
+            && history.operations.contains { $0.outcome == .ok && $0.isPoll }
     }
 
     // MARK: Each key
 
-    private mutating func checkOffsets(_ key: Int32, _ messages: [Int32]) {
-        let name = "key \(log.name(ofKey: key))"
-        var observations = messages.flatMap { message in
-            log.messages[Int(message)].observations.map { (offset: $0.offset, message: message) }
-        }
-        observations.sort { ($0.offset, $0.message) < ($1.offset, $1.message) }
-        var order: [Int32] = []
-        var firstIndices: [Int32: Int] = [:]
-        var latest: (offset: Int, message: Int32)?
-        for (offset, message) in observations {
-            if let latest, latest.offset == offset {
-                guard latest.message != message else { continue }
-                list.addInOrder(
-                    "inconsistent-offsets",
-                    "two messages got the same offset: \(name), offset \(offset)",
-                    [latest.message, message].map { log.offsetEvidence(of: $0, at: offset) })
-            } else {
-                order.append(message)
-            }
-            latest = (offset, message)
-            let index = order.count - 1
-            if firstIndices[message] == nil {
-                firstIndices[message] = index
-            } else {
-                list.addInOrder(
-                    "duplicate", "a message has two offsets: \(log.keyAndMessage(of: message))",
-                    log.messages[Int(message)].observations.prefix(2).map {
-                        log.offsetEvidence(of: message, at: $0.offset)
-                    })
-            }
-            indices[Int(message)] = index
-        }
-        orders[Int(key)] = order
-        checkReaders(name, messages, order, firstIndices)
+    /// A message at an offset at which a send or a poll observed it.
+    private struct Placement {
+        let offset: Int
+        let message: MessageID
     }
 
-    private mutating func checkReaders(
-        _ name: String, _ messages: [Int32], _ order: [Int32], _ firstIndices: [Int32: Int]
-    ) {
-        let read = messages.filter { log.messages[Int($0)].firstPollOperation != nil }
-        let last = read.max { (indices[Int($0)] ?? -1) < (indices[Int($1)] ?? -1) }
-        let lastIndex = last.flatMap { indices[Int($0)] } ?? -1
+    /// Fills `ranks` and `logs` for one key, and returns the rank of each message's first offset.
+    ///
+    /// Reports an offset with two messages (`inconsistent-offsets`), and a message with two offsets
+    /// (`duplicate`).
+    private mutating func rankOffsets(of messages: [MessageID], in key: KeyID) -> [MessageID: Int] {
+        var log: [MessageID] = []
+        var firstRanks: [MessageID: Int] = [:]
+        var previous: Placement?
+        for placement in sortedPlacements(of: messages) {
+            let message = placement.message
+            if let previous, previous.offset == placement.offset {
+                guard previous.message != message else { continue }
+                reportSharedOffset(placement.offset, of: key, by: previous.message, and: message)
+            } else {
+                log.append(message)
+            }
+            previous = placement
+
+            let rank = log.count - 1
+            if firstRanks[message] == nil {
+                firstRanks[message] = rank
+            } else {
+                reportDuplicate(message)
+            }
+            ranks[Int(message)] = rank
+        }
+        logs[Int(key)] = log
+        return firstRanks
+    }
+
+    private func sortedPlacements(of messages: [MessageID]) -> [Placement] {
+        var placements: [Placement] = []
         for message in messages {
-            guard let sender = log.messages[Int(message)].sendOperation else { continue }
-            let outcome = log.operations[sender].outcome
-            let isRead = log.messages[Int(message)].firstPollOperation != nil
-            if isRead, outcome == .failed {
-                list.addInOrder(
-                    "G1a", "a refused message was polled: \(log.keyAndMessage(of: message))",
-                    [log.sendEvidence(of: message), log.pollEvidence(of: message)])
+            for observation in history.messages[Int(message)].observations {
+                placements.append(Placement(offset: observation.offset, message: message))
             }
-            guard !isRead, outcome == .ok else { continue }
-            if let index = firstIndices[message], let last, index <= lastIndex {
-                list.addInOrder(
-                    "lost-write", "a message was lost: \(log.keyAndMessage(of: message))",
-                    [log.sendEvidence(of: message), log.pollEvidence(of: last)])
+        }
+        placements.sort { ($0.offset, $0.message) < ($1.offset, $1.message) }
+        return placements
+    }
+
+    private mutating func reportSharedOffset(
+        _ offset: Int, of key: KeyID, by first: MessageID, and second: MessageID
+    ) {
+        found.addInOrder(
+            "inconsistent-offsets",
+            "two messages got the same offset: key \(history.name(ofKey: key)), offset \(offset)",
+            [first, second].map { history.offsetEvidence(of: $0, at: offset) })
+    }
+
+    private mutating func reportDuplicate(_ message: MessageID) {
+        found.addInOrder(
+            "duplicate", "a message has two offsets: \(history.keyAndMessage(of: message))",
+            history.messages[Int(message)].observations.prefix(2).map {
+                history.offsetEvidence(of: message, at: $0.offset)
+            })
+    }
+
+    /// Checks that polls returned the acknowledged messages of a key, and none that was refused.
+    ///
+    /// - `G1a` (aborted read): the send failed, but a poll returned the message.
+    /// - `lost-write`: the send succeeded and no poll returned the message, although a poll
+    ///   returned another message of the same or a higher rank.
+    /// - `unseen`: the send succeeded and no poll returned the message, whether it is lost or not.
+    private mutating func checkDelivery(of messages: [MessageID], firstRanks: [MessageID: Int]) {
+        let polled = messages.filter { history.messages[Int($0)].firstPollOperation != nil }
+        let highestPolled = polled.max { (ranks[Int($0)] ?? -1) < (ranks[Int($1)] ?? -1) }
+        let highestPolledRank = highestPolled.flatMap { ranks[Int($0)] } ?? -1
+
+        for message in messages {
+            guard let send = history.messages[Int(message)].sendOperation else { continue }
+            let outcome = history.operations[send].outcome
+            let isPolled = history.messages[Int(message)].firstPollOperation != nil
+            if isPolled, outcome == .failed {
+                found.addInOrder(
+                    "G1a", "a refused message was polled: \(history.keyAndMessage(of: message))",
+                    [history.sendEvidence(of: message), history.pollEvidence(of: message)])
             }
-            list.addInOrder(
-                "unseen", "a message was never polled: \(log.keyAndMessage(of: message))",
-                [log.sendEvidence(of: message)])
+
+            guard !isPolled, outcome == .ok else { continue }
+            if let rank = firstRanks[message], let highestPolled, rank <= highestPolledRank {
+                found.addInOrder(
+                    "lost-write", "a message was lost: \(history.keyAndMessage(of: message))",
+                    [history.sendEvidence(of: message), history.pollEvidence(of: highestPolled)])
+            }
+            found.addInOrder(
+                "unseen", "a message was never polled: \(history.keyAndMessage(of: message))",
+                [history.sendEvidence(of: message)])
         }
     }
 
     // MARK: Each process
 
-    /// The last index that a process sent or polled, with the operation.
-    private typealias Last = [Int32: (message: Int32, index: Int, operation: Int)]
+    /// The place of a process in the log of a key: the message that it last sent, or last polled.
+    private struct Cursor {
+        let message: MessageID
+        let rank: Int
+        let operation: Int
+    }
 
-    private mutating func checkSequences() {
-        var polls: [Int: Last] = [:]
-        var sends: [Int: Last] = [:]
-        let order = log.operations.indices.sorted {
-            log.operations[$0].end?.index ?? .max < log.operations[$1].end?.index ?? .max
+    private typealias Cursors = [KeyID: Cursor]
+
+    /// Replays the operations in the order of completion, and compares each message that a process
+    /// sends or polls with its previous message of the same key.
+    private mutating func checkProcesses() {
+        var pollCursors: [Int: Cursors] = [:]
+        var sendCursors: [Int: Cursors] = [:]
+        let completionOrder = history.operations.indices.sorted {
+            (history.operations[$0].end?.index ?? .max)
+                < (history.operations[$1].end?.index ?? .max)
         }
-        for number in order where log.operations[number].outcome != .failed {
-            let operation = log.operations[number]
-            for step in operation.steps {
+        for operation in completionOrder where history.operations[operation].outcome != .failed {
+            let process = history.operations[operation].process
+            for step in history.operations[operation].steps {
                 switch step {
                 case .assign(let keys):
-                    let process = operation.process
-                    polls[process] = polls[process]?.filter { keys.contains($0.key) }
-                    sends[process] = sends[process]?.filter { keys.contains($0.key) }
+                    pollCursors[process] = pollCursors[process]?.filter { keys.contains($0.key) }
+                    sendCursors[process] = sendCursors[process]?.filter { keys.contains($0.key) }
                 case .send(let entry):
-                    checkSend(entry.message, number, &sends[operation.process, default: [:]])
+                    checkSend(of: entry.message, in: operation, &sendCursors[process, default: [:]])
                 case .poll(let key, let entries):
-                    checkPoll(key, entries, number, &polls[operation.process, default: [:]])
+                    checkPoll(of: key, entries, in: operation, &pollCursors[process, default: [:]])
                 }
             }
         }
     }
 
-    private mutating func checkSend(_ message: Int32, _ operation: Int, _ last: inout Last) {
-        guard let index = indices[Int(message)] else { return }
-        let key = log.messages[Int(message)].key
-        if let previous = last[key] {
-            let name = "key \(log.name(ofKey: key))"
-            let isWithin = previous.operation == operation
-            let evidence = [log.sendEvidence(of: previous.message), log.sendEvidence(of: message)]
-            if index < previous.index || message == previous.message {
-                list.addInOrder(
-                    isWithin ? "int-nonmonotonic-send" : "nonmonotonic-send",
-                    "a later message got an earlier offset: \(log.keyAndMessage(of: message))",
-                    evidence)
-            } else if isWithin, index > previous.index + 1 {
-                list.addInOrder("int-send-skip", "other sends were interleaved: \(name)", evidence)
+    /// Reports a send that went back in the log, or that left a gap within one operation.
+    private mutating func checkSend(
+        of message: MessageID, in operation: Int, _ cursors: inout Cursors
+    ) {
+        guard let rank = ranks[Int(message)] else { return }
+        let key = history.messages[Int(message)].key
+
+        if let previous = cursors[key] {
+            let isSameOperation = previous.operation == operation
+            if rank < previous.rank || message == previous.message {
+                found.addInOrder(
+                    isSameOperation ? "int-nonmonotonic-send" : "nonmonotonic-send",
+                    "a later message got an earlier offset: \(history.keyAndMessage(of: message))",
+                    [previous.message, message].map { history.sendEvidence(of: $0) })
+            } else if isSameOperation, rank > previous.rank + 1 {
+                found.addInOrder(
+                    "int-send-skip",
+                    "other sends were interleaved: key \(history.name(ofKey: key))",
+                    [previous.message, message].map { history.sendEvidence(of: $0) })
             }
         }
-        last[key] = (message, index, operation)
+        cursors[key] = Cursor(message: message, rank: rank, operation: operation)
     }
 
+    /// Reports each polled message that repeats the previous message, goes back in the log, or
+    /// skips a rank.
     private mutating func checkPoll(
-        _ key: Int32, _ entries: [KafkaHistory.Entry], _ operation: Int, _ last: inout Last
+        of key: KeyID, _ entries: [KafkaHistory.Entry], in operation: Int, _ cursors: inout Cursors
     ) {
         // After an empty list, the next poll is not compared with earlier polls.
-        guard !entries.isEmpty else { return last[key] = nil }
+        guard !entries.isEmpty else {
+            cursors[key] = nil
+            return
+        }
         for entry in entries {
-            guard let index = indices[Int(entry.message)] else { continue }
-            if let previous = last[key] {
-                let prefix = previous.operation == operation ? "int-" : ""
-                if index < previous.index || entry.message == previous.message {
-                    addStep(
-                        prefix + "nonmonotonic-poll", previous.message, entry.message, operation)
-                } else if index > previous.index + 1 {
-                    addStep(
-                        prefix + "poll-skip", previous.message, entry.message, operation,
-                        skipped: orders[Int(key)][previous.index + 1])
+            guard let rank = ranks[Int(entry.message)] else { continue }
+            let current = Cursor(message: entry.message, rank: rank, operation: operation)
+            if let previous = cursors[key] {
+                if rank < previous.rank || entry.message == previous.message {
+                    reportBackwardPoll(from: previous, to: current)
+                } else if rank > previous.rank + 1 {
+                    reportSkippingPoll(of: key, from: previous, to: current)
                 }
             }
-            last[key] = (entry.message, index, operation)
+            cursors[key] = current
         }
     }
 
-    /// Adds the anomaly of a client polling `next` right after `previous`.
-    private mutating func addStep(
-        _ type: String, _ previous: Int32, _ next: Int32, _ operation: Int, skipped: Int32? = nil
-    ) {
-        let summary =
-            skipped.map { "a poll skipped a message: \(log.keyAndMessage(of: $0))" }
-            ?? "a poll went backwards: \(log.keyAndMessage(of: next)) "
-            + "after \(log.text(ofMessage: previous))"
-        let words =
-            "polled \(log.text(ofMessage: next)) right after \(log.text(ofMessage: previous))"
-        let sending = skipped.flatMap { log.sendEvidence(of: $0) }
-        list.addInOrder(type, summary, [sending, log.evidence(in: operation, words)])
+    private mutating func reportBackwardPoll(from previous: Cursor, to current: Cursor) {
+        let isSameOperation = previous.operation == current.operation
+        let poll = pollEvidence(from: previous, to: current)
+        found.addInOrder(
+            isSameOperation ? "int-nonmonotonic-poll" : "nonmonotonic-poll",
+            "a poll went backwards: \(history.keyAndMessage(of: current.message)) "
+                + "after \(history.text(ofMessage: previous.message))",
+            [poll])
     }
 
-    // MARK: Time
+    private mutating func reportSkippingPoll(
+        of key: KeyID, from previous: Cursor, to current: Cursor
+    ) {
+        let isSameOperation = previous.operation == current.operation
+        let skipped = logs[Int(key)][previous.rank + 1]
+        let poll = pollEvidence(from: previous, to: current)
+        found.addInOrder(
+            isSameOperation ? "int-poll-skip" : "poll-skip",
+            "a poll skipped a message: \(history.keyAndMessage(of: skipped))",
+            [history.sendEvidence(of: skipped), poll])
+    }
 
-    /// Looks for messages that were polled before they were sent.
-    private mutating func checkTime() {
-        var graph = DependencyGraph(transactionCount: log.operations.count, hasRegisters: false)
-        var events: [DependencyGraph.Event] = []
-        for (number, operation) in log.operations.enumerated() {
-            if operation.isAssignment { continue }
-            let number = Int32(number)
-            events.append(
-                .init(index: operation.begin.index, transaction: number, isCompletion: false))
-            if operation.outcome == .ok, let end = operation.end {
-                events.append(.init(index: end.index, transaction: number, isCompletion: true))
+    /// Returns a line such as `polled 8 right after 3`.
+    private func pollEvidence(from previous: Cursor, to current: Cursor) -> Evidence {
+        let earlier = history.text(ofMessage: previous.message)
+        let later = history.text(ofMessage: current.message)
+        return history.evidence(in: current.operation, "polled \(later) right after \(earlier)")
+    }
+
+    // MARK: Causality
+
+    /// Looks for messages that were polled before they were sent, which form cycles in the
+    /// dependency graph.
+    private mutating func checkCausality() {
+        let graph = dependencyGraph()
+        hasEmptyTransactionGraph = !graph.hasDataDependencies && !graph.hasOrderingEdges(.realtime)
+
+        let summary = "a message was polled before it was sent"
+        for finding in CycleSearch.findings(in: graph, upTo: .realtime) {
+            let type = finding.form.name + finding.ordering.anomalySuffix
+            // The version of an edge is its message, or -1 if the edge is of the real-time order.
+            let dataStep = finding.example?.steps.first { $0.version >= 0 }
+            if let message = dataStep?.version {
+                found.addInOrder(
+                    type, "\(summary): \(history.keyAndMessage(of: message))",
+                    [history.pollEvidence(of: message), history.sendEvidence(of: message)])
+            } else {
+                found.addInOrder(type, summary, [])
             }
+        }
+    }
+
+    /// Returns the graph of the sends and polls, with an edge from each send that did not fail to
+    /// the polls of its message, and with the real-time order.
+    private func dependencyGraph() -> DependencyGraph {
+        var graph = DependencyGraph(transactionCount: history.operations.count, hasRegisters: false)
+        var events: [DependencyGraph.Event] = []
+        for (index, operation) in history.operations.enumerated() where !operation.isAssignment {
+            let node = Int32(index)
+            events.append(
+                .init(index: operation.begin.index, transaction: node, isCompletion: false))
+            if operation.outcome == .ok, let end = operation.end {
+                events.append(.init(index: end.index, transaction: node, isCompletion: true))
+            }
+
             for case .poll(_, let entries) in operation.steps {
                 for entry in entries {
-                    guard let sender = log.messages[Int(entry.message)].sendOperation,
-                        log.operations[sender].outcome != .failed
+                    guard let send = history.messages[Int(entry.message)].sendOperation,
+                        history.operations[send].outcome != .failed
                     else { continue }
-                    graph.add(.writeRead, from: Int32(sender), to: number, version: entry.message)
+                    graph.add(.writeRead, from: Int32(send), to: node, version: entry.message)
                 }
             }
         }
         events.sort { $0.index < $1.index }
         graph.addRealtime(events)
-        hasEmptyTransactionGraph = !graph.hasDataDependencies && !graph.hasOrderingEdges(.realtime)
-        for finding in CycleSearch.findings(in: graph, upTo: .realtime) {
-            let type = finding.form.name + finding.ordering.anomalySuffix
-            let message = finding.example?.steps.first { $0.version >= 0 }?.version
-            let name = message.map { ": " + log.keyAndMessage(of: $0) }
-            list.addInOrder(
-                type, "a message was polled before it was sent" + (name ?? ""),
-                message.map { [log.pollEvidence(of: $0), log.sendEvidence(of: $0)] } ?? [])
-        }
+        return graph
     }
 }
 

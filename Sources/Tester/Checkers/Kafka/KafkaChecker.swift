@@ -1,92 +1,121 @@
 import JSON
 
 /// The checker of `kafka`, with Maelstrom's rules: no message may be lost, duplicated or reordered.
+///
+/// It collects the sends and polls in a `KafkaHistory`, has `KafkaAnalysis` find the anomalies, and
+/// turns them into a verdict. Where Maelstrom's checker would abort, the verdict is unknown.
 package struct KafkaChecker: HistoryChecker {
-    private var log = KafkaHistory()
+    private var history = KafkaHistory()
 
     /// Creates the checker of a run.
     package init() {}
 
     @discardableResult
     package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
-        log.add(operation)
+        history.add(operation)
         return nil
     }
 
     package func findings() -> Findings {
-        if let unsentMessages = log.unsentMessages {
-            return .unknown(because: unsentMessages.summary, [unsentMessages])
+        if let unsent = history.unsentMessageAnomaly {
+            return .unknown(because: unsent.summary, [unsent])
         }
-        let analysis = KafkaAnalysis(log)
+        let analysis = KafkaAnalysis(history)
         let anomalies = analysis.anomalies
-        if let obstacle = log.obstacle { return .unknown(because: obstacle, anomalies) }
-        var bad = anomalies.filter(\.isForbidden).flatMap(\.names)
-        if analysis.hasEmptyTransactionGraph { bad.append("empty-transaction-graph") }
-        let all = Set(bad + anomalies.flatMap(\.names)).sorted()
+        if let obstacle = history.emptyKeyObstacle { return .unknown(because: obstacle, anomalies) }
+
+        var forbiddenNames = anomalies.filter(\.isForbidden).flatMap(\.maelstromNames)
+        if analysis.hasEmptyTransactionGraph { forbiddenNames.append("empty-transaction-graph") }
+        let results = Self.results(of: anomalies, forbiddenNames: forbiddenNames)
+
+        if forbiddenNames.isEmpty {
+            return Findings(
+                .valid, reason: "no message was lost, duplicated or reordered", results: results,
+                anomalies: anomalies, notes: history.notes)
+        }
+        let reason = anomalies.first(where: \.isForbidden)?.summary ?? reasonForEmptyGraph
+        return Findings(.invalid, reason: reason, results: results, anomalies: anomalies)
+    }
+
+    package func keyHistory(ofKey key: String) -> [Evidence]? {
+        history.keys.number(ofText: key).map { history.keyHistory(ofKey: $0) }
+    }
+
+    /// Returns the results with Maelstrom's names, such as
+    /// `{"bad-error-types": ["unseen"], "error-types": ["unseen"], "unseen": {"count": 2}}`.
+    private static func results(of anomalies: [Anomaly], forbiddenNames: [String]) -> JSONObject {
+        let allNames = Set(forbiddenNames + anomalies.flatMap(\.maelstromNames))
         var results: JSONObject = [
-            "bad-error-types": .array(bad.sorted().map { .string($0) }),
-            "error-types": .array(all.map { .string($0) }),
+            "bad-error-types": .array(forbiddenNames.sorted().map { .string($0) }),
+            "error-types": .array(allNames.sorted().map { .string($0) }),
         ]
         for anomaly in anomalies {
             results.append(anomaly.type, ["count": JSONValue(anomaly.count)])
         }
-        let reason =
-            anomalies.first(where: \.isForbidden)?.summary
-            ?? (bad.isEmpty
-                ? "no message was lost, duplicated or reordered"
-                : log.hasSuccessfulSendOrPoll
-                    ? "no send or poll followed another one, so there is nothing to judge"
-                    : "no send or poll succeeded, so there is nothing to judge")
-        return Findings(
-            bad.isEmpty ? .valid : .invalid, reason: reason, results: results,
-            anomalies: anomalies, notes: bad.isEmpty ? log.notes : [])
+        return results
     }
 
-    package func keyHistory(ofKey key: String) -> [Evidence]? {
-        log.keys.number(ofText: key).map { log.keyHistory(ofKey: $0) }
+    private var reasonForEmptyGraph: String {
+        history.hasSuccessfulSendOrPoll
+            ? "no send or poll followed another one, so there is nothing to judge"
+            : "no send or poll succeeded, so there is nothing to judge"
     }
 }
 
 extension Anomaly {
     /// All names that Maelstrom gives to the anomaly.
-    fileprivate var names: [String] {
+    fileprivate var maelstromNames: [String] {
         type == "G1c-realtime" ? [type, "strong-PL-2-cycle-exists"] : [type]
     }
 }
 
+/// The two cases in which Maelstrom's checker aborts.
 extension KafkaHistory {
-    /// The anomaly of polled messages that no client sent; nil if there are none. Maelstrom's
-    /// checker aborts in this case, and has no name for it.
-    fileprivate var unsentMessages: Anomaly? {
-        let unsentMessages = messages.indices.filter { messages[$0].sendOperation == nil }
-        guard let first = unsentMessages.first else { return nil }
-        let unsent = messages[first]
-        let offset = unsent.observations.first?.offset
-        let owner = messages.indices.first { index in
-            index != first && messages[index].key == unsent.key
-                && messages[index].observations.contains { $0.offset == offset }
+    /// The anomaly of polled messages that no client sent; nil if there are none. Maelstrom has no
+    /// name for it.
+    ///
+    /// Its summary reads `a poll of key 7 shows 8, a message that nobody sent`.
+    fileprivate var unsentMessageAnomaly: Anomaly? {
+        let unsentIndices = messages.indices.filter { messages[$0].sendOperation == nil }
+        guard let firstIndex = unsentIndices.first else { return nil }
+        let unsent = messages[firstIndex]
+
+        // A sent value with the same text suggests a change of type, as from 3 to "3".
+        let wasSameTextSent = messages.contains {
+            $0.sendOperation != nil && $0.value.plainText == unsent.value.plainText
         }
-        let evidence = [
-            owner.flatMap { sendEvidence(of: Int32($0)) },
-            offset.flatMap { offsetEvidence(of: Int32(first), at: $0) },
-        ]
+        let advice =
+            wasSameTextSent
+            ? "Return each message unchanged: a number must stay a number."
+            : "Polls may only return what was sent to their key."
         return Anomaly(
-            "kafka", count: unsentMessages.count,
+            "kafka", count: unsentIndices.count,
             summary: "a poll of key \(name(ofKey: unsent.key)) shows \(unsent.value), a "
                 + "message that nobody sent",
-            evidence: evidence.compactMap(\.self).inHistoryOrder,
-            advice: messages.contains {
-                $0.sendOperation != nil && $0.value.plainText == unsent.value.plainText
-            }
-                ? "Return each message unchanged: a number must stay a number."
-                : "Polls may only return what was sent to their key.")
+            evidence: evidence(ofUnsent: MessageID(firstIndex)), advice: advice)
     }
 
-    /// The other reason for which Maelstrom's checker aborts; nil if it does not apply.
-    fileprivate var obstacle: String? {
-        let known = Set(messages.filter { !$0.observations.isEmpty }.map(\.key))
+    /// Returns the poll of a message that nobody sent, and the send of another message that got the
+    /// same offset, if there is one.
+    private func evidence(ofUnsent unsent: MessageID) -> [Evidence] {
+        let key = messages[Int(unsent)].key
+        guard let offset = messages[Int(unsent)].observations.first?.offset else { return [] }
+
+        let rival = messages.indices.first { index in
+            guard index != Int(unsent), messages[index].key == key else { return false }
+            return messages[index].observations.contains { $0.offset == offset }
+        }
+        let rivalSend = rival.flatMap { sendEvidence(of: MessageID($0)) }
+        let poll = offsetEvidence(of: unsent, at: offset)
+        return [rivalSend, poll].compactMap(\.self).inHistoryOrder
+    }
+
+    /// The reason for an unknown verdict if a poll returned an empty list for a key of which no
+    /// offset is known; otherwise nil.
+    fileprivate var emptyKeyObstacle: String? {
+        let keysWithOffsets = Set(messages.filter { !$0.observations.isEmpty }.map(\.key))
         for case .poll(let key, let entries) in operations.lazy.flatMap(\.steps)
-        where entries.isEmpty && !known.contains(key) {
+        where entries.isEmpty && !keysWithOffsets.contains(key) {
             return
                 "polls of key \(name(ofKey: key)) only ever returned an empty list: leave out keys "
                 + "without messages"

@@ -1,80 +1,96 @@
+/// Finds *starved* clients, whose polls stay empty although their keys have messages.
+///
+/// Maelstrom accepts that if other clients get the messages, so it is a note and not an anomaly.
 extension KafkaHistory {
-    /// A client that has not received a message yet.
-    private struct Waiting {
-        /// The time of its first poll that should have returned a message, in nanoseconds.
-        var since: Int64
-        /// The number of such polls.
-        var pollCount = 0
-        /// The time from `since` to the end of the last such poll, in nanoseconds.
-        var duration: Int64 = 0
+    /// The polls of a client that were empty although one of its keys had a message.
+    private struct FruitlessPolls {
+        private static var minStarvedCount: Int { 10 }
+        private static var minStarvedNanoseconds: Int64 { 5_000_000_000 }
+
+        /// The time at which the first of these polls began.
+        let startNanoseconds: Int64
+        var count = 0
+        /// The time from the start to the end of the last of these polls.
+        var durationNanoseconds: Int64 = 0
 
         /// True if the wait is too long to be replication lag.
-        var isStarved: Bool { pollCount >= 10 && duration >= 5_000_000_000 }
+        var isStarvation: Bool {
+            count >= Self.minStarvedCount && durationNanoseconds >= Self.minStarvedNanoseconds
+        }
     }
 
-    /// Notes on mistakes that Maelstrom accepts.
+    /// Notes on mistakes that Maelstrom accepts, such as `In 11 polls of keys with messages,
+    /// process 2 never got any. …`
     var notes: [String] {
-        let clients = starvedClients
-        guard let (process, first) = clients.min(by: { $0.key < $1.key }) else { return [] }
-        let others = clients.count > 1 ? ", nor did \(clients.count - 1) more" : ""
+        let starved = starvedClients
+        guard let (process, polls) = starved.min(by: { $0.key < $1.key }) else { return [] }
+
+        let others = starved.count > 1 ? ", nor did \(starved.count - 1) more" : ""
         return [
-            "In \(first.pollCount) polls of keys with messages, process \(process) never got any"
+            "In \(polls.count) polls of keys with messages, process \(process) never got any"
                 + "\(others). Maelstrom accepts that if other clients get them."
         ]
     }
 
-    /// The clients that polled nonempty keys for a long time and never received a message.
-    private var starvedClients: [Int: Waiting] {
-        let arrivals = firstArrivals
-        var waiting: [Int: Waiting] = [:]
-        var keysOfClient: [Int: Set<Int32>] = [:]
-        var successful: Set<Int> = []
-        let order = operations.indices.sorted {
+    /// The clients that polled nonempty keys for a long time and never received a message, by
+    /// their process numbers.
+    private var starvedClients: [Int: FruitlessPolls] {
+        let firstSends = firstAcknowledgementNanoseconds
+        var fruitlessPolls: [Int: FruitlessPolls] = [:]
+        var assignedKeys: [Int: Set<KeyID>] = [:]
+        var servedProcesses: Set<Int> = []
+
+        let invocationOrder = operations.indices.sorted {
             operations[$0].begin.index < operations[$1].begin.index
         }
-        for operation in order.lazy.map({ operations[$0] }) where operation.outcome == .ok {
+        for index in invocationOrder where operations[index].outcome == .ok {
+            let operation = operations[index]
             let process = operation.process
-            guard !successful.contains(process), let end = operation.end else { continue }
+            guard !servedProcesses.contains(process), let end = operation.end else { continue }
+
             if operation.isAssignment {
-                for case .assign(let keys) in operation.steps { keysOfClient[process] = keys }
+                for case .assign(let keys) in operation.steps { assignedKeys[process] = keys }
                 continue
             }
             guard operation.isPoll else { continue }
-            if operation.hasMessages {
-                successful.insert(process)
-                waiting[process] = nil
+
+            // One message rules out starvation.
+            if operation.hasPolledMessages {
+                servedProcesses.insert(process)
+                fruitlessPolls[process] = nil
                 continue
             }
-            let due = keysOfClient[process]?.compactMap { arrivals[Int($0)] }.min()
-            guard let due, due < operation.begin.nanoseconds else { continue }
-            var client = waiting[process] ?? Waiting(since: operation.begin.nanoseconds)
-            client.pollCount += 1
-            client.duration = end.nanoseconds - client.since
-            waiting[process] = client
+
+            // An empty poll counts only if it began after a send to an assigned key had succeeded.
+            let begin = operation.begin.nanoseconds
+            let firstSend = assignedKeys[process]?.compactMap { firstSends[Int($0)] }.min()
+            guard let firstSend, firstSend < begin else { continue }
+
+            var polls = fruitlessPolls[process] ?? FruitlessPolls(startNanoseconds: begin)
+            polls.count += 1
+            polls.durationNanoseconds = end.nanoseconds - polls.startNanoseconds
+            fruitlessPolls[process] = polls
         }
-        return waiting.filter(\.value.isStarved)
+        return fruitlessPolls.filter(\.value.isStarvation)
     }
 
-    /// The time at which each key got its first message, in nanoseconds; nil if it never did.
-    private var firstArrivals: [Int64?] {
+    /// For each key, the time at which a send was first acknowledged; nil if none was.
+    private var firstAcknowledgementNanoseconds: [Int64?] {
         var times = [Int64?](repeating: nil, count: keys.values.count)
         for message in messages {
-            guard let sender = message.sendOperation, operations[sender].outcome == .ok,
-                let end = operations[sender].end
+            guard let send = message.sendOperation, operations[send].outcome == .ok,
+                let end = operations[send].end
             else { continue }
-            times[Int(message.key)] = min(times[Int(message.key)] ?? .max, end.nanoseconds)
+            let key = Int(message.key)
+            times[key] = min(times[key] ?? .max, end.nanoseconds)
         }
         return times
     }
 }
 
 extension KafkaHistory.Operation {
-    var isPoll: Bool {
-        !isAssignment && !steps.contains { if case .send = $0 { true } else { false } }
-    }
-
-    /// True if a poll returned a message.
-    fileprivate var hasMessages: Bool {
-        steps.contains { if case .poll(_, let entries) = $0 { !entries.isEmpty } else { false } }
+    fileprivate var hasPolledMessages: Bool {
+        for case .poll(_, let entries) in steps where !entries.isEmpty { return true }
+        return false
     }
 }

@@ -1,20 +1,36 @@
-package import JSON
+import JSON
 
-/// The sends and polls of a history, with interned keys and messages.
+/// The sends and polls of a run of the workload `kafka`, indexed for the checker.
+///
+/// Each key is an append-only log. A *send* appends a message to a key and returns its offset, a
+/// *poll* returns messages with their offsets, and an *assign* chooses the keys that a client
+/// polls. For example, one client sends 3 to key 7 and gets offset 12, and another polls it:
+///
+///     [["send", "7", [12, 3]]]
+///     [["poll", {"7": [[12, 3]]}]]
+///
+/// `operations` records what each client did, and `messages` what became of each message. They
+/// refer to each other by index.
 struct KafkaHistory: Sendable {
+    /// The index of a key in `keys.values`.
+    typealias KeyID = Int32
+    /// The index of a message in `messages`.
+    typealias MessageID = Int32
+
     /// A message with its offset, as a reply shows it.
     struct Entry: Equatable, Sendable {
-        let message: Int32
+        let message: MessageID
         /// The offset; nil for a send that got none.
         let offset: Int?
     }
 
+    /// A part of an operation. A poll has one step for each key in its reply.
     enum Step: Sendable {
         case send(Entry)
         /// The messages of one key in a poll.
-        case poll(key: Int32, [Entry])
+        case poll(key: KeyID, [Entry])
         /// The keys that the client polls from now on.
-        case assign(Set<Int32>)
+        case assign(Set<KeyID>)
     }
 
     struct Operation: Sendable {
@@ -24,16 +40,29 @@ struct KafkaHistory: Sendable {
         let outcome: HistoryOperation.Outcome
         let isAssignment: Bool
         let steps: [Step]
+
+        /// True if the operation neither assigns keys nor sends a message.
+        var isPoll: Bool {
+            if isAssignment { return false }
+            for case .send in steps { return false }
+            return true
+        }
     }
 
-    /// A message of a key.
+    /// An offset that the reply to an operation gave to a message.
+    struct Observation: Sendable {
+        let offset: Int
+        let operation: Int
+    }
+
+    /// A value in the log of one key. The same value in another key is another message.
     struct Message: Sendable {
-        let key: Int32
+        let key: KeyID
         let value: JSONValue
         /// The operation that sent the message; nil if there is none.
         var sendOperation: Int?
-        /// The operations whose replies gave it an offset.
-        var observations: [(offset: Int, operation: Int)] = []
+        /// The offsets that replies gave to the message. Polls of a known offset are left out.
+        var observations: [Observation] = []
         /// The first operation that polled the message; nil if there is none.
         var firstPollOperation: Int?
     }
@@ -42,101 +71,126 @@ struct KafkaHistory: Sendable {
     private(set) var messages: [Message] = []
     private(set) var keys = Interner()
     private var values = Interner()
-    private var numbers: [UInt64: Int32] = [:]
+    /// Each message by its interned key (the high 32 bits) and value (the low 32 bits).
+    private var messageIDs: [UInt64: MessageID] = [:]
     /// The additional offsets of messages that have more than one.
-    private var otherOffsets: [Int32: Set<Int>] = [:]
+    private var otherOffsets: [MessageID: Set<Int>] = [:]
     /// The messages in the latest poll of each key.
-    private var latestPolls: [Int32: [Entry]] = [:]
+    private var latestPolls: [KeyID: [Entry]] = [:]
 
     /// True if a client got the result of a send or a poll.
     var hasSuccessfulSendOrPoll: Bool {
         operations.contains { $0.outcome == .ok && !$0.isAssignment }
     }
 
-    /// Adds a send, a poll, an assign, or a transaction of sends and polls.
+    /// Adds a send, a poll, an assign, or a transaction of sends and polls. The value of an assign
+    /// is a list of keys, and that of the others a list of steps:
+    ///
+    ///     ["7", "9"]
+    ///     [["send", "7", [12, 3]], ["poll", {"9": [[0, 5]]}]]
     mutating func add(_ operation: HistoryOperation) {
         let isOk = operation.outcome == .ok
-        guard case .array(let list) = isOk ? operation.result : operation.request else { return }
-        let steps: [Step]
+        let value = isOk ? operation.result : operation.request
+        guard case .array(let elements) = value else { return }
+
         let isAssignment = ["assign", "subscribe"].contains(operation.function)
+        let steps: [Step]
         if isAssignment {
-            steps = isOk ? [.assign(Set(list.map { key(of: $0) }))] : []
+            steps = isOk ? [.assign(Set(elements.map { internKey($0) }))] : []
         } else {
-            steps = list.flatMap { self.steps(from: $0, isOk: isOk) }
+            steps = elements.flatMap { parseSteps($0, isOk: isOk) }
         }
-        let number = operations.count
-        for step in steps { note(step, of: number, isOk: isOk) }
+
+        for step in steps { updateMessages(after: step, of: operations.count) }
         operations.append(
             Operation(
                 process: operation.process, begin: operation.begin, end: operation.end,
                 outcome: operation.outcome, isAssignment: isAssignment, steps: steps))
     }
 
-    /// Returns the number of a key. The number 7 and the string "7" are the same key.
-    private mutating func key(of value: JSONValue) -> Int32 {
-        keys.intern(of: .string(value.plainText))
-    }
+    // MARK: Parsing
 
-    private mutating func steps(from value: JSONValue, isOk: Bool) -> [Step] {
+    /// Parses a send or a poll. Anything else, and a poll without a reply, has no steps.
+    ///
+    ///     ["poll", {"7": [[12, 3]], "9": []}]
+    private mutating func parseSteps(_ value: JSONValue, isOk: Bool) -> [Step] {
         let parts = value.arrayOrEmpty
         guard let name = parts.first?.string else { return [] }
-        if name == "send", parts.count >= 3 {
-            let key = key(of: parts[1])
-            guard isOk, case .array(let pair) = parts[2], pair.count == 2 else {
-                return [.send(Entry(message: message(key, parts[2]), offset: nil))]
-            }
-            return [.send(Entry(message: message(key, pair[1]), offset: pair[0].wholeNumber))]
+        if name == "send", parts.count >= 3 { return [.send(parseSend(parts, isOk: isOk))] }
+
+        guard name == "poll", isOk, parts.count >= 2, let listsByKey = parts[1].object else {
+            return []
         }
-        guard name == "poll", isOk, parts.count >= 2, let lists = parts[1].object else { return [] }
-        return lists.members.map { member in
-            let key = keys.intern(of: .string(member.key))
-            return .poll(key: key, entries(in: member.value, of: key))
+        return listsByKey.members.map { list in
+            let key = keys.intern(of: .string(list.key))
+            return .poll(key: key, parsePolledList(list.value, of: key))
         }
     }
 
-    /// Returns the messages of a key in a poll.
+    /// Parses a send, which has an offset once it is acknowledged.
+    ///
+    ///     ["send", "7", 3]
+    ///     ["send", "7", [12, 3]]
+    private mutating func parseSend(_ parts: [JSONValue], isOk: Bool) -> Entry {
+        let key = internKey(parts[1])
+        guard isOk, case .array(let pair) = parts[2], pair.count == 2 else {
+            return Entry(message: internMessage(parts[2], of: key), offset: nil)
+        }
+        return Entry(message: internMessage(pair[1], of: key), offset: pair[0].wholeNumber)
+    }
+
+    /// Parses the `[offset, message]` pairs of one key in a poll.
+    ///
+    ///     [[12, 3], [13, 8]]
     ///
     /// Nodes may return the same long list repeatedly, so the key's latest poll is compared first,
     /// and equal lists share their storage.
-    private mutating func entries(in list: JSONValue, of key: Int32) -> [Entry] {
-        guard case .array(let list) = list else { return [] }
+    private mutating func parsePolledList(_ list: JSONValue, of key: KeyID) -> [Entry] {
+        guard case .array(let pairs) = list else { return [] }
         let latest = latestPolls[key] ?? []
+
         var entries: [Entry] = []
-        for case .array(let pair) in list where pair.count == 2 {
-            var previous: Int32?
-            if entries.count < latest.count { previous = latest[entries.count].message }
-            if let message = previous, messages[Int(message)].value != pair[1] { previous = nil }
-            entries.append(
-                Entry(message: previous ?? message(key, pair[1]), offset: pair[0].wholeNumber))
+        for case .array(let pair) in pairs where pair.count == 2 {
+            let position = entries.count
+            let repeatsLatest =
+                position < latest.count && messages[Int(latest[position].message)].value == pair[1]
+            let message = repeatsLatest ? latest[position].message : internMessage(pair[1], of: key)
+            entries.append(Entry(message: message, offset: pair[0].wholeNumber))
         }
+
         if entries == latest { return latest }
         latestPolls[key] = entries
         return entries
     }
 
-    private mutating func message(_ key: Int32, _ value: JSONValue) -> Int32 {
-        let name = UInt64(UInt32(key)) << 32 | UInt64(UInt32(values.intern(of: value)))
-        if let number = numbers[name] { return number }
-        numbers[name] = Int32(messages.count)
+    /// Returns the ID of a key. The number 7 and the string "7" are the same key.
+    private mutating func internKey(_ key: JSONValue) -> KeyID {
+        keys.intern(of: .string(key.plainText))
+    }
+
+    /// Returns the ID of a message, and adds the message if it is new.
+    private mutating func internMessage(_ value: JSONValue, of key: KeyID) -> MessageID {
+        let valueID = values.intern(of: value)
+        let keyAndValue = UInt64(UInt32(key)) << 32 | UInt64(UInt32(valueID))
+        if let known = messageIDs[keyAndValue] { return known }
+
+        let message = MessageID(messages.count)
+        messageIDs[keyAndValue] = message
         messages.append(Message(key: key, value: value))
-        return Int32(messages.count - 1)
+        return message
     }
 
-    /// Returns true if the message has not been observed at this offset; the caller must then
-    /// record the observation.
-    private mutating func isNew(_ offset: Int, of message: Int32) -> Bool {
-        guard let first = messages[Int(message)].observations.first else { return true }
-        return first.offset != offset && otherOffsets[message, default: []].insert(offset).inserted
-    }
+    // MARK: What became of each message
 
-    private mutating func note(_ step: Step, of operation: Int, isOk: Bool) {
+    /// Records in each message of a step that it was sent or polled, and at which offset.
+    private mutating func updateMessages(after step: Step, of operation: Int) {
         switch step {
         case .send(let entry):
             let message = Int(entry.message)
             messages[message].sendOperation = operation
             guard let offset = entry.offset else { return }
-            _ = isNew(offset, of: entry.message)
-            messages[message].observations.append((offset, operation))
+            registerOffset(offset, of: entry.message)
+            messages[message].observations.append(Observation(offset: offset, operation: operation))
         case .poll(_, let entries):
             for entry in entries {
                 let message = Int(entry.message)
@@ -144,38 +198,21 @@ struct KafkaHistory: Sendable {
                     messages[message].firstPollOperation = operation
                 }
                 // Most polls repeat known messages.
-                if let offset = entry.offset, isNew(offset, of: entry.message) {
-                    messages[message].observations.append((offset, operation))
+                if let offset = entry.offset, registerOffset(offset, of: entry.message) {
+                    let observation = Observation(offset: offset, operation: operation)
+                    messages[message].observations.append(observation)
                 }
             }
         case .assign: break
         }
     }
-}
 
-/// The messages in the reply to a poll of the workload `kafka`: for each key, a list of pairs of an
-/// offset and a message.
-///
-/// They are parsed here rather than by the clients, because a poll may have thousands of messages
-/// and this module is optimized.
-package struct PolledMessages: Sendable {
-    /// The highest offset of each key that has messages.
-    package private(set) var highestOffsets: [String: Int] = [:]
-
-    /// Parses the field `msgs` of a reply; nil if it is malformed. Null counts as an empty list.
-    package init?(_ value: JSONValue) {
-        guard case .object(let lists) = value else { return nil }
-        for list in lists.members {
-            if case .null = list.value { continue }
-            guard case .array(let messages) = list.value else { return nil }
-            var highest: Int?
-            for message in messages {
-                guard case .array(let pair) = message, pair.count == 2,
-                    case .number(let offset) = pair[0], offset.isWhole
-                else { return nil }
-                if let offset = offset.integer { highest = max(highest ?? offset, offset) }
-            }
-            highestOffsets[list.key] = highest
-        }
+    /// Keeps `otherOffsets` up to date. Returns true if the message has not been observed at this
+    /// offset; the caller must then append the observation.
+    @discardableResult
+    private mutating func registerOffset(_ offset: Int, of message: MessageID) -> Bool {
+        guard let first = messages[Int(message)].observations.first else { return true }
+        if first.offset == offset { return false }
+        return otherOffsets[message, default: []].insert(offset).inserted
     }
 }

@@ -2,8 +2,14 @@ package import JSON
 import Text
 
 /// A client's request and its outcome, as recorded in a history.
+///
+/// A history is a list of *entries*. An operation has one entry for its invocation and, unless it
+/// is still open, one for its completion. These two entries are a read of key 5 that returns 1:
+///
+///     {:type :invoke, :process 3, :f :read, :value [5 nil]}
+///     {:type :ok, :process 3, :f :read, :value [5 1]}
 package struct HistoryOperation: Sendable {
-    /// An entry of the history.
+    /// The position and the time of an entry of the history.
     package struct Moment: Hashable, Sendable {
         /// The number of entries before it.
         package let index: Int
@@ -20,7 +26,8 @@ package struct HistoryOperation: Sendable {
         /// history has no times.
         package var text: String {
             guard nanoseconds >= 0 else { return "entry \(index + 1)" }
-            return (Double(nanoseconds / 1_000_000) / 1_000).fixed(3) + " s"
+            let wholeMilliseconds = nanoseconds / 1_000_000
+            return (Double(wholeMilliseconds) / 1_000).fixed(3) + " s"
         }
     }
 
@@ -41,6 +48,7 @@ package struct HistoryOperation: Sendable {
     package let function: String
     /// The value of the request, in the form of Jepsen's histories.
     package let request: JSONValue
+    /// The entry with the invocation.
     package let begin: Moment
     package private(set) var outcome = Outcome.open
     /// The entry with the outcome; nil for an open operation.
@@ -76,6 +84,8 @@ package struct HistoryOperation: Sendable {
 
     /// Ends an open operation.
     package mutating func finish(at moment: Moment, _ outcome: Outcome, _ result: JSONValue) {
-        (end, self.outcome, self.result) = (moment, outcome, result)
+        end = moment
+        self.outcome = outcome
+        self.result = result
     }
 }

@@ -1,9 +1,12 @@
 package import JSON
 
 /// Assigns consecutive numbers to values, in order of first appearance.
+///
+/// Interning `"a"`, `7` and `"a"` returns 0, 1 and 0. Checkers use the numbers as array indices,
+/// and compare them in place of the values.
 package struct Interner: Sendable {
-    private var integers: [Int: Int32] = [:]
-    private var others: [JSONValue: Int32] = [:]
+    private var numbersOfIntegers: [Int: Int32] = [:]
+    private var numbersOfOthers: [JSONValue: Int32] = [:]
     /// The values by their numbers.
     package private(set) var values: [JSONValue] = []
 
@@ -12,15 +15,17 @@ package struct Interner: Sendable {
     /// Returns the number of `value`, assigning the next number if the value is new.
     package mutating func intern(of value: JSONValue) -> Int32 {
         let next = Int32(values.count)
+
         // Most values are integers, which compare faster than strings.
         let number: Int32
         if case .number(let text) = value, let integer = text.integer {
-            number = integers[integer, default: next]
-            if number == next { integers[integer] = next }
+            number = numbersOfIntegers[integer, default: next]
+            if number == next { numbersOfIntegers[integer] = next }
         } else {
-            number = others[value, default: next]
-            if number == next { others[value] = next }
+            number = numbersOfOthers[value, default: next]
+            if number == next { numbersOfOthers[value] = next }
         }
+
         if number == next { values.append(value) }
         return number
     }

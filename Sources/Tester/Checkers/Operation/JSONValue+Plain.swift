@@ -1,5 +1,6 @@
 package import JSON
 
+/// Shorthands for reading JSON of an unknown shape, such as the values of a history.
 extension JSONValue {
     /// The text of a string; nil for any other value.
     package var string: String? { if case .string(let text) = self { text } else { nil } }

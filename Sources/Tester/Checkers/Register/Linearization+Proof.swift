@@ -1,81 +1,130 @@
+/// Shrinks a history that is not linearizable to the few operations that prove it.
+///
+/// For example, of a long history with a stale read, only `write 2` and a later `read 1` remain.
+/// The other operations of that period are not deleted, but made open: they may take effect or
+/// not. The proof therefore holds whatever they did.
 extension Linearization {
     /// Returns a short proof that `operations` are not linearizable at index `last`, on a register
-    /// that starts with one of `initialValues`. The proof is the indices of a few operations that
-    /// cannot be explained whatever the others did, and the history index from which they are
-    /// impossible, whatever the register held there.
+    /// that starts with one of `initialValues`. The proof is the indices of a few operations, and
+    /// the history index from which they are impossible, whatever the register held there.
     static func proof(
         of operations: [RegisterOperation], from initialValues: Set<Int32>, at last: Int
     ) -> (operations: [Int], start: Int) {
-        let end = operations[last].completionIndex ?? .max
-        let values = Set(operations.flatMap(\.values)).union(initialValues)
-        let first = operations.map(\.invocationIndex).min() ?? 0
-        // The number of states that the search may visit. A longer proof is better than a long
-        // wait.
-        var totalBudget = 250_000
-        let isImpossible = { (operations: [RegisterOperation], start: Int) in
-            let most = max(0, min(20_000, totalBudget))
-            var budget = most
-            // The register's value is known only before the first operation.
-            let outcome = check(
-                operations, from: start <= first ? initialValues : values, budget: &budget)
-            totalBudget -= most - budget + operations.count / 8
-            return if case .impossible = outcome { true } else { false }
-        }
-        // A later start gives a shorter proof. Most violations follow from a few operations.
-        let starts = operations.map(\.invocationIndex).filter { $0 < end }.sorted(by: >).prefix(200)
-        let start =
-            starts.first { start in
-                let rest = candidates(in: operations, from: start, to: end)
-                return isImpossible(
-                    rest.map { operations[$0].openUnlessWithin(start: start, end: end) }, start)
-            } ?? first
-        // Writes are more informative than reads, so reads are dropped first.
-        let candidateIndices = candidates(in: operations, from: start, to: end)
-            .sorted { operations[$0].isRead && !operations[$1].isRead }
-        var rest = candidateIndices.map { operations[$0].openUnlessWithin(start: start, end: end) }
-        totalBudget = 250_000
-        guard isImpossible(rest, start) else { return ([last], first) }
-        var length = max(1, rest.count / 2)
-        while totalBudget > 0 {
-            for position in stride(from: 0, to: rest.count, by: length) {
-                let range = position..<min(position + length, rest.count)
-                guard totalBudget > 0, rest[range].contains(where: { $0.completionIndex != nil })
-                else {
-                    continue
-                }
-                var fewer = rest
-                for index in range { fewer[index].completionIndex = nil }
-                if isImpossible(fewer, start) { rest = fewer }
-            }
-            if length == 1 { break }
-            length /= 2
-        }
-        return (
-            candidateIndices.indices.filter { rest[$0].completionIndex != nil }.map {
-                candidateIndices[$0]
-            },
-            start
-        )
-    }
+        var search = ProofSearch(operations, from: initialValues, failingAt: last)
 
-    /// Returns the operations that may have taken effect between two history indices.
-    private static func candidates(
-        in operations: [RegisterOperation], from start: Int, to end: Int
-    ) -> [Int] {
-        operations.indices.filter {
-            operations[$0].invocationIndex < end && operations[$0].completionIndex ?? .max >= start
-        }
+        // 1. Cut off the beginning of the history.
+        let start = search.latestStart()
+
+        // Writes are more informative than reads, so reads are dropped first.
+        let indices = search.candidates(from: start)
+            .sorted { operations[$0].isRead && !operations[$1].isRead }
+        let window = search.window(of: indices, from: start)
+
+        // 2. Drop as many of the remaining operations as possible.
+        search.renewBudget()
+        guard search.isImpossible(window, from: start) else { return ([last], search.historyStart) }
+        let shrunk = search.shrinking(window, from: start)
+
+        let needed = indices.indices.filter { !shrunk[$0].isOpen }
+        return (needed.map { indices[$0] }, start)
     }
 }
 
-extension RegisterOperation {
-    /// Returns the operation as indeterminate, unless it is known to have taken effect between two
-    /// history indices.
-    func openUnlessWithin(start: Int, end last: Int) -> RegisterOperation {
-        var operation = self
-        if invocationIndex < start || completionIndex ?? .max > last {
-            operation.completionIndex = nil
+/// Repeated checks of parts of one history, on a shared budget.
+///
+/// A *window* is the part of the history from some start up to the completion that failed.
+private struct ProofSearch {
+    /// The number of states that each of the two phases may visit. A longer proof is better than a
+    /// long wait.
+    private static var budgetPerPhase: Int { 250_000 }
+    private static var budgetPerCheck: Int { 20_000 }
+    /// A check is also charged one state for every so many of its operations.
+    private static var operationsPerState: Int { 8 }
+    /// The number of starts to try. Most violations follow from a few operations.
+    private static var maxStartCount: Int { 200 }
+
+    private let operations: [RegisterOperation]
+    private let initialValues: Set<Int32>
+    private let allValues: Set<Int32>
+    /// The history index of the first invocation.
+    let historyStart: Int
+    /// The history index of the completion that no order explains.
+    private let end: Int
+    private var budget = ProofSearch.budgetPerPhase
+
+    init(_ operations: [RegisterOperation], from initialValues: Set<Int32>, failingAt last: Int) {
+        self.operations = operations
+        self.initialValues = initialValues
+        allValues = Set(operations.flatMap(\.values)).union(initialValues)
+        historyStart = operations.map(\.invocationIndex).min() ?? 0
+        end = operations[last].completionIndex ?? .max
+    }
+
+    mutating func renewBudget() { budget = Self.budgetPerPhase }
+
+    /// Returns the latest invocation whose window is found to be impossible, or else
+    /// `historyStart`. A later start gives a shorter proof.
+    mutating func latestStart() -> Int {
+        let invocations = operations.map(\.invocationIndex).filter { $0 < end }
+        for start in invocations.sorted(by: >).prefix(Self.maxStartCount) {
+            let window = window(of: candidates(from: start), from: start)
+            if isImpossible(window, from: start) { return start }
         }
-        return operation
+        return historyStart
+    }
+
+    /// Returns the indices of the operations that may have taken effect between `start` and `end`.
+    func candidates(from start: Int) -> [Int] {
+        operations.indices.filter { index in
+            let operation = operations[index]
+            return operation.invocationIndex < end && (operation.completionIndex ?? .max) >= start
+        }
+    }
+
+    /// Returns the operations at `indices`. Those that may have taken effect before `start` or
+    /// after `end` become open.
+    func window(of indices: [Int], from start: Int) -> [RegisterOperation] {
+        indices.map { index in
+            var operation = operations[index]
+            if operation.invocationIndex < start || (operation.completionIndex ?? .max) > end {
+                operation.completionIndex = nil
+            }
+            return operation
+        }
+    }
+
+    /// Returns true if no order explains the window; false also if the budget does not suffice.
+    mutating func isImpossible(_ window: [RegisterOperation], from start: Int) -> Bool {
+        // The register's value is known only before the first operation.
+        let values = start <= historyStart ? initialValues : allValues
+
+        let granted = max(0, min(Self.budgetPerCheck, budget))
+        var remaining = granted
+        let outcome = Linearization.check(window, from: values, budget: &remaining)
+        let visitedCount = granted - remaining
+        budget -= visitedCount + window.count / Self.operationsPerState
+
+        return if case .impossible = outcome { true } else { false }
+    }
+
+    /// Returns the window with as many operations open as leave it impossible.
+    ///
+    /// As in delta debugging, it tries to open each half, then each quarter, and so on down to
+    /// single operations.
+    mutating func shrinking(_ window: [RegisterOperation], from start: Int) -> [RegisterOperation] {
+        var window = window
+        var chunkLength = max(1, window.count / 2)
+        while chunkLength > 0, budget > 0 {
+            for chunkStart in stride(from: 0, to: window.count, by: chunkLength) {
+                let chunk = chunkStart..<min(chunkStart + chunkLength, window.count)
+                guard budget > 0, !window[chunk].allSatisfy(\.isOpen) else { continue }
+
+                var attempt = window
+                for index in chunk { attempt[index].completionIndex = nil }
+                if isImpossible(attempt, from: start) { window = attempt }
+            }
+            chunkLength /= 2
+        }
+        return window
     }
 }

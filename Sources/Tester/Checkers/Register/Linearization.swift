@@ -1,10 +1,19 @@
 /// A linearizability check for one register: decides whether its operations can be ordered so that
 /// each takes effect between its invocation and its completion.
 ///
-/// Makes one pass over the history and keeps every state that is still possible. This is
+/// In this history, the read may return 1 or 2, because it overlaps the second write. A read that
+/// began after the second write had completed could only return 2.
+///
+///     ├─ write 1 ─┤   ├─── write 2 ───┤
+///                         ├─ read ─┤
+///
+/// An operation is *pending* between its invocation and its completion. It is *open* if its outcome
+/// is unknown, as after a time-out: it may take effect at any time after its invocation, or never.
+///
+/// The check makes one pass over the history and keeps every state that is still possible. This is
 /// just-in-time linearization: an operation takes effect only when a completion requires it (Gavin
 /// Lowe, Testing for linearizability, 2017). Reads take effect immediately, because they rule
-/// nothing out. An operation is *open* if its outcome is unknown.
+/// nothing out.
 ///
 /// An open operation takes effect only when its value is needed, and equal open operations take
 /// effect in order. Time-outs therefore do not multiply the states.
@@ -17,35 +26,41 @@ struct Linearization {
         case unknown(String)
     }
 
-    /// The limit on pending operations, and separately on the open operations that matter.
-    static let maxConcurrency = 128
+    /// The limit on pending operations, and separately on the open operations that matter. Each
+    /// occupies a *slot*, which is one bit of a `SlotSet`.
+    private static var maxConcurrency: Int { 128 }
 
     /// A state that is possible at one point of the history.
     private struct State: Hashable {
         var value: Int32
-        /// The pending operations that have taken effect, as a bit per slot.
-        var done: UInt128 = 0
+        /// The pending operations that have taken effect.
+        var appliedPending = SlotSet()
         /// The open operations that have taken effect.
-        var doneOpen: UInt128 = 0
+        var appliedOpen = SlotSet()
         /// True if an open operation wrote the value and nothing has needed it yet. Only an
         /// operation that needs the value may follow; otherwise the open operation was pointless.
-        var isUnused = false
+        var isValueUnused = false
 
         func allows(_ action: RegisterOperation.Action) -> Bool {
-            if case .cas = action { true } else { !isUnused }
+            if case .cas = action { true } else { !isValueUnused }
         }
     }
 
     private let operations: [RegisterOperation]
-    /// The number of states that the search may visit.
+    /// The number of states that the search may still visit.
     private var budget: Int
     private var states: [State]
-    /// The index of the pending operation in each slot.
-    private var pending: [Int?] = []
-    private var slots: [Int: Int] = [:]
-    /// The open operations so far, by slot. Equal operations are used in invocation order.
-    private var open: [Int] = []
+
+    /// The index of the pending operation in each slot; nil for a free slot.
+    private var pendingBySlot: [Int?] = []
+    /// The slot of each pending operation, by the operation's index.
+    private var pendingSlots: [Int: Int] = [:]
+
+    /// The index of the open operation in each slot. These slots are never freed.
+    private var openBySlot: [Int] = []
+    /// The slots of equal open operations, which are used in invocation order.
     private var openSlots: [RegisterOperation.Action: [Int]] = [:]
+    /// The keys of `openSlots` in insertion order.
     private var openActions: [RegisterOperation.Action] = []
 
     /// Checks `operations` on a register that starts with one of `values`. Visits at most `budget`
@@ -63,7 +78,7 @@ struct Linearization {
     ) -> Outcome {
         var search = Linearization(operations, from: values.sorted(), budget: budget)
         defer { budget = search.budget }
-        return search.outcome()
+        return search.run()
     }
 
     private init(_ operations: [RegisterOperation], from values: [Int32], budget: Int) {
@@ -72,213 +87,233 @@ struct Linearization {
         self.budget = budget
     }
 
-    private mutating func outcome() -> Outcome {
-        let useful = Self.usefulOpenOperations(operations)
-        var events: [(position: Int, index: Int, isEnd: Bool)] = []
-        for (index, operation) in operations.enumerated() {
-            if let end = operation.completionIndex {
-                events.append((operation.invocationIndex, index, false))
-                events.append((end, index, true))
-            } else if useful.contains(index) {
-                events.append((operation.invocationIndex, index, false))
+    private mutating func run() -> Outcome {
+        for event in Self.events(of: operations) {
+            if event.isCompletion {
+                if complete(event.operation) { continue }
+                return budget > 0
+                    ? .impossible(at: event.operation)
+                    : .unknown("more than a million states are possible")
             }
-        }
-        events.sort { ($0.position, $0.isEnd ? 1 : 0) < ($1.position, $1.isEnd ? 1 : 0) }
-        for (_, index, isEnd) in events {
-            if isEnd {
-                guard end(index) else {
-                    return budget > 0
-                        ? .impossible(at: index)
-                        : .unknown("more than a million states are possible")
-                }
-            } else if !begin(index) {
-                return .unknown(
-                    "more than \(Self.maxConcurrency) operations are concurrent")
+            guard invoke(event.operation) else {
+                return .unknown("more than \(Self.maxConcurrency) operations are concurrent")
             }
         }
         return .possible
     }
 
+    // MARK: The events of the history
+
+    /// The invocation or the completion of an operation.
+    private struct Event {
+        let historyIndex: Int
+        let operation: Int
+        let isCompletion: Bool
+
+        func precedes(_ other: Event) -> Bool {
+            if historyIndex != other.historyIndex { return historyIndex < other.historyIndex }
+            return !isCompletion && other.isCompletion
+        }
+    }
+
+    /// Returns the events in history order, without the open operations that explain nothing.
+    private static func events(of operations: [RegisterOperation]) -> [Event] {
+        let usefulOpen = usefulOpenOperations(operations)
+        var events: [Event] = []
+        for (index, operation) in operations.enumerated() {
+            if operation.isOpen, !usefulOpen.contains(index) { continue }
+            events.append(
+                Event(
+                    historyIndex: operation.invocationIndex, operation: index, isCompletion: false))
+            if let completion = operation.completionIndex {
+                events.append(Event(historyIndex: completion, operation: index, isCompletion: true))
+            }
+        }
+        events.sort { $0.precedes($1) }
+        return events
+    }
+
     /// Returns the open operations that lead to a value that a read or a cas needs.
     private static func usefulOpenOperations(_ operations: [RegisterOperation]) -> Set<Int> {
-        var needed: Set<Int32> = []
-        for operation in operations where operation.completionIndex != nil {
+        var neededValues: Set<Int32> = []
+        for operation in operations where !operation.isOpen {
             switch operation.action {
-            case .read(let value), .cas(let value, _): needed.insert(value)
+            case .read(let value), .cas(let value, _): neededValues.insert(value)
             case .write: break
             }
         }
+
+        // A useful cas needs a value in turn, which can make more operations useful.
         var useful: Set<Int> = []
-        var count = -1
-        while useful.count > count {
-            count = useful.count
-            for (index, operation) in operations.enumerated() where operation.completionIndex == nil
-            {
+        var previousCount: Int
+        repeat {
+            previousCount = useful.count
+            for (index, operation) in operations.enumerated() where operation.isOpen {
                 switch operation.action {
-                case .read: break
-                case .write(let value): if needed.contains(value) { useful.insert(index) }
-                case .cas(let from, let to):
-                    if needed.contains(to), from != to {
-                        useful.insert(index)
-                        needed.insert(from)
-                    }
+                case .write(let value) where neededValues.contains(value):
+                    useful.insert(index)
+                case .cas(let from, let to) where neededValues.contains(to) && from != to:
+                    useful.insert(index)
+                    neededValues.insert(from)
+                default: break
                 }
             }
-        }
+        } while useful.count > previousCount
         return useful
     }
 
-    /// Begins an operation. Returns false if there are too many.
-    private mutating func begin(_ index: Int) -> Bool {
-        let operation = operations[index]
-        guard operation.completionIndex != nil else {
-            guard open.count < Self.maxConcurrency else { return false }
-            if openSlots[operation.action] == nil { openActions.append(operation.action) }
-            openSlots[operation.action, default: []].append(open.count)
-            open.append(index)
-            return true
-        }
-        let slot = pending.firstIndex { $0 == nil } ?? pending.count
+    // MARK: Invocations
+
+    /// Gives an operation a slot. Returns false if none is free.
+    private mutating func invoke(_ index: Int) -> Bool {
+        operations[index].isOpen ? addOpen(index) : addPending(index)
+    }
+
+    private mutating func addOpen(_ index: Int) -> Bool {
+        let slot = openBySlot.count
         guard slot < Self.maxConcurrency else { return false }
-        if slot == pending.count { pending.append(nil) }
-        pending[slot] = index
-        slots[index] = slot
-        if case .read = operation.action {
+
+        let action = operations[index].action
+        if openSlots[action] == nil { openActions.append(action) }
+        openSlots[action, default: []].append(slot)
+        openBySlot.append(index)
+        return true
+    }
+
+    private mutating func addPending(_ index: Int) -> Bool {
+        let slot = pendingBySlot.firstIndex { $0 == nil } ?? pendingBySlot.count
+        guard slot < Self.maxConcurrency else { return false }
+
+        if slot == pendingBySlot.count { pendingBySlot.append(nil) }
+        pendingBySlot[slot] = index
+        pendingSlots[index] = slot
+
+        // A read takes effect immediately in each state whose value it matches.
+        let operation = operations[index]
+        if operation.isRead {
             for position in states.indices
             where operation.state(after: states[position].value) != nil {
-                states[position].done |= 1 << UInt128(slot)
+                states[position].appliedPending.insert(slot)
             }
         }
         return true
     }
 
+    // MARK: Completions
+
     /// Completes an operation, keeping only the states in which it has taken effect. Returns false
     /// if no state remains or the budget is exhausted.
-    private mutating func end(_ index: Int) -> Bool {
-        guard let slot = slots.removeValue(forKey: index) else { return true }
-        let bit: UInt128 = 1 << UInt128(slot)
-        var next = MinimalStates()
+    private mutating func complete(_ index: Int) -> Bool {
+        guard let slot = pendingSlots.removeValue(forKey: index) else { return true }
+
+        // Search depth first from each state, until the operation has taken effect.
+        var survivors = MinimalStates()
         var seen = Set(states)
-        var waiting = states
-        while let state = waiting.popLast() {
-            guard state.done & bit == 0 else {
-                var state = state
-                state.done &= ~bit
-                next.insert(state)
+        var unexplored = states
+        while var state = unexplored.popLast() {
+            if state.appliedPending.contains(slot) {
+                // The slot becomes free for another operation.
+                state.appliedPending.remove(slot)
+                survivors.insert(state)
                 continue
             }
             for successor in successors(of: state) where seen.insert(successor).inserted {
-                waiting.append(successor)
+                unexplored.append(successor)
                 budget -= 1
             }
             guard budget > 0 else { return false }
         }
-        pending[slot] = nil
-        states = next.states
+
+        pendingBySlot[slot] = nil
+        states = survivors.states
         return !states.isEmpty
     }
 
-    /// Returns the states after one more operation.
+    /// Returns the states after one more operation, pending or open, has taken effect.
     private func successors(of state: State) -> [State] {
         var successors: [State] = []
-        for (slot, index) in pending.enumerated() {
-            guard let index, state.done & 1 << UInt128(slot) == 0,
-                state.allows(operations[index].action),
+        for (slot, index) in pendingBySlot.enumerated() {
+            guard let index, !state.appliedPending.contains(slot) else { continue }
+            guard state.allows(operations[index].action),
                 let value = operations[index].state(after: state.value)
             else { continue }
+
             var successor = state
             successor.value = value
-            successor.done |= 1 << UInt128(slot)
-            successor.isUnused = false
-            successors.append(afterReads(successor))
+            successor.appliedPending.insert(slot)
+            successor.isValueUnused = false
+            successors.append(applyingReads(to: successor))
         }
+
         for action in openActions where state.allows(action) {
-            guard
-                let slot = openSlots[action]?.first(where: {
-                    state.doneOpen & 1 << UInt128($0) == 0
-                }),
-                let value = operations[open[slot]].state(after: state.value), value != state.value
+            let firstUnapplied = openSlots[action]?.first { !state.appliedOpen.contains($0) }
+            guard let slot = firstUnapplied,
+                let value = operations[openBySlot[slot]].state(after: state.value),
+                value != state.value
             else { continue }
+
             var successor = state
             successor.value = value
-            successor.doneOpen |= 1 << UInt128(slot)
-            successor = afterReads(successor)
-            successor.isUnused = successor.done == state.done
+            successor.appliedOpen.insert(slot)
+            successor = applyingReads(to: successor)
+            let wasRead = successor.appliedPending != state.appliedPending
+            successor.isValueUnused = !wasRead
             successors.append(successor)
         }
         return successors
     }
 
     /// Returns the state after applying all pending reads that match its value.
-    private func afterReads(_ state: State) -> State {
+    private func applyingReads(to state: State) -> State {
         var state = state
-        for (slot, index) in pending.enumerated() {
+        for (slot, index) in pendingBySlot.enumerated() {
             if let index, case .read(let value) = operations[index].action, value == state.value {
-                state.done |= 1 << UInt128(slot)
+                state.appliedPending.insert(slot)
             }
         }
         return state
     }
 
+    // MARK: Sets of states and slots
+
     /// A set of states that drops dominated states: a state is redundant if an otherwise equal
     /// state has used a subset of its open operations.
     private struct MinimalStates {
-        private var groups: [State: [UInt128]] = [:]
-        /// The keys of `groups` in insertion order, which makes the search deterministic.
+        /// For each value and set of pending operations, the sets of open operations that reach it.
+        private var openSets: [State: [SlotSet]] = [:]
+        /// The keys of `openSets` in insertion order, which makes the search deterministic.
         private var keys: [State] = []
 
         mutating func insert(_ state: State) {
-            let key = State(value: state.value, done: state.done)
-            let used = state.doneOpen
-            var group = groups[key] ?? []
-            if group.isEmpty { keys.append(key) }
-            guard !group.contains(where: { $0 & used == $0 }) else { return }
-            group.removeAll { $0 & used == used }
-            group.append(used)
-            groups[key] = group
+            let key = State(value: state.value, appliedPending: state.appliedPending)
+            var sets = openSets[key] ?? []
+            if sets.isEmpty { keys.append(key) }
+
+            let isDominated = sets.contains { $0.isSubset(of: state.appliedOpen) }
+            if isDominated { return }
+            sets.removeAll { state.appliedOpen.isSubset(of: $0) }
+            sets.append(state.appliedOpen)
+            openSets[key] = sets
         }
 
         var states: [State] {
             keys.flatMap { key in
-                (groups[key] ?? []).map { State(value: key.value, done: key.done, doneOpen: $0) }
+                (openSets[key] ?? []).map { set in
+                    State(value: key.value, appliedPending: key.appliedPending, appliedOpen: set)
+                }
             }
         }
     }
-}
 
-/// An operation on a single register, with interned values; 0 stands for nil.
-struct RegisterOperation: Sendable {
-    enum Action: Hashable, Sendable {
-        /// A read that returned a value. Nil matches every state, as in Maelstrom.
-        case read(Int32)
-        case write(Int32)
-        /// A compare-and-set from the first value to the second.
-        case cas(Int32, Int32)
-    }
+    /// A set of slots, with one bit for each.
+    private struct SlotSet: Hashable {
+        private var bits: UInt128 = 0
 
-    let action: Action
-    /// The history index of the invocation.
-    let invocationIndex: Int
-    /// The history index of the successful completion; nil if the operation may take effect at any
-    /// time after its invocation, or never.
-    var completionIndex: Int?
+        private static func bit(_ slot: Int) -> UInt128 { 1 << UInt128(slot) }
 
-    var isRead: Bool { if case .read = action { true } else { false } }
-
-    /// The values that the operation reads or writes.
-    var values: [Int32] {
-        switch action {
-        case .read(let value), .write(let value): [value]
-        case .cas(let from, let to): [from, to]
-        }
-    }
-
-    /// Returns the register's value after the operation; nil if it cannot take effect in `state`.
-    func state(after state: Int32) -> Int32? {
-        switch action {
-        case .read(let value): value == 0 || value == state ? state : nil
-        case .write(let value): value
-        case .cas(let from, let to): from == state ? to : nil
-        }
+        func contains(_ slot: Int) -> Bool { (bits & Self.bit(slot)) != 0 }
+        func isSubset(of other: SlotSet) -> Bool { (bits & other.bits) == bits }
+        mutating func insert(_ slot: Int) { bits |= Self.bit(slot) }
+        mutating func remove(_ slot: Int) { bits &= ~Self.bit(slot) }
     }
 }

@@ -1,5 +1,234 @@
 package import JSON
 
+/// The checker of `lin-kv`: each key must be a linearizable register, as in Knossos.
+///
+/// A *register* is one value that clients read, write, and compare and set (cas). It is
+/// *linearizable* if every operation takes effect at one instant between its request and its reply.
+/// The checker sorts the operations by key, has `Linearization` judge each key, and explains the
+/// first key that fails: `a read of key 5 returned 1, a stale or future value`.
+package struct RegisterChecker: HistoryChecker {
+    /// The interned null, and the interned initial value if it is not null.
+    private static var nullValue: Int32 { 0 }
+    private static var givenInitialValue: Int32 { 1 }
+
+    private var keys = Interner()
+    /// The history of each key, by its number in `keys`.
+    private var histories: [RegisterHistory] = []
+    private var values = Interner()
+
+    private let initialValue: InitialValue
+
+    /// Creates the checker of a run whose registers begin with `initialValue`.
+    package init(initialValue: InitialValue = .known(.null)) {
+        self.initialValue = initialValue
+        // These two come first, so that they get the numbers above.
+        _ = values.intern(of: .null)
+        if case .known(let value) = initialValue { _ = values.intern(of: value) }
+    }
+
+    @discardableResult
+    package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
+        let (keyValue, argument) = operation.keyAndArgument
+        let key = Int(keys.intern(of: keyValue))
+        if key == histories.count { histories.append(RegisterHistory()) }
+        histories[key].operations.append(operation)
+
+        if let constraint = constraint(of: operation, argument: argument) {
+            histories[key].operationIndices.append(histories[key].operations.count - 1)
+            histories[key].constraints.append(constraint)
+        }
+        return nil
+    }
+
+    /// Returns the operation for `Linearization`; nil if it says nothing about the register, like a
+    /// failed operation or a read without a reply.
+    private mutating func constraint(
+        of operation: HistoryOperation, argument: JSONValue
+    ) -> RegisterOperation? {
+        guard operation.outcome != .failed,
+            let action = action(of: operation, argument: argument)
+        else { return nil }
+
+        let isOpen = operation.outcome != .ok
+        if isOpen, case .read = action { return nil }
+        return RegisterOperation(
+            action: action, invocationIndex: operation.begin.index,
+            completionIndex: isOpen ? nil : operation.end?.index)
+    }
+
+    private mutating func action(
+        of operation: HistoryOperation, argument: JSONValue
+    ) -> RegisterOperation.Action? {
+        switch operation.function {
+        case "read": return .read(values.intern(of: argument))
+        case "write": return .write(values.intern(of: argument))
+        case "cas" where argument.arrayOrEmpty.count == 2:
+            let pair = argument.arrayOrEmpty
+            return .cas(values.intern(of: pair[0]), values.intern(of: pair[1]))
+        default: return nil
+        }
+    }
+
+    package func keyHistory(ofKey key: String) -> [Evidence]? {
+        guard let number = keys.number(ofText: key) else { return nil }
+        return histories[Int(number)].inInvocationOrder.map(\.registerEvidence)
+    }
+
+    // MARK: The verdict
+
+    package func findings() -> Findings {
+        var results = JSONObject()
+        var failedKeys: [JSONValue] = []
+        var anomaly: Anomaly?
+        var obstacle: String?
+        for (key, history) in zip(keys.values, histories) {
+            let validity: Validity
+            switch Linearization.check(history.constraints, from: initialValues(of: history)) {
+            case .possible:
+                validity = .valid
+            case .impossible(let failedIndex):
+                validity = .invalid
+                failedKeys.append(key)
+                if anomaly == nil { anomaly = self.anomaly(ofKey: key, history, at: failedIndex) }
+            case .unknown(let reason):
+                validity = .unknown
+                if obstacle == nil { obstacle = "key \(key) could not be checked: \(reason)" }
+            }
+            results.append(key.plainText, ["valid?": validity.json])
+        }
+        anomaly?.count = failedKeys.count
+
+        var findings = verdict(anomaly: anomaly, obstacle: obstacle)
+        findings.results = ["results": .object(results), "failures": .array(failedKeys)]
+        if let note = noteOnNullReads {
+            findings.notes = [note]
+            findings.defect = "a read returned null after a successful write"
+        }
+        return findings
+    }
+
+    /// Returns the verdict with its reason. A key that fails outweighs a key that could not be
+    /// checked.
+    private func verdict(anomaly: Anomaly?, obstacle: String?) -> Findings {
+        if let anomaly { return Findings(.invalid, reason: anomaly.summary, anomalies: [anomaly]) }
+        if let obstacle { return Findings(.unknown, reason: obstacle) }
+
+        guard histories.count == 1 else {
+            return Findings(.valid, reason: "all \(histories.count) keys are linearizable")
+        }
+        let subject = keys.values[0] == .null ? "the register" : "key \(keys.values[0])"
+        return Findings(.valid, reason: "\(subject) is linearizable")
+    }
+
+    /// The note on reads of null after a successful write; nil if there are none.
+    private var noteOnNullReads: String? {
+        guard let key = histories.firstIndex(where: \.hasNullReadAfterWrite) else { return nil }
+        return "Reads of null after a successful write pass in Maelstrom, such as those of key "
+            + "\(keys.values[key]). A node must return the value."
+    }
+
+    // MARK: Initial values
+
+    /// True if registers begin with null, as in Maelstrom.
+    private var startsAsNull: Bool {
+        if case .known(.null) = initialValue { true } else { false }
+    }
+
+    /// Returns the interned values with which a key may start.
+    private func initialValues(of history: RegisterHistory) -> Set<Int32> {
+        switch initialValue {
+        case .known(.null): [Self.nullValue]
+        case .known: [Self.givenInitialValue]
+        case .any: Set(history.constraints.flatMap(\.values)).union([Self.nullValue])
+        }
+    }
+
+    package var initialValueAdvice: String? {
+        guard startsAsNull else { return nil }
+
+        var commonValue: JSONValue?
+        for history in histories {
+            guard let value = history.apparentInitialValue else { continue }
+            if let commonValue, commonValue != value {
+                return "If registers had values before, add '--initial-value any'."
+            }
+            commonValue = value
+        }
+        return commonValue.map { "If registers begin with \($0), add '--initial-value \($0)'." }
+    }
+
+    // MARK: Counterexamples
+
+    private struct Explanation {
+        let summary: String
+        let advice: String
+    }
+
+    /// Returns the anomaly of a key whose constraint at `failedIndex` no order explains.
+    private func anomaly(
+        ofKey key: JSONValue, _ history: RegisterHistory, at failedIndex: Int
+    ) -> Anomaly {
+        let proof = Linearization.proof(
+            of: history.constraints, from: initialValues(of: history), at: failedIndex)
+        let evidence = proof.operations
+            .map { history.operation(ofConstraint: $0) }
+            .sorted { ($0.end?.index ?? .max) < ($1.end?.index ?? .max) }
+            .map(\.registerEvidence)
+
+        let failed = history.operation(ofConstraint: failedIndex)
+        let explanation = explanation(of: failed, onKey: key, in: history)
+        return Anomaly(
+            "nonlinearizable", summary: explanation.summary, evidence: evidence,
+            advice: explanation.advice)
+    }
+
+    /// Explains an impossible operation by the first case that applies:
+    ///
+    /// 1. A read returned a value before any write, although registers begin with null.
+    /// 2. A cas succeeded.
+    /// 3. A read returned a value that no request tried to write.
+    /// 4. A read returned a value whose writes all failed.
+    /// 5. A read returned a value that the key did not have during the read.
+    private func explanation(
+        of operation: HistoryOperation, onKey key: JSONValue, in history: RegisterHistory
+    ) -> Explanation {
+        let value = operation.keyAndArgument.argument
+        let ofKey = key == .null ? "" : " of key \(key)"
+        let read = "a read\(ofKey) returned \(value)"
+
+        if operation.function == "read", startsAsNull,
+            history.valueBeforeAnyWrite(observedBy: operation) != nil
+        {
+            return Explanation(
+                summary: "\(read) before any write",
+                advice: "A key that was never written has no value: reply with error 20.")
+        }
+        if operation.function == "cas" {
+            return Explanation(
+                summary: "a cas\(ofKey) succeeded that should have failed",
+                advice: "A cas may succeed only if the key has the expected value at the moment of "
+                    + "the change.")
+        }
+
+        let writes = history.operations.filter { $0.writtenValue == value }
+        if writes.isEmpty {
+            return Explanation(
+                summary: "\(read), which nobody wrote",
+                advice: "A read may only return a value that was written to its key, unchanged.")
+        }
+        if writes.allSatisfy({ $0.outcome == .failed }) {
+            return Explanation(
+                summary: "\(read), which only a failed request wrote",
+                advice: "A refused request must change nothing. If that is not certain, reply with "
+                    + "error 13 instead of a definite error.")
+        }
+        return Explanation(
+            summary: "\(read), a stale or future value",
+            advice: "A read must return a value that the key had at some moment between the "
+                + "request and the reply.")
+    }
+}
+
 /// The value of registers before the first write.
 package enum InitialValue: Sendable {
     /// Null, or a value that the user specified.
@@ -8,219 +237,72 @@ package enum InitialValue: Sendable {
     case any
 }
 
-/// The checker of `lin-kv`: each key must be a linearizable register, as in Knossos.
-package struct RegisterChecker: HistoryChecker {
-    private struct Key: Sendable {
-        var operations: [HistoryOperation] = []
-        /// The operations that constrain the register, and their indices in `operations`.
-        var register: [RegisterOperation] = []
-        var operationIndices: [Int] = []
+/// The operations on one key.
+private struct RegisterHistory: Sendable {
+    /// The number of early operations that are searched for an initial value.
+    private static var initialValueSearchLength: Int { 64 }
 
-        /// Returns the value that an operation observed before any write; nil if there is none.
-        func firstValue(of operation: HistoryOperation) -> JSONValue? {
-            guard operation.outcome == .ok, let found = operation.found,
-                let end = operation.end?.index
-            else { return nil }
-            let hasWriter = operations.contains { other in
-                guard let written = other.written, other.outcome != .failed,
-                    other.begin.index != operation.begin.index
-                else { return false }
-                let wasReplaced =
-                    other.outcome == .ok && other.end?.index ?? .max < operation.begin.index
-                return wasReplaced || written == found && other.begin.index < end
-            }
-            if hasWriter { return nil }
-            return found
-        }
+    var operations: [HistoryOperation] = []
+    /// The operations that constrain the register, and their indices in `operations`.
+    var constraints: [RegisterOperation] = []
+    var operationIndices: [Int] = []
+
+    func operation(ofConstraint index: Int) -> HistoryOperation {
+        operations[operationIndices[index]]
     }
 
-    private var keys = Interner()
-    private var histories: [Key] = []
-    private var values = Interner()
-
-    private let initialValue: InitialValue
-
-    /// Creates the checker of a run whose registers begin with `initialValue`.
-    package init(initialValue: InitialValue = .known(.null)) {
-        self.initialValue = initialValue
-        // Nil is interned as 0.
-        _ = values.intern(of: .null)
-        if case .known(let value) = initialValue { _ = values.intern(of: value) }
+    var inInvocationOrder: [HistoryOperation] {
+        operations.sorted { $0.begin.index < $1.begin.index }
     }
 
-    /// Returns the interned values with which a key may start.
-    private func initialValues(of key: Key) -> Set<Int32> {
-        switch initialValue {
-        case .known(.null): [0]
-        case .known: [1]
-        case .any: Set(key.register.flatMap(\.values)).union([0])
+    /// The first value that an early operation observed before any write; nil if there is none.
+    var apparentInitialValue: JSONValue? {
+        for operation in inInvocationOrder.prefix(Self.initialValueSearchLength) {
+            if let value = valueBeforeAnyWrite(observedBy: operation) { return value }
         }
-    }
-
-    @discardableResult
-    package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
-        let (keyValue, argument) = operation.keyAndArgument
-        let key = Int(keys.intern(of: keyValue))
-        if key == histories.count { histories.append(Key()) }
-        histories[key].operations.append(operation)
-        guard operation.outcome != .failed, let action = action(operation, argument) else {
-            return nil
-        }
-        let isOpen = operation.outcome != .ok
-        if isOpen, case .read = action { return nil }
-        histories[key].operationIndices.append(histories[key].operations.count - 1)
-        histories[key].register.append(
-            RegisterOperation(
-                action: action, invocationIndex: operation.begin.index,
-                completionIndex: isOpen ? nil : operation.end?.index))
         return nil
     }
 
-    private mutating func action(
-        _ operation: HistoryOperation, _ argument: JSONValue
-    ) -> RegisterOperation.Action? {
-        switch operation.function {
-        case "read": return .read(values.intern(of: argument))
-        case "write": return .write(values.intern(of: argument))
-        case "cas" where argument.arrayOrEmpty.count == 2:
-            return .cas(
-                values.intern(of: argument.arrayOrEmpty[0]),
-                values.intern(of: argument.arrayOrEmpty[1]))
-        default: return nil
+    /// Returns the value that an operation observed before any write; nil if there is none.
+    ///
+    /// Another write or cas rules this out if it succeeded before the operation began, or if it may
+    /// have written the value before the operation ended.
+    func valueBeforeAnyWrite(observedBy operation: HistoryOperation) -> JSONValue? {
+        guard operation.outcome == .ok, let observed = operation.observedValue,
+            let end = operation.end?.index
+        else { return nil }
+        let begin = operation.begin.index
+
+        let isRuledOut = operations.contains { other in
+            guard let written = other.writtenValue, other.outcome != .failed,
+                other.begin.index != begin
+            else { return false }
+            let succeededBefore = other.outcome == .ok && (other.end?.index ?? .max) < begin
+            return succeededBefore || (written == observed && other.begin.index < end)
         }
+        return isRuledOut ? nil : observed
     }
 
-    package func findings() -> Findings {
-        var results = JSONObject()
-        var failures: [JSONValue] = []
-        var anomalies: [Anomaly] = []
-        var obstacle: String?
-        for (key, history) in histories.enumerated() {
-            let name = keys.values[key]
-            var validity = Validity.valid
-            switch Linearization.check(history.register, from: initialValues(of: history)) {
-            case .possible: break
-            case .impossible(let failedIndex):
-                validity = .invalid
-                failures.append(name)
-                if anomalies.isEmpty {
-                    anomalies.append(anomaly(key: name, history, at: failedIndex))
-                } else {
-                    anomalies[0].count += 1
-                }
-            case .unknown(let reason):
-                validity = .unknown
-                obstacle = obstacle ?? "key \(name) could not be checked: \(reason)"
-            }
-            results.append(name.plainText, ["valid?": validity.json])
+    /// True if a read that began after a successful write or cas returned null.
+    var hasNullReadAfterWrite: Bool {
+        let writes = operations.filter { $0.function != "read" && $0.outcome == .ok }
+        guard let firstWriteEnd = writes.compactMap({ $0.end?.index }).min() else { return false }
+
+        return operations.contains { operation in
+            guard operation.function == "read", operation.outcome == .ok else { return false }
+            return operation.keyAndArgument.argument == .null
+                && operation.begin.index > firstWriteEnd
         }
-        let validity: Validity = !anomalies.isEmpty ? .invalid : obstacle != nil ? .unknown : .valid
-        let reason =
-            anomalies.first?.summary ?? obstacle
-            ?? (histories.count == 1
-                ? "\(keys.values[0] == .null ? "the register" : "key \(keys.values[0])") is "
-                    + "linearizable"
-                : "all \(histories.count) keys are linearizable")
-        let notes = notes
-        var findings = Findings(
-            validity, reason: reason,
-            results: ["results": .object(results), "failures": .array(failures)],
-            anomalies: anomalies, notes: notes)
-        if !notes.isEmpty { findings.defect = "a read returned null after a successful write" }
-        return findings
-    }
-
-    /// True if registers begin with nil, as in Maelstrom.
-    private var startsAsNil: Bool {
-        if case .known(.null) = initialValue { true } else { false }
-    }
-
-    package var initialValueAdvice: String? {
-        guard startsAsNil else { return nil }
-        var shown: JSONValue?
-        for key in histories {
-            let first = key.operations.sorted { $0.begin.index < $1.begin.index }.prefix(64).lazy
-                .compactMap { key.firstValue(of: $0) }.first
-            guard let first else { continue }
-            if let shown, shown != first {
-                return "If registers had values before, add '--initial-value any'."
-            }
-            shown = first
-        }
-        return shown.map { "If registers begin with \($0), add '--initial-value \($0)'." }
-    }
-
-    package func keyHistory(ofKey key: String) -> [Evidence]? {
-        keys.number(ofText: key).map { number in
-            histories[Int(number)].operations.sorted { $0.begin.index < $1.begin.index }
-                .map { $0.registerEvidence }
-        }
-    }
-
-    /// Notes on reads of nil after a successful write.
-    private var notes: [String] {
-        let keys = histories.indices.filter { key in
-            let operations = histories[key].operations
-            let written = operations.filter { $0.function != "read" && $0.outcome == .ok }
-                .compactMap { $0.end?.index }.min()
-            return operations.contains {
-                $0.function == "read" && $0.outcome == .ok && $0.keyAndArgument.argument == .null
-                    && $0.begin.index > written ?? .max
-            }
-        }
-        guard let first = keys.first else { return [] }
-        return [
-            "Reads of null after a successful write pass in Maelstrom, such as those of key "
-                + "\(self.keys.values[first]). A node must return the value."
-        ]
-    }
-
-    // MARK: Counterexamples
-
-    private func anomaly(key: JSONValue, _ history: Key, at failedIndex: Int) -> Anomaly {
-        let operation = history.operations[history.operationIndices[failedIndex]]
-        let value = operation.keyAndArgument.argument
-        let proof = Linearization.proof(
-            of: history.register, from: initialValues(of: history), at: failedIndex
-        ).operations
-            .map { history.operations[history.operationIndices[$0]] }
-            .sorted { ($0.end?.index ?? .max) < ($1.end?.index ?? .max) }
-        let writers = history.operations.filter { $0.written == value }
-        let keySuffix = key == .null ? "" : " of key \(key)"
-        let summary: String
-        let advice: String
-        if operation.function == "read", startsAsNil, history.firstValue(of: operation) != nil {
-            summary = "a read\(keySuffix) returned \(value) before any write"
-            advice = "A key that was never written has no value: reply with error 20."
-        } else if operation.function == "cas" {
-            summary = "a cas\(keySuffix) succeeded that should have failed"
-            advice =
-                "A cas may succeed only if the key has the expected value at the moment of the "
-                + "change."
-        } else if !writers.contains(where: { $0.outcome != .failed }) {
-            summary =
-                "a read\(keySuffix) returned \(value), which "
-                + (writers.isEmpty ? "nobody wrote" : "only a failed request wrote")
-            advice =
-                writers.isEmpty
-                ? "A read may only return a value that was written to its key, unchanged."
-                : "A refused request must change nothing. If that is not certain, reply with "
-                    + "error 13 instead of a definite error."
-        } else {
-            summary = "a read\(keySuffix) returned \(value), a stale or future value"
-            advice =
-                "A read must return a value that the key had at some moment between the request "
-                + "and the reply."
-        }
-        return Anomaly(
-            "nonlinearizable", summary: summary, evidence: proof.map { $0.registerEvidence },
-            advice: advice)
     }
 }
 
 extension HistoryOperation {
-    /// The key and the value of an operation on a register. A history with a single register has no
-    /// keys.
+    /// The key and the argument of an operation on a register. A history with a single register has
+    /// no keys, and the key is null.
+    ///
+    ///                     with key 5                   without a key
+    ///     read, write     [5, 1]                       1
+    ///     cas             [5, [1, 2]] or [5, 1, 2]     [1, 2]
     fileprivate var keyAndArgument: (key: JSONValue, argument: JSONValue) {
         let value = outcome == .ok ? result : request
         if function == "cas", case .array(let parts) = value, parts.count == 3 {
@@ -234,37 +316,39 @@ extension HistoryOperation {
     }
 
     /// The value that the operation would write; nil for a read.
-    fileprivate var written: JSONValue? {
+    fileprivate var writtenValue: JSONValue? {
         let argument = keyAndArgument.argument
         if function == "write" { return argument }
-        return function == "cas" ? argument.arrayOrEmpty.last : nil
+        if function == "cas" { return argument.arrayOrEmpty.last }
+        return nil
     }
 
-    /// The value that a successful read returned or a successful cas replaced; nil otherwise.
-    fileprivate var found: JSONValue? {
+    /// The value that a successful read returned or a successful cas replaced; nil for a read of
+    /// null, and for a write.
+    fileprivate var observedValue: JSONValue? {
         let argument = keyAndArgument.argument
         if function == "read", argument != .null { return argument }
-        return function == "cas" && argument.arrayOrEmpty.count == 2
-            ? argument.arrayOrEmpty.first : nil
+        if function == "cas", argument.arrayOrEmpty.count == 2 { return argument.arrayOrEmpty[0] }
+        return nil
     }
 
-    /// A line of evidence about the operation, at the time of its completion.
+    /// A line of evidence about the operation, at the time of its completion, such as
+    /// `cas from 1 to 2 (invoked at 0.040 s, failed)`.
     fileprivate var registerEvidence: Evidence {
         let argument = keyAndArgument.argument
-        let text: String
-        switch (function, argument) {
-        case ("write", _): text = "write \(argument)"
-        case ("cas", .array(let pair)) where pair.count == 2:
-            text = "cas from \(pair[0]) to \(pair[1])"
-        default: text = "read \(outcome == .ok ? "\(argument)" : "")"
-        }
-        let start = "invoked at \(begin.text)"
+        let action =
+            switch (function, argument) {
+            case ("write", _): "write \(argument)"
+            case ("cas", .array(let pair)) where pair.count == 2:
+                "cas from \(pair[0]) to \(pair[1])"
+            default: outcome == .ok ? "read \(argument)" : "read "
+            }
         let ending =
             switch outcome {
-            case .ok: start
-            case .failed: start + ", failed"
-            case .indeterminate, .open: start + ", outcome unknown"
+            case .ok: ""
+            case .failed: ", failed"
+            case .indeterminate, .open: ", outcome unknown"
             }
-        return evidence("\(text) (\(ending))")
+        return evidence("\(action) (invoked at \(begin.text)\(ending))")
     }
 }

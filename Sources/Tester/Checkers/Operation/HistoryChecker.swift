@@ -1,0 +1,52 @@
+/// A checker of the *history* of one run: the requests of the clients, and their outcomes.
+///
+/// The caller adds the operations one at a time, and asks for `findings()` to get the verdict.
+package protocol HistoryChecker: Sendable {
+    /// Adds an operation that has ended, or one that is still open when the run ends. Returns the
+    /// mistake of a live node, if the reply alone shows one.
+    ///
+    /// Operations may come in any order.
+    @discardableResult
+    mutating func add(_ operation: HistoryOperation) -> ReplyMistake?
+
+    /// Frees the state that is needed only for concurrent operations. Every operation invoked
+    /// before the history entry `index` must have completed.
+    mutating func settle(before index: Int)
+
+    /// Returns the findings on all operations so far.
+    func findings() -> Findings
+
+    /// Returns all operations on a key in chronological order; nil if no operation uses the key, or
+    /// if the workload has no keys. The number 7 and the string "7" are the same key.
+    func keyHistory(ofKey key: String) -> [Evidence]?
+
+    /// Returns the findings under each of several consistency models, from a single analysis; nil
+    /// for workloads without transactions.
+    func findings(underEach models: [ConsistencyModel]) -> [Findings]?
+
+    /// Advice to pass `--initial-value` if registers had a value before any write; otherwise nil.
+    var initialValueAdvice: String? { get }
+}
+
+extension HistoryChecker {
+    package mutating func settle(before index: Int) {}
+    package func keyHistory(ofKey key: String) -> [Evidence]? { nil }
+    package func findings(underEach models: [ConsistencyModel]) -> [Findings]? { nil }
+    package var initialValueAdvice: String? { nil }
+}
+
+/// A mistake of a node, such as `was sent 1 and answered 2`, and how to fix it.
+package struct ReplyMistake: Hashable, Sendable {
+    /// The mistake, as the rest of a sentence that starts with the node's name.
+    package let finding: String
+    /// A sentence or two that say what would be right.
+    package let advice: String
+    /// True if the mistake makes the result incorrect.
+    package let isHarmful: Bool
+
+    package init(_ finding: String, advice: String, isHarmful: Bool = true) {
+        self.finding = finding
+        self.advice = advice
+        self.isHarmful = isHarmful
+    }
+}
