@@ -8,10 +8,13 @@ struct ClojureHashOrder: Comparable {
 
     /// Creates the sort key of a list of integers.
     init(_ list: some Collection<Int>) {
-        let sum = list.reduce(1 as UInt32) { $0 &* 31 &+ Self.hash(of: $1) }
-        let hash = Self.finalMix(
-            Self.mixHash(0, sum), length: UInt32(truncatingIfNeeded: list.count))
-        branches = stride(from: 0, to: 32, by: 5).map { hash >> UInt32($0) & 31 }
+        // Clojure's hash of an ordered collection.
+        var combined: UInt32 = 1
+        for element in list { combined = combined &* 31 &+ Self.hash(of: element) }
+        let length = UInt32(truncatingIfNeeded: list.count)
+        let hash = Self.finalMix(Self.mixHash(0, combined), length: length)
+
+        branches = stride(from: 0, to: 32, by: 5).map { shift in (hash >> UInt32(shift)) & 0b11111 }
     }
 
     static func < (left: ClojureHashOrder, right: ClojureHashOrder) -> Bool {
@@ -22,8 +25,10 @@ struct ClojureHashOrder: Comparable {
 
     private static func hash(of number: Int) -> UInt32 {
         guard number != 0 else { return 0 }
-        let low = mixHash(0, UInt32(truncatingIfNeeded: number))
-        return finalMix(mixHash(low, UInt32(truncatingIfNeeded: number >> 32)), length: 8)
+
+        let lowWord = UInt32(truncatingIfNeeded: number)
+        let highWord = UInt32(truncatingIfNeeded: number >> 32)
+        return finalMix(mixHash(mixHash(0, lowWord), highWord), length: 8)
     }
 
     private static func mixHash(_ hash: UInt32, _ word: UInt32) -> UInt32 {
@@ -32,13 +37,13 @@ struct ClojureHashOrder: Comparable {
     }
 
     private static func rotated(_ word: UInt32, by count: UInt32) -> UInt32 {
-        word << count | word >> (32 - count)
+        (word << count) | (word >> (32 - count))
     }
 
     private static func finalMix(_ hash: UInt32, length: UInt32) -> UInt32 {
         var hash = hash ^ length
-        hash = (hash ^ hash >> 16) &* 0x85EB_CA6B
-        hash = (hash ^ hash >> 13) &* 0xC2B2_AE35
-        return hash ^ hash >> 16
+        hash = (hash ^ (hash >> 16)) &* 0x85EB_CA6B
+        hash = (hash ^ (hash >> 13)) &* 0xC2B2_AE35
+        return hash ^ (hash >> 16)
     }
 }

@@ -1,20 +1,37 @@
 /// Analyses transactions that read lists and append to them, by Maelstrom's rules for
 /// `txn-list-append`.
 ///
-/// The longest list read from a key gives the key's version order.
+/// The longest list read from a key gives the key's *version order*. If a read returned `[3, 4]`,
+/// the transaction that appended 3 precedes the one that appended 4, and so does a transaction that
+/// read only `[3]`. The analysis has three passes:
+///
+/// 1. Find the transaction that appended each element.
+/// 2. Replay each successful transaction, and check its reads.
+/// 3. Order the elements of each key, and add the dependencies to `anomalies.graph`.
+///
+/// Transactions, keys and elements are the numbers of `TransactionLog`, where an element is a
+/// version.
 struct ListAnalysis {
     /// A list that a successful transaction read; empty for null.
     struct Read {
         let key: Int32
         let transaction: Int32
+        /// The range of the list in the log's `elements`.
         let elements: Range<Int>
+    }
+
+    /// The place where an element was appended; both numbers are -1 if it never was.
+    private struct Append {
+        var transaction: Int32 = -1
+        /// The index in the log's `steps`.
+        var stepIndex: Int32 = -1
     }
 
     private let log: TransactionLog
     private(set) var anomalies: TransactionAnomalies
 
-    /// The transaction that appended each element, and the index of that step.
-    private var writers: [(transaction: Int32, step: Int32)]
+    /// The append of each element.
+    private var appends: [Append]
     /// True for each element whose transaction later appended to the same key again.
     private var areIntermediate: [Bool]
     private var reads: [Read] = []
@@ -22,247 +39,335 @@ struct ListAnalysis {
     init(_ log: TransactionLog) {
         self.log = log
         anomalies = TransactionAnomalies(log, hasRegisters: false)
-        writers = Array(repeating: (-1, -1), count: log.versions.count)
+        appends = Array(repeating: Append(), count: log.versions.count)
         areIntermediate = Array(repeating: false, count: log.versions.count)
         guard anomalies.obstacle == nil else { return }
-        findWriters()
+
+        findAppends()
         guard anomalies.obstacle == nil else { return }
-        readTransactions()
-        guard anomalies.obstacle == nil else { return }
-        orderKeys()
+
+        replayTransactions()
+        orderElementsOfKeys()
     }
 
-    private mutating func findWriters() {
-        var last = [Int32](repeating: -1, count: log.keys.values.count)
-        for (index, transaction) in log.transactions.enumerated() {
-            for position in transaction.steps where !log.steps[position].isRead {
-                let step = log.steps[position]
-                let previous = last[Int(step.key)]
-                if previous >= 0, writers[Int(previous)].transaction == index {
+    // MARK: Appends
+
+    private mutating func findAppends() {
+        var latestElementOfKey = [Int32](repeating: TransactionLog.nilVersion, count: log.keyCount)
+        for (number, transaction) in log.transactions.enumerated() {
+            for stepIndex in transaction.steps where !log.steps[stepIndex].isRead {
+                let step = log.steps[stepIndex]
+
+                let previous = latestElementOfKey[Int(step.key)]
+                if previous != TransactionLog.nilVersion,
+                    appends[Int(previous)].transaction == number
+                {
                     areIntermediate[Int(previous)] = true
                 }
-                last[Int(step.key)] = step.version
-                if let previous = appender(of: step.version) {
-                    // An element of a failed transaction may be appended again.
+                latestElementOfKey[Int(step.key)] = step.version
+
+                // An element may be appended again if one of the two transactions failed.
+                if let earlierAppender = appender(of: step.version) {
                     guard transaction.mayHaveCommitted else { continue }
-                    if log.transactions[Int(previous)].mayHaveCommitted {
+                    if log[transaction: earlierAppender].mayHaveCommitted {
                         anomalies.obstacle = log.duplicateWriteReason(of: step.version)
                     }
                 }
-                writers[Int(step.version)] = (Int32(index), Int32(position))
+                appends[Int(step.version)] = Append(
+                    transaction: Int32(number), stepIndex: Int32(stepIndex))
             }
         }
     }
 
+    /// Returns the transaction that appended `element`; nil if there is none.
     private func appender(of element: Int32) -> Int32? {
-        let writer = writers[Int(element)].transaction
-        return writer >= 0 ? writer : nil
+        let transaction = appends[Int(element)].transaction
+        return transaction >= 0 ? transaction : nil
+    }
+
+    private func appenderUnlessFailed(of element: Int32) -> Int32? {
+        guard let transaction = appender(of: element) else { return nil }
+        return log[transaction: transaction].mayHaveCommitted ? transaction : nil
     }
 
     // MARK: Within transactions
 
-    /// A transaction's knowledge of a key's list.
+    /// A transaction's knowledge of a key's list, after some of its steps.
     private struct ListState {
         /// The whole list as the transaction must see it next; nil if others may have changed it.
-        var expected: [Int32]?
+        private var expectedList: [Int32]?
         /// The elements that the transaction appended to an unknown list.
-        var appended: [Int32] = []
-        var wasNull = false
+        private var expectedSuffix: [Int32] = []
+        /// True if the latest step was a read that returned null.
+        private(set) var isAfterNullRead = false
         /// The list of the first read; nil before it.
-        var firstRead: ArraySlice<Int32>?
+        private(set) var firstRead: ArraySlice<Int32>?
+        /// True if an append has followed the first read.
         var hasUpdated = false
 
-        mutating func append(_ element: Int32) {
-            if wasNull, expected == nil { expected = [] }
-            if expected == nil { appended.append(element) } else { expected?.append(element) }
+        func agrees(with list: ArraySlice<Int32>) -> Bool {
+            if let expectedList { return list.elementsEqual(expectedList) }
+            return list.suffix(expectedSuffix.count).elementsEqual(expectedSuffix)
+        }
+
+        mutating func recordRead(of list: ArraySlice<Int32>, isNull: Bool) {
+            // Maelstrom lets any list follow a read of null, unless an append comes between them.
+            expectedList = isNull ? nil : Array(list)
+            expectedSuffix = []
+            isAfterNullRead = isNull
+            if firstRead == nil { firstRead = list }
+        }
+
+        mutating func recordAppend(of element: Int32) {
+            if isAfterNullRead {
+                expectedList = []
+                isAfterNullRead = false
+            }
+
+            if expectedList == nil {
+                expectedSuffix.append(element)
+            } else {
+                expectedList?.append(element)
+            }
         }
     }
 
+    /// A list that a transaction read and then appended to. Two transactions that do so with the
+    /// same list are a lost update.
     private struct Update: Hashable {
         let key: Int32
         let list: ArraySlice<Int32>
     }
 
-    private mutating func readTransactions() {
+    private mutating func replayTransactions() {
         var states: [Int32: ListState] = [:]
-        var updates: [Update: Int32] = [:]
+        var updaters: [Update: Int32] = [:]
         for (index, transaction) in log.transactions.enumerated() where transaction.outcome == .ok {
+            let number = Int32(index)
             states.removeAll(keepingCapacity: true)
-            for position in transaction.steps {
-                let step = log.steps[position]
+
+            for stepIndex in transaction.steps {
+                let step = log.steps[stepIndex]
+                // With the state out of the dictionary, its lists grow in place.
                 var state = states.removeValue(forKey: step.key) ?? ListState()
                 if step.isRead {
-                    check(step, at: position, in: Int32(index))
-                    read(step, &state, by: Int32(index))
+                    checkElements(of: step, at: stepIndex, readBy: number)
+                    replayRead(step, by: number, &state)
                 } else {
-                    if let list = state.firstRead, !state.hasUpdated {
-                        state.hasUpdated = true
-                        let update = Update(key: step.key, list: list)
-                        if let previous = updates.updateValue(Int32(index), forKey: update) {
-                            anomalies.addLostUpdate(
-                                of: log.text(of: list), key: step.key, in: [previous, Int32(index)])
-                        }
-                    }
-                    state.append(step.version)
+                    replayAppend(step, by: number, &state, &updaters)
                 }
                 states[step.key] = state
             }
         }
     }
 
-    private mutating func read(
-        _ step: TransactionLog.Step, _ state: inout ListState, by reader: Int32
+    private mutating func replayRead(
+        _ step: TransactionLog.Step, by reader: Int32, _ state: inout ListState
     ) {
         let range = step.elements ?? 0..<0
         let list = log.elements[range]
-        let isExpected =
-            state.expected.map { list.elementsEqual($0) }
-            ?? list.suffix(state.appended.count).elementsEqual(state.appended)
-        if !isExpected { anomalies.addInternalAnomaly(step, in: reader) }
-        if state.wasNull, state.expected == nil, !list.isEmpty {
+        if !state.agrees(with: list) { anomalies.addInternalAnomaly(step, in: reader) }
+        if state.isAfterNullRead, !list.isEmpty {
             anomalies.noteNullThenValue(log.text(of: list), of: step, by: reader)
         }
-        state.expected = step.elements == nil ? nil : Array(list)
-        state.wasNull = step.elements == nil
-        state.appended = []
-        if state.firstRead == nil { state.firstRead = list }
+
+        state.recordRead(of: list, isNull: step.elements == nil)
         reads.append(Read(key: step.key, transaction: reader, elements: range))
     }
 
-    /// Checks the elements of one read, independently of other reads.
-    private mutating func check(_ step: TransactionLog.Step, at position: Int, in reader: Int32) {
+    /// Replays an append. `updaters` has the latest transaction that made each update.
+    private mutating func replayAppend(
+        _ step: TransactionLog.Step, by writer: Int32, _ state: inout ListState,
+        _ updaters: inout [Update: Int32]
+    ) {
+        if let list = state.firstRead, !state.hasUpdated {
+            state.hasUpdated = true
+            if let rival = updaters.updateValue(writer, forKey: Update(key: step.key, list: list)) {
+                anomalies.addLostUpdate(of: log.text(of: list), key: step.key, in: [rival, writer])
+            }
+        }
+        state.recordAppend(of: step.version)
+    }
+
+    /// Checks the elements of one read, independently of other reads. They must not:
+    ///
+    /// - come from a failed transaction (G1a);
+    /// - come from a later step of the reader (a future read);
+    /// - occur twice;
+    /// - end between two appends of another transaction (G1b).
+    private mutating func checkElements(
+        of step: TransactionLog.Step, at stepIndex: Int, readBy reader: Int32
+    ) {
         guard let range = step.elements, let last = log.elements[range].last else { return }
+
         for element in log.elements[range] {
             guard let writer = appender(of: element) else { continue }
-            if log.transactions[Int(writer)].outcome == .failed {
+            if log[transaction: writer].outcome == .failed {
                 anomalies.addAbortedRead(of: element, from: writer, by: reader)
             }
-            if writer == reader, writers[Int(element)].step > position {
+            if writer == reader, appends[Int(element)].stepIndex > stepIndex {
                 anomalies.add(
                     "future-read",
-                    "a transaction read a value before it wrote it: \(log.keyAndValue(element))",
+                    "a transaction read a value before it wrote it: \(log.keyAndValue(of: element))",
                     key: step.key, in: [reader])
             }
         }
-        if Set(log.elements[range]).count < range.count {
+
+        let hasDuplicates = Set(log.elements[range]).count < range.count
+        if hasDuplicates {
             anomalies.add(
                 "duplicate-elements",
                 "a list has an element twice: key \(log.name(ofKey: step.key))",
                 key: step.key, in: [reader])
         }
+
         if let writer = appender(of: last), writer != reader, areIntermediate[Int(last)] {
             anomalies.addIntermediateRead(of: last, from: writer, by: reader)
         }
     }
 
-    // MARK: Between transactions
+    // MARK: The version order
 
-    private mutating func orderKeys() {
-        let keyCount = log.keys.values.count
-        let readsOfKeys = GroupedLists(reads, count: keyCount) { $0.key }
-        let versions = log.versionsOfKeys
-        for key in 0..<Int32(keyCount) {
+    private mutating func orderElementsOfKeys() {
+        let readsOfKeys = GroupedLists(reads, count: log.keyCount) { $0.key }
+        let elementsOfKeys = log.versionsOfKeys
+        for key in 0..<Int32(log.keyCount) {
             let reads = readsOfKeys[key]
-            let appended = versions[key].filter { appender(of: $0) != nil }
-            let order = order(of: appended, reads)
-            checkOrder(order)
-            addEdges(order, appended, reads)
-        }
-    }
+            let appended = elementsOfKeys[key].filter { appender(of: $0) != nil }
 
-    /// Returns the longest list that was read. A key that was never read has an order only if it
-    /// has a single element.
-    private mutating func order(of appended: [Int32], _ reads: [Read]) -> ArraySlice<Int32> {
-        guard let longest = longest(of: reads) else {
-            let isOnly = appended.count == 1 && writer(of: appended[0]) != nil
-            return isOnly ? appended[...] : []
+            let order: ArraySlice<Int32>
+            if let longest = longestRead(among: reads) {
+                order = log.elements[longest.elements]
+                checkThatAllWereAppended(order)
+                for read in reads where !order.starts(with: log.elements[read.elements]) {
+                    anomalies.addIncompatibleOrder(longest, read)
+                }
+            } else {
+                // A key whose elements were never read has an order only if it has a single one.
+                let hasSingleElement =
+                    appended.count == 1 && appenderUnlessFailed(of: appended[0]) != nil
+                order = hasSingleElement ? appended[...] : []
+            }
+
+            checkForDirtyUpdates(in: order)
+            addDependencies(of: order, appended: appended, reads: reads)
         }
-        let order = log.elements[longest.elements]
-        if anomalies.obstacle == nil, let garbage = order.first(where: { appender(of: $0) == nil })
-        {
-            anomalies.obstacle =
-                "a read of key \(log.keyName(garbage)) shows \(log.valueText(of: garbage)), which "
-                + "nobody appended"
-        }
-        for read in reads where !order.starts(with: log.elements[read.elements]) {
-            anomalies.addIncompatibleOrder(longest, read)
-        }
-        return order
     }
 
     /// Returns the read with the longest list, breaking ties as Maelstrom does; nil if all reads
     /// are empty.
-    private func longest(of reads: [Read]) -> Read? {
-        let length = reads.reduce(0) { max($0, $1.elements.count) }
-        guard length > 0 else { return nil }
-        let longest = reads.filter { $0.elements.count == length }
-        let list = log.elements[longest[0].elements]
-        if longest.allSatisfy({ log.elements[$0.elements] == list }) { return longest[0] }
-        return longest.max { order(of: $0) < order(of: $1) }
+    private func longestRead(among reads: [Read]) -> Read? {
+        let maxLength = reads.reduce(0) { max($0, $1.elements.count) }
+        guard maxLength > 0 else { return nil }
+
+        let longest = reads.filter { $0.elements.count == maxLength }
+        let firstList = log.elements[longest[0].elements]
+        if longest.allSatisfy({ log.elements[$0.elements] == firstList }) { return longest[0] }
+        return longest.max { tieBreaker(of: $0) < tieBreaker(of: $1) }
     }
 
-    private func order(of read: Read) -> ClojureHashOrder {
+    private func tieBreaker(of read: Read) -> ClojureHashOrder {
         ClojureHashOrder(log.elements[read.elements].map { log.integer(of: $0) ?? 0 })
     }
 
-    private mutating func checkOrder(_ order: ArraySlice<Int32>) {
-        var aborted: Int32?
+    /// Gives up on the history if nobody appended an element of `order`.
+    private mutating func checkThatAllWereAppended(_ order: ArraySlice<Int32>) {
+        guard anomalies.obstacle == nil else { return }
+        guard let garbage = order.first(where: { appender(of: $0) == nil }) else { return }
+
+        anomalies.obstacle =
+            "a read of key \(log.keyName(of: garbage)) shows \(log.valueText(of: garbage)), which "
+            + "nobody appended"
+    }
+
+    /// Reports each element of a successful transaction that follows one of a failed transaction.
+    private mutating func checkForDirtyUpdates(in order: ArraySlice<Int32>) {
+        var latestAborted: Int32?
         for element in order {
             guard let writer = appender(of: element) else { continue }
-            let outcome = log.transactions[Int(writer)].outcome
+
+            let outcome = log[transaction: writer].outcome
             if outcome == .failed {
-                aborted = element
-            } else if let aborted, outcome == .ok {
+                latestAborted = element
+            } else if let aborted = latestAborted, outcome == .ok {
                 anomalies.add(
                     "dirty-update",
-                    "a transaction built on a value of a failed one: \(log.keyAndValue(element)) "
+                    "a transaction built on a value of a failed one: \(log.keyAndValue(of: element)) "
                         + "follows \(log.valueText(of: aborted))",
-                    key: log.key(of: element), in: [writers[Int(aborted)].transaction, writer])
+                    key: log.key(of: element), in: [appends[Int(aborted)].transaction, writer])
             }
         }
     }
 
-    /// Returns the transaction that appended `element`; nil if it failed.
-    private func writer(of element: Int32) -> Int32? {
-        appender(of: element).flatMap { log.transactions[Int($0)].mayHaveCommitted ? $0 : nil }
+    // MARK: Dependencies
+
+    /// The version order of one key.
+    private struct ElementOrder {
+        let elements: ArraySlice<Int32>
+        /// The index of each element in `elements`; the last index if it occurs twice.
+        let positions: [Int32: Int]
+        /// The appends of elements that were never read, which come after all others.
+        let unseenWrites: [TransactionLog.Write]
     }
 
-    private mutating func addEdges(
-        _ order: ArraySlice<Int32>, _ appended: [Int32], _ reads: [Read]
+    private mutating func addDependencies(
+        of elements: ArraySlice<Int32>, appended: [Int32], reads: [Read]
     ) {
-        let positions = Dictionary(zip(order, order.indices)) { _, last in last }
-        // Elements that were never read come after all others.
-        let unseen = appended.filter { positions[$0] == nil }.compactMap { element in
-            writer(of: element).map { (transaction: $0, version: element) }
+        let positions = Dictionary(zip(elements, elements.indices)) { _, last in last }
+        var unseenWrites: [TransactionLog.Write] = []
+        for element in appended where positions[element] == nil {
+            guard let writer = appenderUnlessFailed(of: element) else { continue }
+            unseenWrites.append((transaction: writer, version: element))
         }
-        for (element, next) in zip(order, order.dropFirst())
-        where positions[next] == positions[element, default: 0] + 1 {
-            if let writer = writer(of: element), let successor = self.writer(of: next) {
-                anomalies.graph.add(.writeWrite, from: writer, to: successor, version: next)
-            }
+
+        let order = ElementOrder(
+            elements: elements, positions: positions, unseenWrites: unseenWrites)
+        addWriteDependencies(in: order)
+        addDependencies(of: reads, in: order)
+    }
+
+    /// Orders the appender of each element before the appender of the next.
+    private mutating func addWriteDependencies(in order: ElementOrder) {
+        for (element, next) in zip(order.elements, order.elements.dropFirst()) {
+            // An element that occurs twice counts only at its last position.
+            let areAdjacent = order.positions[next] == order.positions[element, default: 0] + 1
+            guard areAdjacent, let writer = appenderUnlessFailed(of: element),
+                let nextWriter = appenderUnlessFailed(of: next)
+            else { continue }
+            anomalies.graph.add(.writeWrite, from: writer, to: nextWriter, version: next)
         }
-        if let last = order.last.flatMap({ writer(of: $0) }) {
-            anomalies.graph.connect(.writeWrite, from: [last], to: unseen)
+
+        if let last = order.elements.last, let lastWriter = appenderUnlessFailed(of: last) {
+            anomalies.graph.connect(.writeWrite, from: [lastWriter], to: order.unseenWrites)
         }
-        var complete: [Int32] = []
+    }
+
+    /// Orders each reader after the appender of its last element, and before the appender of the
+    /// first element that it missed (an anti-dependency).
+    private mutating func addDependencies(of reads: [Read], in order: ElementOrder) {
+        var readersOfWholeOrder: [Int32] = []
         for read in reads {
-            let last = log.elements[read.elements].last
-            if let last, let writer = writer(of: last) {
-                anomalies.graph.add(.writeRead, from: writer, to: read.transaction, version: last)
+            let reader = read.transaction
+
+            var firstMissedPosition = order.elements.startIndex
+            if let last = log.elements[read.elements].last {
+                if let writer = appenderUnlessFailed(of: last) {
+                    anomalies.graph.add(.writeRead, from: writer, to: reader, version: last)
+                }
+                // A list whose last element is not in the version order has no anti-dependency.
+                guard let position = order.positions[last] else { continue }
+                firstMissedPosition = position + 1
             }
-            // A list whose last element is not in the version order has no anti-dependency.
-            guard let position = last.map({ positions[$0] }) ?? order.startIndex - 1 else {
+
+            guard firstMissedPosition < order.elements.endIndex else {
+                readersOfWholeOrder.append(reader)
                 continue
             }
-            guard position + 1 < order.endIndex else {
-                complete.append(read.transaction)
-                continue
-            }
-            let next = order[position + 1]
-            if let writer = writer(of: next) {
-                anomalies.graph.add(.readWrite, from: read.transaction, to: writer, version: next)
+            let missed = order.elements[firstMissedPosition]
+            if let writer = appenderUnlessFailed(of: missed) {
+                anomalies.graph.add(.readWrite, from: reader, to: writer, version: missed)
             }
         }
-        anomalies.graph.connect(.readWrite, from: complete, to: unseen)
+        anomalies.graph.connect(.readWrite, from: readersOfWholeOrder, to: order.unseenWrites)
     }
 }

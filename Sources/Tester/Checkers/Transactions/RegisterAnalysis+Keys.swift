@@ -1,60 +1,82 @@
+/// Ordering the versions of registers by the time at which clients saw them, if the user assumes
+/// that keys are sequential or linearizable (`KeyOrder`).
+///
+/// If one client writes 1 and then 2, and another reads 2 and then 1, the two orders contradict
+/// each other. An edge that takes part in such a contradiction is called *backward*.
 extension RegisterAnalysis {
     /// Adds the version edges that `order` implies. A key whose versions would form a cycle gets no
     /// such edges, and is reported as `cyclic-versions`.
-    mutating func addVersionEdges(_ order: KeyOrder) {
-        let found = VersionOrder(log, order).edges
-        guard !found.isEmpty else { return }
-        // Nil comes before all values.
-        var backward = found.filter { $0.to < 0 }
-        let all = versionGraph(
-            of: versionEdges + found.filter { $0.to >= 0 }.map { ($0.from, $0.to) })
-        let components = all.components(.writeWrite)
-        if components.hasCycles {
-            backward += found.filter {
-                $0.to >= 0
-                    && components.componentOfNode[Int($0.from)]
-                        == components.componentOfNode[Int($0.to)]
-            }
-        }
-        // A read makes the clearest example.
-        backward = backward.filter(\.isRead) + backward.filter { !$0.isRead }
-        var cyclicKeys: Set<Int32> = []
-        for versionEdge in backward where cyclicKeys.insert(log.key(of: versionEdge.from)).inserted
-        {
-            anomalies.add(
-                "cyclic-versions", log.backwardEdgeSummary(versionEdge),
-                key: log.key(of: versionEdge.from),
-                in: [versionEdge.earlierTransaction, versionEdge.laterTransaction])
-        }
-        versionEdges += found.filter { !cyclicKeys.contains(log.key(of: $0.from)) }
-            .map { ($0.from, $0.to) }
+    mutating func addVersionEdges(impliedBy order: KeyOrder) {
+        let observed = VersionOrder(log, order).edges
+        guard !observed.isEmpty else { return }
+
+        let backward = backwardEdges(among: observed)
         backwardEdge = backward.first
+
+        var cyclicKeys: Set<Int32> = []
+        for edge in backward {
+            let key = log.key(of: edge.from)
+            guard cyclicKeys.insert(key).inserted else { continue }
+            anomalies.add(
+                "cyclic-versions", log.summary(ofBackward: edge), key: key,
+                in: [edge.earlierTransaction, edge.laterTransaction])
+        }
+
+        let consistent = observed.filter { !cyclicKeys.contains(log.key(of: $0.from)) }
+        versionEdges += consistent.map { VersionEdge(from: $0.from, to: $0.to) }
     }
 
-    /// Returns a counterexample to the linearizability of the keys; nil if there is none.
+    /// Returns the edges that lead to nil or lie on a cycle, the clearest example first.
+    private func backwardEdges(
+        among observed: [VersionOrder.ObservedEdge]
+    ) -> [VersionOrder.ObservedEdge] {
+        // Nil comes before all values.
+        var backward = observed.filter { $0.leadsToNil }
+
+        let betweenValues = observed.filter { !$0.leadsToNil }
+        let allEdges = versionEdges + betweenValues.map { VersionEdge(from: $0.from, to: $0.to) }
+        let components = versionGraph(of: allEdges).components(.writeWrite)
+        if components.hasCycles {
+            backward += betweenValues.filter {
+                components.componentOfNode[Int($0.from)] == components.componentOfNode[Int($0.to)]
+            }
+        }
+
+        // A read makes the clearest example.
+        return backward.filter(\.isRead) + backward.filter { !$0.isRead }
+    }
+
+    /// Returns a counterexample to the linearizability of the keys: a backward edge, or else a
+    /// cycle of transactions. Returns nil if there is none.
     static func linearizabilityViolation(in log: TransactionLog) -> String? {
         let analysis = RegisterAnalysis(log, .linearizable)
-        if let backward = analysis.backwardEdge { return log.backwardEdgeSummary(backward) }
+        if let edge = analysis.backwardEdge { return log.summary(ofBackward: edge) }
+
         var graph = analysis.anomalies.graph
         log.addTimeEdges(to: &graph, [.realtime])
-        return CycleSearch.findings(in: graph, upTo: .realtime).first { $0.example != nil }.map {
-            log.anomaly(of: $0).evidence.map { "process \($0.process) \($0.text)" }
-                .joined(separator: "; ")
-        }
+        let findings = CycleSearch.findings(in: graph, upTo: .realtime)
+        guard let finding = findings.first(where: { $0.example != nil }) else { return nil }
+
+        let lines = log.anomaly(of: finding).evidence.map { "process \($0.process) \($0.text)" }
+        return lines.joined(separator: "; ")
     }
 }
 
 extension TransactionLog {
     /// Describes a version edge that contradicts the version order, such as
     /// `process 2 read 1 from key 7 after 2 had been written`.
-    func backwardEdgeSummary(_ versionEdge: VersionOrder.VersionEdge) -> String {
-        let process = transactions[Int(versionEdge.laterTransaction)].process
-        let verb = versionEdge.isRead ? "read" : "wrote"
-        let wasWritten = steps[transactions[Int(versionEdge.earlierTransaction)].steps].contains {
-            !$0.isRead && $0.version == versionEdge.from
+    fileprivate func summary(ofBackward edge: VersionOrder.ObservedEdge) -> String {
+        let process = self[transaction: edge.laterTransaction].process
+        let key = keyName(of: edge.from)
+        let laterValue = valueText(of: edge.to)
+        let laterAccess =
+            edge.isRead ? "read \(laterValue) from key \(key)" : "wrote \(laterValue) to key \(key)"
+
+        let wasWritten = steps(of: edge.earlierTransaction).contains {
+            !$0.isRead && $0.version == edge.from
         }
-        return "process \(process) \(verb) \(valueText(of: versionEdge.to)) "
-            + (versionEdge.isRead ? "from" : "to") + " key \(keyName(versionEdge.from)) after "
-            + "\(valueText(of: versionEdge.from)) had been \(wasWritten ? "written" : "read")"
+        let earlierAccess =
+            "\(valueText(of: edge.from)) had been \(wasWritten ? "written" : "read")"
+        return "process \(process) \(laterAccess) after \(earlierAccess)"
     }
 }

@@ -1,63 +1,84 @@
 import Text
 
+/// Mistakes with registers that Maelstrom lets pass, such as a read of a value that nobody wrote.
+/// They become notes, and leave the verdict as Maelstrom would give it.
 extension RegisterAnalysis {
-    /// Notes reads of values that no transaction wrote (garbage reads).
+    // MARK: Garbage reads
+
+    /// Notes reads of values that no transaction wrote: `2 reads returned a value that nobody
+    /// wrote, such as 7 from key 1. Maelstrom lets it pass.`
     mutating func noteGarbageReads() {
-        let garbageReads = reads.filter { writers[Int($0.version)] < 0 }
-        guard let first = garbageReads.first?.version else { return }
-        let example = "\(log.valueText(of: first)) from key \(log.keyName(first))"
-        let isZero = garbageReads.allSatisfy { log.integer(of: $0.version) == 0 }
-        let advice = isZero ? " The value of a missing key is null." : ""
+        let garbageReads = reads.filter { writers[Int($0.version)] == Self.noWriter }
+        guard let firstRead = garbageReads.first else { return }
+
+        let areAllZero = garbageReads.allSatisfy { log.integer(of: $0.version) == 0 }
+        let advice = areAllZero ? " The value of a missing key is null." : ""
         anomalies.defect = "a read returned a value that nobody wrote"
         anomalies.notes.append(
-            "\(garbageReads.count.withNoun("read")) returned a value that nobody "
-                + "wrote, such as \(example).\(advice) Maelstrom lets it pass.")
+            "\(garbageReads.count.withNoun("read")) returned a value that nobody wrote, such as "
+                + "\(valueFromKey(firstRead.version)).\(advice) Maelstrom lets it pass.")
     }
 
-    /// Notes two transactions whose writes were interleaved (G0).
+    /// Returns `7 from key 1`.
+    private func valueFromKey(_ version: Int32) -> String {
+        "\(log.valueText(of: version)) from key \(log.keyName(of: version))"
+    }
+
+    // MARK: Interleaved writes
+
+    /// In a long transaction, checking the first reads is enough.
+    private static var maxCheckedReadCount: Int { 8 }
+
+    /// Notes the first two transactions whose writes were interleaved (G0).
     ///
     /// Both wrote the same two keys, and had completed before a third transaction read one key from
     /// each. Whichever came last, one of its writes is missing. Maelstrom overlooks this, because
     /// it orders versions only by transactions that read and write a key.
-    mutating func noteMixedWrites() {
+    mutating func noteInterleavedWrites() {
         let readsOfTransactions = GroupedLists(reads, count: log.transactions.count) {
             $0.transaction
         }
-        for reader in log.transactions.indices.map(Int32.init) {
-            // In a long transaction, checking the first reads is enough.
-            let seen = readsOfTransactions[reader].prefix(8).map { $0.version }
+        for reader in 0..<Int32(log.transactions.count) {
+            let seen = readsOfTransactions[reader].prefix(Self.maxCheckedReadCount).map {
+                $0.version
+            }
             for left in seen {
-                for right in seen where left < right && isMixture(left, right, readBy: reader) {
-                    return noteMixture(left, right, readBy: reader)
+                for right in seen where left < right {
+                    guard showInterleaving(left, right, readBy: reader) else { continue }
+                    addInterleavingNote(left, right, readBy: reader)
+                    return
                 }
             }
         }
     }
 
-    private func isMixture(_ left: Int32, _ right: Int32, readBy reader: Int32) -> Bool {
-        guard let first = writer(of: left), let second = writer(of: right), first != second else {
-            return false
-        }
-        return hasWritten(first, toKeyOf: right, before: reader)
-            && hasWritten(second, toKeyOf: left, before: reader)
+    /// Returns true if two versions have different writers, each of which had also written to the
+    /// other version's key before `reader` began.
+    private func showInterleaving(_ left: Int32, _ right: Int32, readBy reader: Int32) -> Bool {
+        guard let leftWriter = successfulWriter(of: left),
+            let rightWriter = successfulWriter(of: right), leftWriter != rightWriter
+        else { return false }
+
+        return hasWritten(leftWriter, toKeyOf: right, before: reader)
+            && hasWritten(rightWriter, toKeyOf: left, before: reader)
     }
 
     private func hasWritten(_ writer: Int32, toKeyOf version: Int32, before reader: Int32) -> Bool {
+        let readerBegin = log[transaction: reader].begin
+        guard let writerEnd = log[transaction: writer].end, writerEnd.index < readerBegin.index
+        else { return false }
+
         let key = log.key(of: version)
-        let transaction = log.transactions[Int(writer)]
-        let begin = log.transactions[Int(reader)].begin
-        guard let end = transaction.end, end.index < begin.index else { return false }
-        return log.steps[transaction.steps].contains { !$0.isRead && $0.key == key }
+        return log.steps(of: writer).contains { !$0.isRead && $0.key == key }
     }
 
-    private mutating func noteMixture(_ left: Int32, _ right: Int32, readBy reader: Int32) {
-        let transaction = log.transactions[Int(reader)]
-        let values = [left, right].map { "\(log.valueText(of: $0)) from key \(log.keyName($0))" }
+    private mutating func addInterleavingNote(_ left: Int32, _ right: Int32, readBy reader: Int32) {
+        let transaction = log[transaction: reader]
         anomalies.notes.append(
             "The writes of two transactions seem to be interleaved (G0): at "
                 + "\(transaction.begin.text), process \(transaction.process) read "
-                + "\(values.joined(separator: " and ")), though each of the two had written both "
-                + "keys. Apply a transaction's writes atomically. Maelstrom does not see it here, "
-                + "but does with txn-list-append.")
+                + "\(valueFromKey(left)) and \(valueFromKey(right)), though each of the two had "
+                + "written both keys. Apply a transaction's writes atomically. Maelstrom does not "
+                + "see it here, but does with txn-list-append.")
     }
 }

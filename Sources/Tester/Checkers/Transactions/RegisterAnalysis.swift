@@ -1,209 +1,293 @@
 /// Analyses transactions that read and write registers, by Maelstrom's rules for
 /// `txn-rw-register`.
 ///
-/// A register's version order is only partly known: nil precedes all values, and a value that a
-/// transaction read precedes the value that it then wrote. A `KeyOrder` may add more edges.
+/// A *version* is one value of one key. Their order is only partly known: nil precedes all values,
+/// and a value that a transaction read precedes the value that it then wrote. For example,
+/// `[["r", 1, 3], ["w", 1, 4]]` puts 3 before 4. A `KeyOrder` may add more edges.
+///
+/// The analysis has three passes:
+///
+/// 1. Find the transaction that wrote each version.
+/// 2. Replay each successful transaction, check its reads, and collect the version order.
+/// 3. Add the dependencies between transactions to `anomalies.graph`.
+///
+/// Transactions, keys and versions are the numbers of `TransactionLog`.
 struct RegisterAnalysis {
+    /// A read of a value that the transaction saw before it wrote to that key.
+    struct ValueRead {
+        let version: Int32
+        let transaction: Int32
+    }
+
+    /// A read of a key that the transaction saw as nil before it wrote to that key.
+    private struct NilRead {
+        let key: Int32
+        let transaction: Int32
+    }
+
+    /// An edge of the version order, from a version to a later version.
+    struct VersionEdge {
+        let from: Int32
+        let to: Int32
+    }
+
+    /// The entry in `writers` for a version that nobody wrote.
+    static var noWriter: Int32 { -1 }
+
     let log: TransactionLog
     var anomalies: TransactionAnomalies
 
-    /// The transaction that wrote each version; -1 if there is none.
+    /// The transaction that wrote each version, or `noWriter`.
     private(set) var writers: [Int32]
     /// True for each version that its transaction did not overwrite itself.
-    private var areLast: [Bool]
-    /// Each version that a transaction read before writing to its key, with that transaction.
-    private(set) var reads: [(version: Int32, transaction: Int32)] = []
-    /// Each key that a transaction read as nil before writing to it, with that transaction.
-    private var nilReads: [(key: Int32, transaction: Int32)] = []
-    /// The edges of the version order, from a version to a later version.
-    var versionEdges: [(from: Int32, to: Int32)] = []
+    private var areFinal: [Bool]
+    private(set) var reads: [ValueRead] = []
+    private var nilReads: [NilRead] = []
+    var versionEdges: [VersionEdge] = []
     /// The clearest violation of the assumed `KeyOrder`; nil if there is none.
-    var backwardEdge: VersionOrder.VersionEdge?
+    var backwardEdge: VersionOrder.ObservedEdge?
 
     init(_ log: TransactionLog, _ order: KeyOrder) {
         self.log = log
         anomalies = TransactionAnomalies(log, hasRegisters: true)
-        writers = Array(repeating: -1, count: log.versions.count)
-        areLast = Array(repeating: false, count: log.versions.count)
+        writers = Array(repeating: Self.noWriter, count: log.versions.count)
+        areFinal = Array(repeating: false, count: log.versions.count)
         guard anomalies.obstacle == nil else { return }
+
         findWriters()
         guard anomalies.obstacle == nil else { return }
-        readTransactions()
-        dropCyclicVersions()
-        addVersionEdges(order)
-        addEdges()
+
+        replayTransactions()
+        dropCyclicVersionOrders()
+        addVersionEdges(impliedBy: order)
+
+        addWriteReadDependencies()
+        addDependenciesOfVersionEdges()
+        addDependenciesOfNilReads()
+
         noteGarbageReads()
-        noteMixedWrites()
+        noteInterleavedWrites()
     }
 
+    // MARK: Writers
+
     private mutating func findWriters() {
-        var last = [Int32](repeating: -1, count: log.keys.values.count)
-        for (index, transaction) in log.transactions.enumerated() {
+        var latestVersionOfKey = [Int32](repeating: TransactionLog.nilVersion, count: log.keyCount)
+        for (number, transaction) in log.transactions.enumerated() {
             let writes = log.steps[transaction.steps].filter { !$0.isRead }
             for write in writes {
-                last[Int(write.key)] = write.version
-                let previous = writers[Int(write.version)]
-                if previous >= 0, log.transactions[Int(previous)].mayHaveCommitted {
-                    // A value of a failed transaction may be written again.
+                latestVersionOfKey[Int(write.key)] = write.version
+
+                // A value may be written again if one of the two transactions failed.
+                let earlierWriter = writers[Int(write.version)]
+                if earlierWriter != Self.noWriter, log[transaction: earlierWriter].mayHaveCommitted
+                {
                     guard transaction.mayHaveCommitted else { continue }
                     anomalies.obstacle = log.duplicateWriteReason(of: write.version)
                 }
-                writers[Int(write.version)] = Int32(index)
+                writers[Int(write.version)] = Int32(number)
             }
-            for write in writes { areLast[Int(last[Int(write.key)])] = true }
+
+            for write in writes {
+                let finalVersion = latestVersionOfKey[Int(write.key)]
+                areFinal[Int(finalVersion)] = true
+            }
         }
+    }
+
+    /// Returns the transaction whose last write to a key made `version`; nil unless it succeeded.
+    func successfulWriter(of version: Int32) -> Int32? {
+        let writer = writers[Int(version)]
+        guard writer != Self.noWriter, areFinal[Int(version)] else { return nil }
+        return log[transaction: writer].outcome == .ok ? writer : nil
     }
 
     // MARK: Within transactions
 
-    /// The state of a key for a transaction.
+    /// A transaction's knowledge of a key, after some of its steps.
     private struct KeyState {
-        /// The value that the transaction must see next; nil if it may see any.
-        var expected: Int32?
-        var hasWritten = false
-        /// The first value seen before a write; nil if there is none.
-        var seen: Int32?
-        var firstRead: Int32?
+        /// The version that the transaction must see next; nil if it may see any.
+        private(set) var expected: Int32?
+        /// The version of the first read; nil before it.
+        private(set) var firstRead: Int32?
+        /// The version of the first read, unless a write of the key preceded that read.
+        private(set) var externalRead: Int32?
+        private var hasWritten = false
+        /// True if a write has followed the first read.
         var hasUpdated = false
+
+        /// True if the steps so far are reads that returned nil.
+        var hasOnlyReadNil: Bool { firstRead == TransactionLog.nilVersion && expected == nil }
+
+        mutating func record(read: TransactionLog.Step) {
+            if firstRead == nil { firstRead = read.version }
+            if externalRead == nil, !hasWritten { externalRead = read.version }
+            // Maelstrom lets any value follow a first read of nil.
+            if read.hasVersion || expected != nil { expected = read.version }
+        }
+
+        mutating func record(write: TransactionLog.Step) {
+            hasWritten = true
+            expected = write.version
+        }
     }
 
-    private mutating func readTransactions() {
+    private mutating func replayTransactions() {
         var states: [Int32: KeyState] = [:]
-        var updates: [Int64: Int32] = [:]
+        var updaters: [Int64: Int32] = [:]
         for (index, transaction) in log.transactions.enumerated() where transaction.outcome == .ok {
+            let number = Int32(index)
             states.removeAll(keepingCapacity: true)
+
             for step in log.steps[transaction.steps] {
                 var state = states[step.key] ?? KeyState()
                 if step.isRead {
-                    read(step, &state, by: Int32(index))
+                    check(read: step, by: number, against: state)
+                    state.record(read: step)
                 } else {
-                    if let value = state.firstRead, !state.hasUpdated {
+                    if let replaced = state.firstRead, !state.hasUpdated {
                         state.hasUpdated = true
-                        update(step, of: value, by: Int32(index), &updates)
+                        recordUpdate(of: replaced, key: step.key, by: number, in: &updaters)
                     }
-                    state.hasWritten = true
-                    state.expected = step.version
+                    state.record(write: step)
                 }
                 states[step.key] = state
             }
-            note(states, of: Int32(index), transaction)
+
+            collectReadsAndVersionEdges(of: number, finalStates: states)
         }
     }
 
-    private mutating func read(
-        _ step: TransactionLog.Step, _ state: inout KeyState, by reader: Int32
+    /// Checks that a read agrees with its transaction's earlier steps, and that its value is
+    /// neither from a failed transaction (G1a) nor an intermediate value of another one (G1b).
+    private mutating func check(
+        read: TransactionLog.Step, by reader: Int32, against state: KeyState
     ) {
-        if let expected = state.expected, expected != step.version {
-            anomalies.addInternalAnomaly(step, in: reader)
+        if let expected = state.expected, expected != read.version {
+            anomalies.addInternalAnomaly(read, in: reader)
         }
-        if state.firstRead == -1, state.expected == nil, step.version >= 0 {
-            anomalies.noteNullThenValue(log.valueText(of: step.version), of: step, by: reader)
+        guard read.hasVersion else { return }
+
+        if state.hasOnlyReadNil {
+            anomalies.noteNullThenValue(log.valueText(of: read.version), of: read, by: reader)
         }
-        if !state.hasWritten && state.seen == nil { state.seen = step.version }
-        if state.firstRead == nil { state.firstRead = step.version }
-        if step.version >= 0 || state.expected != nil { state.expected = step.version }
-        guard step.version >= 0 else { return }
-        let writer = writers[Int(step.version)]
-        guard writer >= 0 else { return }
-        if log.transactions[Int(writer)].outcome == .failed {
-            anomalies.addAbortedRead(of: step.version, from: writer, by: reader)
+
+        let writer = writers[Int(read.version)]
+        guard writer != Self.noWriter else { return }
+        if log[transaction: writer].outcome == .failed {
+            anomalies.addAbortedRead(of: read.version, from: writer, by: reader)
         }
-        if writer != reader && !areLast[Int(step.version)] {
-            anomalies.addIntermediateRead(of: step.version, from: writer, by: reader)
+        if writer != reader, !areFinal[Int(read.version)] {
+            anomalies.addIntermediateRead(of: read.version, from: writer, by: reader)
         }
     }
 
-    /// Records that a transaction read a value and then overwrote it. Two transactions that do so
-    /// with the same value are a lost update.
-    private mutating func update(
-        _ write: TransactionLog.Step, of value: Int32, by writer: Int32,
-        _ updates: inout [Int64: Int32]
+    /// Records that a transaction read a version and then overwrote it. Two transactions that do so
+    /// with the same version are a lost update.
+    private mutating func recordUpdate(
+        of version: Int32, key: Int32, by writer: Int32, in updaters: inout [Int64: Int32]
     ) {
-        // Each key has its own nil version.
-        let name = value >= 0 ? Int64(value) : -1 - Int64(write.key)
-        guard let previous = updates.updateValue(writer, forKey: name) else { return }
-        anomalies.addLostUpdate(
-            of: log.valueText(of: value), key: write.key, in: [previous, writer])
+        // Each key has its own nil version, which gets a negative number here.
+        let versionID = version == TransactionLog.nilVersion ? -1 - Int64(key) : Int64(version)
+        guard let rival = updaters.updateValue(writer, forKey: versionID) else { return }
+        anomalies.addLostUpdate(of: log.valueText(of: version), key: key, in: [rival, writer])
     }
 
-    private mutating func note(
-        _ states: [Int32: KeyState], of index: Int32, _ transaction: TransactionLog.Transaction
+    /// Collects what a transaction saw of other transactions, and orders each version that it saw
+    /// before the final version that it wrote to the same key.
+    private mutating func collectReadsAndVersionEdges(
+        of transaction: Int32, finalStates states: [Int32: KeyState]
     ) {
-        for step in log.steps[transaction.steps] {
+        for step in log.steps(of: transaction) {
             if step.isRead {
                 // Only reads of the first observed value create dependencies.
-                guard let state = states[step.key], state.seen == step.version else { continue }
-                if step.version >= 0 {
-                    reads.append((step.version, index))
+                guard states[step.key]?.externalRead == step.version else { continue }
+                if step.hasVersion {
+                    reads.append(ValueRead(version: step.version, transaction: transaction))
                 } else {
-                    nilReads.append((step.key, index))
+                    nilReads.append(NilRead(key: step.key, transaction: transaction))
                 }
-            } else if areLast[Int(step.version)], let seen = states[step.key]?.seen, seen >= 0 {
-                versionEdges.append((seen, step.version))
+            } else if areFinal[Int(step.version)], let seen = states[step.key]?.externalRead,
+                seen != TransactionLog.nilVersion
+            {
+                versionEdges.append(VersionEdge(from: seen, to: step.version))
             }
         }
     }
 
-    // MARK: Between transactions
+    // MARK: The version order
 
-    /// Returns the version graph, in which each version leads to its successors.
-    func versionGraph(of versionEdges: [(from: Int32, to: Int32)]) -> Adjacency {
+    /// Returns the version graph, in which each version leads to its successors by a `writeWrite`
+    /// edge.
+    func versionGraph(of versionEdges: [VersionEdge]) -> Adjacency {
         let edges = versionEdges.map {
             DependencyGraph.Edge(source: $0.from, target: $0.to, kind: .writeWrite, version: -1)
         }
         return Adjacency(nodeCount: log.versions.count, edges: edges)
     }
 
-    private mutating func dropCyclicVersions() {
-        let order = versionGraph(of: versionEdges.filter { $0.from != $0.to })
-        let components = order.components(.writeWrite)
+    /// Reports each key whose versions form a cycle, and removes all its version edges.
+    private mutating func dropCyclicVersionOrders() {
+        let graph = versionGraph(of: versionEdges.filter { $0.from != $0.to })
+        let components = graph.components(.writeWrite)
         guard components.hasCycles else { return }
+
         var cyclicKeys: Set<Int32> = []
-        for edge in order.edges where components.containsBothEnds(edge) {
+        for edge in graph.edges where components.containsBothEnds(edge) {
             let key = log.key(of: edge.source)
             guard cyclicKeys.insert(key).inserted else { continue }
-            let writers = [edge.source, edge.target].map { self.writers[Int($0)] }
+
+            let writersOfEnds: Set = [writers[Int(edge.source)], writers[Int(edge.target)]]
             anomalies.add(
                 "cyclic-versions",
                 "the version order has a cycle: key \(log.name(ofKey: key))",
-                key: key, in: Set(writers.filter { $0 >= 0 }).sorted())
+                key: key, in: writersOfEnds.subtracting([Self.noWriter]).sorted())
         }
         versionEdges.removeAll { cyclicKeys.contains(log.key(of: $0.from)) }
     }
 
-    /// Returns the transaction whose last write to a key made `version`; nil unless it succeeded.
-    func writer(of version: Int32) -> Int32? {
-        let writer = writers[Int(version)]
-        guard writer >= 0, areLast[Int(version)] else { return nil }
-        return log.transactions[Int(writer)].outcome == .ok ? writer : nil
-    }
+    // MARK: Dependencies
 
-    private mutating func addEdges() {
-        let readers = GroupedLists(reads, count: log.versions.count) { $0.version }
-        for (version, reader) in reads {
-            if let writer = writer(of: version) {
-                anomalies.graph.add(.writeRead, from: writer, to: reader, version: version)
-            }
-        }
-        let following = GroupedLists(versionEdges, count: log.versions.count) { $0.from }
-        for version in log.versions.indices.map(Int32.init) {
-            let targets = writes(of: following[version].map { $0.to })
-            guard !targets.isEmpty else { continue }
-            if let writer = writer(of: version) {
-                anomalies.graph.connect(.writeWrite, from: [writer], to: targets)
-            }
-            anomalies.graph.connect(
-                .readWrite, from: readers[version].map { $0.transaction }, to: targets)
-        }
-        let nilReaders = GroupedLists(nilReads, count: log.keys.values.count) { $0.key }
-        let versions = log.versionsOfKeys
-        for key in 0..<Int32(log.keys.values.count) where !nilReaders[key].isEmpty {
-            let readers = nilReaders[key].map { $0.transaction }
-            anomalies.graph.connect(.readWrite, from: readers, to: writes(of: versions[key]))
+    /// Orders the writer of each version before its readers.
+    private mutating func addWriteReadDependencies() {
+        for read in reads {
+            guard let writer = successfulWriter(of: read.version) else { continue }
+            anomalies.graph.add(
+                .writeRead, from: writer, to: read.transaction, version: read.version)
         }
     }
 
-    private func writes(of versions: [Int32]) -> [(transaction: Int32, version: Int32)] {
-        versions.compactMap { version in writer(of: version).map { ($0, version) } }
+    /// Orders the writer and the readers of each version before the writers of its successors.
+    private mutating func addDependenciesOfVersionEdges() {
+        let readsOfVersions = GroupedLists(reads, count: log.versions.count) { $0.version }
+        let edgesFromVersions = GroupedLists(versionEdges, count: log.versions.count) { $0.from }
+        for version in 0..<Int32(log.versions.count) {
+            let laterWrites = successfulWrites(of: edgesFromVersions[version].map { $0.to })
+            guard !laterWrites.isEmpty else { continue }
+
+            if let writer = successfulWriter(of: version) {
+                anomalies.graph.connect(.writeWrite, from: [writer], to: laterWrites)
+            }
+            let readers = readsOfVersions[version].map { $0.transaction }
+            anomalies.graph.connect(.readWrite, from: readers, to: laterWrites)
+        }
+    }
+
+    /// Orders each reader of nil before all writers of the key, because nil precedes all values.
+    private mutating func addDependenciesOfNilReads() {
+        let nilReadsOfKeys = GroupedLists(nilReads, count: log.keyCount) { $0.key }
+        let versionsOfKeys = log.versionsOfKeys
+        for key in 0..<Int32(log.keyCount) where !nilReadsOfKeys[key].isEmpty {
+            let readers = nilReadsOfKeys[key].map { $0.transaction }
+            let writes = successfulWrites(of: versionsOfKeys[key])
+            anomalies.graph.connect(.readWrite, from: readers, to: writes)
+        }
+    }
+
+    private func successfulWrites(of versions: [Int32]) -> [TransactionLog.Write] {
+        versions.compactMap { version in
+            guard let writer = successfulWriter(of: version) else { return nil }
+            return (transaction: writer, version: version)
+        }
     }
 }

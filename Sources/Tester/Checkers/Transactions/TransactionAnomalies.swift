@@ -1,4 +1,11 @@
 /// The anomalies found in transactions, before a consistency model decides which are forbidden.
+///
+/// `ListAnalysis` or `RegisterAnalysis` fills this value. Some anomalies need no cycle detection,
+/// such as `a failed transaction's write was read: key 1, value 3`, and are added here by their
+/// names in Elle. The others are cycles in `graph`, which `TransactionChecker` searches afterwards.
+///
+/// Only the first instance of each type is described, and further instances are counted. The
+/// summaries are therefore autoclosures.
 struct TransactionAnomalies {
     /// The types of anomalies that need no cycle detection, causes before consequences, with the
     /// advice for each.
@@ -20,11 +27,12 @@ struct TransactionAnomalies {
     ]
 
     private let log: TransactionLog
-    private var list: [Anomaly] = []
+    private var found: [Anomaly] = []
     /// The dependencies between transactions.
     var graph: DependencyGraph
     /// The reason why the history cannot be judged; nil if it can.
     var obstacle: String?
+
     /// Notes on mistakes that Maelstrom does not see.
     var notes: [String] = []
     /// The first of these mistakes that is proven, as a clause; nil if there is none.
@@ -41,33 +49,33 @@ struct TransactionAnomalies {
     }
 
     /// The anomalies that need no cycle detection, the most informative first.
-    var ranked: [Anomaly] { list.ranked(by: Self.adviceByType) }
+    var ranked: [Anomaly] { found.ranked(by: Self.adviceByType) }
 
     /// Adds an instance of an anomaly, with the transactions' accesses to `key` as its evidence.
     mutating func add(
         _ type: String, _ summary: @autoclosure () -> String, key: Int32, in transactions: [Int32]
     ) {
-        list.add(type, summary(), transactions.map { log.accessEvidence(forKey: key, in: $0) })
+        found.add(type, summary(), transactions.map { log.accessEvidence(forKey: key, in: $0) })
     }
 
     /// Adds a read that contradicts an earlier step of its own transaction.
     mutating func addInternalAnomaly(_ read: TransactionLog.Step, in reader: Int32) {
-        list.add(
+        found.add(
             "internal", "a transaction did not see its own state: key \(log.name(ofKey: read.key))",
             [log.internalEvidence(read, in: reader)])
     }
 
     /// Adds an aborted read (G1a): a read of a version whose transaction failed.
     mutating func addAbortedRead(of version: Int32, from writer: Int32, by reader: Int32) {
-        list.add(
-            "G1a", "a failed transaction's write was read: \(log.keyAndValue(version))",
+        found.add(
+            "G1a", "a failed transaction's write was read: \(log.keyAndValue(of: version))",
             log.evidence(of: version, from: writer, readBy: reader))
     }
 
     /// Adds an intermediate read (G1b): a read of a version that its own transaction overwrote.
     mutating func addIntermediateRead(of version: Int32, from writer: Int32, by reader: Int32) {
-        list.add(
-            "G1b", "an intermediate value was read: \(log.keyAndValue(version))",
+        found.add(
+            "G1b", "an intermediate value was read: \(log.keyAndValue(of: version))",
             log.evidence(of: version, from: writer, readBy: reader))
     }
 
@@ -75,26 +83,28 @@ struct TransactionAnomalies {
     mutating func addLostUpdate(
         of value: @autoclosure () -> String, key: Int32, in writers: [Int32]
     ) {
-        let name = log.name(ofKey: key)
+        let keyName = log.name(ofKey: key)
         add(
-            "lost-update", "an update was lost: two transactions changed \(value()) in key \(name)",
+            "lost-update",
+            "an update was lost: two transactions changed \(value()) in key \(keyName)",
             key: key, in: writers)
     }
 
     /// Adds two reads of a list, neither of which is a prefix of the other.
     mutating func addIncompatibleOrder(_ first: ListAnalysis.Read, _ second: ListAnalysis.Read) {
-        list.add(
+        found.add(
             "incompatible-order",
             "two reads disagree about the order of a list: key \(log.name(ofKey: first.key))",
-            log.incompatibleOrderEvidence([first, second]))
+            log.incompatibleOrderEvidence(first, second))
     }
 
     /// Notes that a transaction read nil, and then a value that it had not written.
     mutating func noteNullThenValue(_ value: String, of step: TransactionLog.Step, by reader: Int32)
     {
         guard nullThenValueNote == nil else { return }
+
         nullThenValueNote =
-            "A transaction of process \(log.transactions[Int(reader)].process) read null and then "
+            "A transaction of process \(log[transaction: reader].process) read null and then "
             + "\(value) from key \(log.name(ofKey: step.key)). Maelstrom lets that pass; Elle has "
             + "called it internal since version 0.2.7."
     }

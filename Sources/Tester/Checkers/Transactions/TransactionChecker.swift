@@ -3,6 +3,12 @@ import Text
 
 /// The checker of `txn-rw-register` and `txn-list-append`, with the rules of Elle as Maelstrom runs
 /// it.
+///
+/// A transaction is a list of steps, such as `[["r", 1, 3], ["w", 1, 4]]`. From the values that
+/// were read, an analysis infers which transactions must precede which. A cycle of such
+/// dependencies is an *anomaly*, and so are some single reads, such as that of a failed
+/// transaction's write. A history is invalid if one of the consistency models forbids one of its
+/// anomalies.
 package struct TransactionChecker: HistoryChecker {
     /// The type of the keys' values.
     package enum Values: Sendable {
@@ -47,30 +53,35 @@ package struct TransactionChecker: HistoryChecker {
         log.keys.number(ofText: key).map { log.keyHistory(of: $0) }
     }
 
+    // MARK: Judging
+
     /// Returns the findings for each group of models. The history is analysed only once.
     private func findings(ofEach groups: [[ConsistencyModel]]) -> [Findings] {
         let analysis =
-            values == .lists ? ListAnalysis(log).anomalies : RegisterAnalysis(log, order).anomalies
-        let mixedKeys = log.hasMixedKeyTypes && values == .registers ? Self.mixedKeysReason : nil
-        if let obstacle = analysis.obstacle ?? mixedKeys {
+            switch values {
+            case .lists: ListAnalysis(log).anomalies
+            case .registers: RegisterAnalysis(log, order).anomalies
+            }
+        if let obstacle = analysis.obstacle ?? keyTypeObstacle {
             return groups.map { _ in .unknown(because: obstacle) }
         }
-        let times = Set(groups.joined().map(\.ordering))
+
+        // One graph serves all models, so it gets the time edges that any of them needs.
+        let orderings = Set(groups.joined().map(\.ordering))
         var graph = analysis.graph
-        log.addTimeEdges(to: &graph, times)
-        let cycles = CycleSearch.findings(in: graph, upTo: times.max() ?? .none)
+        log.addTimeEdges(to: &graph, orderings)
+        let cycles = CycleSearch.findings(in: graph, upTo: orderings.max() ?? .none)
+
         let anomalies = analysis.ranked + cycles.map { log.anomaly(of: $0) }
         let notes = log.notes + analysis.notes
         let defect = analysis.defect ?? (log.readsAreAlwaysNil ? "all reads returned null" : nil)
+
         return groups.map { models in
-            let found = anomalies.map { anomaly in
-                var anomaly = anomaly
-                anomaly.isForbidden = models.contains { $0.forbids(anomaly.type) }
-                return anomaly
-            }
-            var findings = findings(found, graph, models, notes: notes)
+            var findings = judge(anomalies, in: graph, under: models, notes: notes)
             guard findings.validity == .valid else { return findings }
-            let overlooked = strictNotes(models, analysis)
+
+            // A history that Maelstrom accepts may still prove a mistake.
+            let overlooked = notesOnOverlookedAnomalies(in: analysis, forbiddenBy: models)
             findings.notes += overlooked
             findings.defect =
                 defect ?? (overlooked.isEmpty ? nil : "the consistency model forbids a read")
@@ -78,19 +89,85 @@ package struct TransactionChecker: HistoryChecker {
         }
     }
 
+    /// The reason why the types of the keys prevent a verdict; nil if they do not.
+    private var keyTypeObstacle: String? {
+        guard values == .registers, log.hasMixedKeyTypes else { return nil }
+        return "some keys are numbers and some are strings: return keys unchanged"
+    }
+
+    /// Returns Maelstrom's verdict, by the first rule that applies:
+    ///
+    /// 1. One of `models` forbids an anomaly: invalid.
+    /// 2. No transaction depends on another: invalid for registers, and unknown for lists.
+    /// 3. Otherwise: valid.
+    private func judge(
+        _ found: [Anomaly], in graph: DependencyGraph, under models: [ConsistencyModel],
+        notes: [String]
+    ) -> Findings {
+        var anomalies = found
+        for index in found.indices {
+            anomalies[index].isForbidden = models.contains { $0.forbids(found[index].type) }
+        }
+
+        let ordering = models.map(\.ordering).max() ?? .none
+        let isGraphEmpty = !graph.hasDataDependencies && !graph.hasOrderingEdges(ordering)
+        let results = Self.results(for: anomalies, isGraphEmpty: isGraphEmpty)
+
+        if let forbidden = anomalies.first(where: \.isForbidden) {
+            return Findings(
+                .invalid, reason: forbidden.summary, results: results, anomalies: anomalies,
+                notes: [])
+        }
+
+        let validity: Validity
+        let reason: String
+        if isGraphEmpty {
+            let whatNoneDid = log.hasSuccessfulTransaction ? "depends on another one" : "succeeded"
+            validity = values == .registers ? .invalid : .unknown
+            reason = "no transaction \(whatNoneDid), so there is nothing to judge"
+        } else {
+            validity = .valid
+            reason = "no anomaly found in \(log.transactions.count.withNoun("transaction"))"
+        }
+        return Findings(
+            validity, reason: reason, results: results, anomalies: anomalies, notes: notes)
+    }
+
+    /// Returns the entries for Maelstrom's results, of which a valid history has none.
+    ///
+    /// `anomaly-types` lists the forbidden anomalies, such as `G2-item`. `not` lists the weakest of
+    /// the common models that the history violates.
+    private static func results(for anomalies: [Anomaly], isGraphEmpty: Bool) -> JSONObject {
+        var types = anomalies.filter(\.isForbidden).map(\.type)
+        if isGraphEmpty { types.append("empty-transaction-graph") }
+        guard !types.isEmpty else { return [:] }
+
+        let violated = ConsistencyModel.commonModels.filter { model in
+            anomalies.contains { model.forbids($0.type) }
+        }
+        let weakestViolated = violated.filter { model in
+            !violated.contains { $0.isWeaker(than: model) }
+        }
+
+        var results: JSONObject = [:]
+        results["anomaly-types"] = .array(types.sorted().map { .string($0) })
+        results["not"] = .array(weakestViolated.map { .string($0.name) })
+        return results
+    }
+
     /// Returns notes on anomalies that Maelstrom overlooks, if one of `models` forbids them.
-    private func strictNotes(
-        _ models: [ConsistencyModel], _ analysis: TransactionAnomalies
+    private func notesOnOverlookedAnomalies(
+        in analysis: TransactionAnomalies, forbiddenBy models: [ConsistencyModel]
     ) -> [String] {
         var notes: [String] = []
-        if let appearance = analysis.nullThenValueNote,
-            models.contains(where: { $0.forbids("internal") })
+        if let note = analysis.nullThenValueNote, models.contains(where: { $0.forbids("internal") })
         {
-            notes.append(appearance)
+            notes.append(note)
         }
+
         // Strictly serializable transactions imply linearizable keys.
-        if values == .registers, order != .linearizable,
-            models.contains(where: { $0.ordering == .realtime }),
+        let impliesLinearizableKeys = models.contains { $0.ordering == .realtime }
+        if values == .registers, impliesLinearizableKeys, order != .linearizable,
             let violation = RegisterAnalysis.linearizabilityViolation(in: log)
         {
             notes.append(
@@ -98,41 +175,5 @@ package struct TransactionChecker: HistoryChecker {
                     + "'gossip-lab judge --linearizable-keys' does not.")
         }
         return notes
-    }
-
-    private static let mixedKeysReason =
-        "some keys are numbers and some are strings: return keys unchanged"
-
-    private func findings(
-        _ found: [Anomaly], _ graph: DependencyGraph, _ models: [ConsistencyModel], notes: [String]
-    ) -> Findings {
-        let forbidden = found.filter(\.isForbidden)
-        let time = models.map(\.ordering).max() ?? .none
-        let isEmpty = !graph.hasDataDependencies && !graph.hasOrderingEdges(time)
-        var types = forbidden.map(\.type)
-        if isEmpty { types.append("empty-transaction-graph") }
-        types.sort()
-        let validity: Validity =
-            !forbidden.isEmpty || isEmpty && values == .registers
-            ? .invalid : isEmpty ? .unknown : .valid
-        var results: JSONObject = [:]
-        if !types.isEmpty {
-            results["anomaly-types"] = .array(types.map { .string($0) })
-            let violated = ConsistencyModel.commonModels.filter { model in
-                found.contains { model.forbids($0.type) }
-            }
-            results["not"] = .array(
-                violated.filter { model in !violated.contains { $0.isWeaker(than: model) } }
-                    .map { .string($0.name) })
-        }
-        let reason =
-            forbidden.first?.summary
-            ?? (isEmpty
-                ? "no transaction \(log.hasSuccessfulTransaction ? "depends on another one" : "succeeded"), so "
-                    + "there is nothing to judge"
-                : "no anomaly found in \(log.transactions.count.withNoun("transaction"))")
-        return Findings(
-            validity, reason: reason, results: results, anomalies: found,
-            notes: forbidden.isEmpty ? notes : [])
     }
 }

@@ -1,8 +1,16 @@
+/// Explaining a dependency cycle, in which each transaction must precede the next, and the last the
+/// first. The explanation has a summary, and a line of evidence for each transaction:
+///
+///     transactions missed each other's writes
+///     read key 1 without 1, which process 2 wrote
+///     read key 2 without 1, which process 1 wrote
 extension TransactionLog {
     /// Returns the anomaly for the cycles of one form, with the example cycle as its evidence.
     func anomaly(of finding: CycleSearch.Finding) -> Anomaly {
         let summary: String
         let advice: String
+        // With the ordering `.none`, a cycle has only data dependencies. The last two cases are
+        // cycles that also need the order of a process's transactions, or real time.
         switch (finding.form, finding.ordering) {
         case (.g0, .none):
             summary = "transactions overwrote each other"
@@ -26,11 +34,12 @@ extension TransactionLog {
             advice =
                 "A transaction that begins after another has completed must take effect after "
                 + "it."
-        default:
+        case (.gSingle, _), (.gNonadjacent, _), (.g2, _):
             summary = "a transaction read stale data"
             advice =
                 "A transaction must see the writes of all transactions that come before it."
         }
+
         return Anomaly(
             finding.type, count: finding.componentCount, summary: summary,
             evidence: finding.example.map(counterexample) ?? [], advice: advice)
@@ -38,32 +47,32 @@ extension TransactionLog {
 
     /// Returns a line for each transaction of a cycle: what it did, and why it precedes the next.
     private func counterexample(of cycle: Cycle) -> [Evidence] {
+        func invocationIndex(ofStep index: Int) -> Int {
+            self[transaction: cycle.steps[index].transaction].begin.index
+        }
+
         // Start with the transaction that was invoked first.
-        let first =
-            cycle.steps.indices.min {
-                transactions[Int(cycle.steps[$0].transaction)].begin.index
-                    < transactions[Int(cycle.steps[$1].transaction)].begin.index
-            } ?? 0
-        let steps = cycle.steps[first...] + cycle.steps[..<first]
-        return zip(steps, steps.dropFirst() + steps.prefix(1)).map { step, next in
-            let successor = "process \(transactions[Int(next.transaction)].process)"
-            return evidence(in: step.transaction, text(of: step, before: successor))
+        let earliest = cycle.steps.indices.min {
+            invocationIndex(ofStep: $0) < invocationIndex(ofStep: $1)
+        }
+        guard let earliest else { return [] }
+        let rotatedSteps = cycle.steps[earliest...] + cycle.steps[..<earliest]
+        let nextSteps = rotatedSteps.dropFirst() + rotatedSteps.prefix(1)
+
+        return zip(rotatedSteps, nextSteps).map { step, next in
+            let successor = "process \(self[transaction: next.transaction].process)"
+            return evidence(in: step.transaction, reason(why: step, precedes: successor))
         }
     }
 
-    private func text(of step: Cycle.Step, before successor: String) -> String {
+    /// Returns, for example, `wrote 3 to key 1; process 2 read it`.
+    private func reason(why step: Cycle.Step, precedes successor: String) -> String {
+        let key = keyName(of: step.version)
+        let value = valueText(of: step.version)
         switch step.kind {
-        case .writeWrite:
-            return "wrote to key \(keyName(step.version)); \(successor) replaced that with "
-                + valueText(of: step.version)
-        case .writeRead:
-            return
-                "wrote \(valueText(of: step.version)) to key \(keyName(step.version)); \(successor) "
-                + "read it"
-        case .readWrite:
-            return
-                "read key \(keyName(step.version)) without \(valueText(of: step.version)), which "
-                + "\(successor) wrote"
+        case .writeWrite: return "wrote to key \(key); \(successor) replaced that with \(value)"
+        case .writeRead: return "wrote \(value) to key \(key); \(successor) read it"
+        case .readWrite: return "read key \(key) without \(value), which \(successor) wrote"
         case .process: return "ran its next transaction as \(successor)"
         default: return "completed before \(successor) began"
         }

@@ -1,111 +1,141 @@
+/// The words for transactions in a report: evidence, parts of summaries, and notes.
+///
+/// A line of *evidence* says what one transaction did, such as `read 3, then wrote 4 in key 1`.
+/// Transactions, keys and versions are passed as their numbers in the log.
 extension TransactionLog {
-    /// Returns a line with everything that a transaction did to a key.
+    /// The most steps that one line shows.
+    private static var maxShownStepCount: Int { 5 }
+    /// The most elements that are shown from the end of a list.
+    private static var maxShownElementCount: Int { 8 }
+    /// The most elements that are shown from the place where two lists diverge.
+    private static var maxShownDivergenceLength: Int { 6 }
+
+    // MARK: Evidence
+
+    /// Returns a line of evidence, at the time when the client saw the transaction's outcome.
+    func evidence(in transaction: Int32, _ text: String) -> Evidence {
+        let transaction = self[transaction: transaction]
+        return Evidence(transaction.process, at: transaction.end ?? transaction.begin, text)
+    }
+
+    /// Returns a line with what a transaction did to a key: `read 3, then wrote 4 in key 1`.
     func accessEvidence(forKey key: Int32, in transaction: Int32) -> Evidence {
-        let steps = steps[transactions[Int(transaction)].steps].filter { $0.key == key }
-        let texts = steps.prefix(5).map(text) + (steps.count > 5 ? ["…"] : [])
+        let accesses = steps(of: transaction).filter { $0.key == key }
+        var texts = accesses.prefix(Self.maxShownStepCount).map(text)
+        if accesses.count > Self.maxShownStepCount { texts.append("…") }
+
         return evidence(
             in: transaction, texts.joined(separator: ", then ") + " in key \(name(ofKey: key))")
     }
 
-    /// Returns a line with a read of a transaction, and the step on its key that it contradicts.
+    /// Returns a line with a read of a transaction, and the step on its key that it contradicts:
+    /// `wrote 4, then read 3 in key 1`.
     func internalEvidence(_ read: Step, in transaction: Int32) -> Evidence {
-        let steps = steps[transactions[Int(transaction)].steps].filter { $0.key == read.key }
-        let isMeant = { (step: Step) in
-            step.isRead && step.version == read.version && step.elements == read.elements
+        func matchesRead(_ step: Step) -> Bool {
+            step.version == read.version && step.elements == read.elements
         }
-        let pair = zip(steps, steps.dropFirst()).first { previous, step in
-            isMeant(step)
-                && (previous.version != step.version || previous.elements != step.elements)
+
+        let accesses = steps(of: transaction).filter { $0.key == read.key }
+        for (previous, step) in zip(accesses, accesses.dropFirst()) {
+            guard step.isRead, matchesRead(step), !matchesRead(previous) else { continue }
+            return evidence(
+                in: transaction,
+                "\(text(of: previous)), then \(text(of: step)) in key \(name(ofKey: read.key))")
         }
-        guard let pair else { return accessEvidence(forKey: read.key, in: transaction) }
-        return evidence(
-            in: transaction,
-            "\(text(of: pair.0)), then \(text(of: pair.1)) in key \(name(ofKey: read.key))")
+        return accessEvidence(forKey: read.key, in: transaction)
     }
 
-    /// Returns all accesses to a key, in the order in which clients saw their outcomes.
+    /// Returns all accesses to a key, in the order in which clients saw their outcomes. A line is
+    /// like `wrote 4 in key 1, outcome unknown`.
     func keyHistory(of key: Int32) -> [Evidence] {
-        transactions.indices.filter { index in
-            steps[transactions[index].steps].contains { $0.key == key }
-        }
-        .map { index in
+        var lines: [Evidence] = []
+        for transaction in 0..<Int32(transactions.count) {
+            guard steps(of: transaction).contains(where: { $0.key == key }) else { continue }
+
             let ending =
-                switch transactions[index].outcome {
+                switch self[transaction: transaction].outcome {
                 case .ok: ""
                 case .failed: ", and failed"
                 case .indeterminate, .open: ", outcome unknown"
                 }
-            let accesses = accessEvidence(forKey: key, in: Int32(index))
-            return Evidence(accesses.process, at: accesses.moment, accesses.text + ending)
+            let accesses = accessEvidence(forKey: key, in: transaction)
+            lines.append(Evidence(accesses.process, at: accesses.moment, accesses.text + ending))
         }
-        .inHistoryOrder
+        return lines.inHistoryOrder
     }
 
-    /// Returns the evidence that two transactions read incompatible lists.
-    func incompatibleOrderEvidence(_ reads: [ListAnalysis.Read]) -> [Evidence] {
-        let lists = reads.map { elements[$0.elements] }
-        let start = zip(lists[0], lists[1]).prefix { $0 == $1 }.count
-        return zip(reads, lists).map { read, list in
-            let part = list.dropFirst(max(0, start - 1))
-            let texts =
-                (start > 1 ? ["…"] : []) + part.prefix(6).map { valueText(of: $0) }
-                + (part.count > 6 ? ["…"] : [])
+    /// Returns the evidence that two transactions read incompatible lists. Each list is shown from
+    /// the last element that both share: `read [… 2 3] from key 1` and `read [… 2 4] from key 1`.
+    func incompatibleOrderEvidence(
+        _ first: ListAnalysis.Read, _ second: ListAnalysis.Read
+    ) -> [Evidence] {
+        let pairs = zip(elements[first.elements], elements[second.elements])
+        let sharedCount = pairs.prefix { $0 == $1 }.count
+        let skippedCount = max(0, sharedCount - 1)
+
+        let lines = [first, second].map { read in
+            let rest = elements[read.elements].dropFirst(skippedCount)
+            var texts = rest.prefix(Self.maxShownDivergenceLength).map { valueText(of: $0) }
+            if skippedCount > 0 { texts.insert("…", at: 0) }
+            if rest.count > Self.maxShownDivergenceLength { texts.append("…") }
+
             return evidence(
                 in: read.transaction,
                 "read [\(texts.joined(separator: " "))] from key \(name(ofKey: read.key))")
         }
-        .inHistoryOrder
+        return lines.inHistoryOrder
     }
 
-    /// Returns the evidence that `writer` wrote a version and `reader` read it.
+    /// Returns the evidence that `writer` wrote a version and `reader` read it:
+    /// `wrote 3, then 4 to key 1, and failed` and `read 3 from key 1`.
     func evidence(of version: Int32, from writer: Int32, readBy reader: Int32) -> [Evidence] {
-        let key = versions[Int(version)].key
-        let failed = transactions[Int(writer)].outcome == .failed
-        let writes = steps[transactions[Int(writer)].steps].filter { !$0.isRead && $0.key == key }
-            .map { valueText(of: $0.version) }.joined(separator: ", then ")
+        let key = key(of: version)
+        let writes = steps(of: writer).filter { !$0.isRead && $0.key == key }
+        let writtenValues = writes.map { valueText(of: $0.version) }.joined(separator: ", then ")
+        let ending = self[transaction: writer].outcome == .failed ? ", and failed" : ""
+
         return [
-            evidence(
-                in: writer,
-                "wrote \(writes) to key \(name(ofKey: key))" + (failed ? ", and failed" : "")),
+            evidence(in: writer, "wrote \(writtenValues) to key \(name(ofKey: key))\(ending)"),
             evidence(in: reader, "read \(valueText(of: version)) from key \(name(ofKey: key))"),
         ]
     }
 
-    /// Returns a line of evidence, at the time when the client saw the transaction's outcome.
-    func evidence(in transaction: Int32, _ text: String) -> Evidence {
-        let transaction = transactions[Int(transaction)]
-        return Evidence(transaction.process, at: transaction.end ?? transaction.begin, text)
-    }
-
+    /// Returns `wrote 4`, `read 3` or `read [3 4]`.
     private func text(of step: Step) -> String {
-        guard step.isRead else { return "wrote \(valueText(of: step.version))" }
-        return "read "
-            + (step.elements.map { text(of: elements[$0]) } ?? valueText(of: step.version))
+        if !step.isRead { return "wrote \(valueText(of: step.version))" }
+        if let range = step.elements { return "read \(text(of: elements[range]))" }
+        return "read \(valueText(of: step.version))"
     }
 
-    /// The list as text, with at most its last eight elements.
+    /// Returns `[3 4]`. Of a long list, only the end is shown, after `…`.
     func text(of list: ArraySlice<Int32>) -> String {
-        let values = list.suffix(8).map { valueText(of: $0) }
-        return "[" + ((list.count > 8 ? ["…"] : []) + values).joined(separator: " ") + "]"
+        var texts = list.suffix(Self.maxShownElementCount).map { valueText(of: $0) }
+        if list.count > Self.maxShownElementCount { texts.insert("…", at: 0) }
+        return "[\(texts.joined(separator: " "))]"
     }
 
     // MARK: Summaries
 
-    /// The name of the key of a version.
-    func keyName(_ version: Int32) -> String {
-        version < 0 ? "?" : name(ofKey: versions[Int(version)].key)
+    /// Returns the name of the key of a version; `?` for `nilVersion`, which all keys share.
+    func keyName(of version: Int32) -> String {
+        version == Self.nilVersion ? "?" : name(ofKey: key(of: version))
     }
 
-    func keyAndValue(_ version: Int32) -> String {
-        "key \(keyName(version)), value \(valueText(of: version))"
+    /// Returns `key 1, value 3`.
+    func keyAndValue(of version: Int32) -> String {
+        "key \(keyName(of: version)), value \(valueText(of: version))"
     }
 
-    /// Returns the reason why a history that writes a version twice cannot be judged.
+    /// Returns the reason why a history that writes a version twice cannot be judged. If a reply
+    /// differs from its request, that is given as the cause.
     func duplicateWriteReason(of version: Int32) -> String {
-        let finding = "\(valueText(of: version)) was written twice to key \(keyName(version))"
-        return changedReplies.map {
-            "a reply changed a write: \($0.example). Return the writes of a request unchanged"
-        } ?? "\(finding), so reads of it are ambiguous"
+        if let changedReplies {
+            return "a reply changed a write: \(changedReplies.example). Return the writes of a "
+                + "request unchanged"
+        }
+        return
+            "\(valueText(of: version)) was written twice to key \(keyName(of: version)), so reads "
+            + "of it are ambiguous"
     }
 
     // MARK: Notes
@@ -113,10 +143,11 @@ extension TransactionLog {
     /// Notes on replies that Maelstrom accepts without checking them.
     var notes: [String] {
         var notes: [String] = []
-        if let (count, example) = changedReplies {
+        if let changed = changedReplies {
+            let repliesHave = changed.count == 1 ? "reply has" : "replies have"
             notes.append(
-                "\(count) \(count == 1 ? "reply has" : "replies have") other steps than the "
-                    + "request, such as \(example). Maelstrom does not compare them.")
+                "\(changed.count) \(repliesHave) other steps than the request, such as "
+                    + "\(changed.example). Maelstrom does not compare them.")
         }
         if readsAreAlwaysNil {
             notes.append(
@@ -126,17 +157,18 @@ extension TransactionLog {
         return notes
     }
 
-    /// True if every read returned nil, even reads of a transaction's own writes.
+    /// True if every successful read returned nil, and at least one of them followed its own
+    /// transaction's write to the key.
     var readsAreAlwaysNil: Bool {
         var readsOwnWrite = false
         for transaction in transactions where transaction.outcome == .ok {
-            var written: Set<Int32> = []
+            var writtenKeys: Set<Int32> = []
             for step in steps[transaction.steps] {
                 if !step.isRead {
-                    written.insert(step.key)
-                } else if step.version >= 0 || step.elements != nil {
+                    writtenKeys.insert(step.key)
+                } else if step.hasVersion || step.elements != nil {
                     return false
-                } else if written.contains(step.key) {
+                } else if writtenKeys.contains(step.key) {
                     readsOwnWrite = true
                 }
             }

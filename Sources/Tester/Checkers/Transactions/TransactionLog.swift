@@ -1,15 +1,26 @@
 import JSON
 
-/// The transactions of a history, with interned keys and values.
+/// The transactions of a history, in flat arrays that the analyses can scan quickly.
+///
+/// The transaction `[["r", 1, 3], ["w", 1, 4]]` has two *steps*: it reads 3 from key 1, and then
+/// writes 4 to it. A *version* is one value of one key: a value of a register, or an element of a
+/// list. Transactions, keys and versions are referred to by `Int32` numbers, which are their
+/// indices in `transactions`, `keys` and `versions`.
 struct TransactionLog: Sendable {
-    /// A read or a write of one key.
+    /// A transaction with a version that it wrote, as `DependencyGraph.connect` takes it.
+    typealias Write = (transaction: Int32, version: Int32)
+
+    /// A read or a write of one key. An append to a list is a write.
     struct Step: Sendable {
         let isRead: Bool
         let key: Int32
-        /// The version that was written, or read from a register; -1 for nil.
+        /// The version that was written, or read from a register; `nilVersion` for other reads.
         let version: Int32
-        /// The range in `elements` of the list that was read; nil if the read returned null.
+        /// The range in `elements` of the list that was read; nil if the step returned no list.
         let elements: Range<Int>?
+
+        /// False for a read of a list, and for a read of a register's initial value.
+        var hasVersion: Bool { version != TransactionLog.nilVersion }
     }
 
     struct Transaction: Sendable {
@@ -17,6 +28,7 @@ struct TransactionLog: Sendable {
         let begin: HistoryOperation.Moment
         let end: HistoryOperation.Moment?
         let outcome: HistoryOperation.Outcome
+        /// The range of its steps in the log's `steps`.
         let steps: Range<Int>
 
         /// True unless the transaction is known to have failed.
@@ -26,8 +38,19 @@ struct TransactionLog: Sendable {
     /// A value of a key.
     struct Version: Sendable {
         let key: Int32
+        /// The number of the value in `values`.
         let value: Int32
     }
+
+    /// The replies whose steps differ from those of their requests.
+    struct ChangedReplies: Sendable {
+        var count = 1
+        /// The first reply with its request: `[["w",1,1]] for [["w",1,2]]`.
+        let example: String
+    }
+
+    /// The version of a register before its first write, whose value is `initialValue`.
+    static var nilVersion: Int32 { -1 }
 
     private(set) var transactions: [Transaction] = []
     private(set) var steps: [Step] = []
@@ -36,14 +59,16 @@ struct TransactionLog: Sendable {
     private(set) var versions: [Version] = []
     private(set) var keys = Interner()
     private var values = Interner()
+    /// The number of each version, by its key and its value packed into one number.
     private var versionNumbers: [UInt64: Int32] = [:]
-    /// The number of replies whose steps differ from the request's, with the first example; nil if
-    /// there are none.
-    private(set) var changedReplies: (count: Int, example: String)?
+
+    /// Nil if every reply has the steps of its request.
+    private(set) var changedReplies: ChangedReplies?
     private var hasTextKeys = false
     private var hasOtherKeys = false
     /// The reason why the checker gives up; nil if there is none.
     private(set) var obstacle: String?
+
     /// The value of each register before the first write; null unless the user specified another.
     private let initialValue: JSONValue
     /// True if reads return lists.
@@ -54,121 +79,153 @@ struct TransactionLog: Sendable {
         self.readsLists = readsLists
     }
 
-    /// Adds a transaction.
+    // MARK: Adding transactions
+
     mutating func add(_ operation: HistoryOperation) {
-        let start = steps.count
-        let list = Self.steps(of: operation)
-        if operation.outcome == .ok, !Self.fits(list, operation.request) {
-            let example = changedReplies?.example ?? "\(operation.result) for \(operation.request)"
-            changedReplies = ((changedReplies?.count ?? 0) + 1, example)
-            // The request's keys also count when key types are compared.
-            for step in operation.request.arrayOrEmpty where step.arrayOrEmpty.count > 1 {
-                noteType(of: step.arrayOrEmpty[1])
-            }
+        let reportedSteps = Self.reportedSteps(of: operation)
+        if operation.outcome == .ok, !Self.reply(reportedSteps, matches: operation.request) {
+            noteChangedReply(operation)
         }
-        for step in list {
-            guard case .array(let parts) = step, parts.count >= 3, case .string(let name) = parts[0]
-            else {
-                obstacle = obstacle ?? "a transaction has the step \(step), not [f, key, value]"
-                continue
-            }
-            add(name, parts[1], parts[2], of: operation)
-        }
+
+        let firstStep = steps.count
+        for step in reportedSteps { addStep(step, of: operation) }
         transactions.append(
             Transaction(
                 process: operation.process, begin: operation.begin, end: operation.end,
-                outcome: operation.outcome, steps: start..<steps.count))
+                outcome: operation.outcome, steps: firstStep..<steps.count))
     }
 
     /// Returns the steps of a reply, or those of the request if there was no reply.
-    private static func steps(of operation: HistoryOperation) -> [JSONValue] {
+    private static func reportedSteps(of operation: HistoryOperation) -> [JSONValue] {
         if case .array(let steps) = operation.result, operation.outcome == .ok || !steps.isEmpty {
             return steps
         }
         return operation.request.arrayOrEmpty
     }
 
-    private mutating func noteType(of key: JSONValue) {
+    /// Returns true if a reply has the steps of its request, apart from the values of reads:
+    /// `[["r", 1, 3]]` matches `[["r", 1, null]]`.
+    private static func reply(_ reply: [JSONValue], matches request: JSONValue) -> Bool {
+        guard case .array(let request) = request, request.count == reply.count else { return false }
+
+        return zip(reply, request).allSatisfy { replied, requested in
+            guard case .array(let replied) = replied, case .array(let requested) = requested,
+                replied.count == 3, requested.count == 3
+            else { return false }
+
+            // The parts of a step are its function, its key and its value.
+            guard replied[0] == requested[0], replied[1] == requested[1] else { return false }
+            if case .string(let function) = replied[0], isRead(function) { return true }
+            return replied[2] == requested[2]
+        }
+    }
+
+    /// Returns true for the function of a read; Knossos writes it in full.
+    private static func isRead(_ function: String) -> Bool { function == "r" || function == "read" }
+
+    private mutating func noteChangedReply(_ operation: HistoryOperation) {
+        if changedReplies == nil {
+            changedReplies = ChangedReplies(example: "\(operation.result) for \(operation.request)")
+        } else {
+            changedReplies?.count += 1
+        }
+
+        // The request's keys also count when key types are compared.
+        for step in operation.request.arrayOrEmpty where step.arrayOrEmpty.count > 1 {
+            noteType(ofKey: step.arrayOrEmpty[1])
+        }
+    }
+
+    private mutating func noteType(ofKey key: JSONValue) {
         if case .string = key { hasTextKeys = true } else { hasOtherKeys = true }
     }
 
-    /// Returns true if a reply has the steps of its request, apart from the values of reads.
-    private static func fits(_ reply: [JSONValue], _ request: JSONValue) -> Bool {
-        guard case .array(let request) = request, request.count == reply.count else { return false }
-        return zip(reply, request).allSatisfy { step, asked in
-            guard case .array(let step) = step, case .array(let asked) = asked, step.count == 3,
-                asked.count == 3, step[0] == asked[0], step[1] == asked[1]
-            else { return false }
-            if case .string(let name) = step[0], isRead(name) { return true }
-            return step[2] == asked[2]
+    /// Sets the obstacle, unless there is one already.
+    private mutating func giveUp(because reason: @autoclosure () -> String) {
+        if obstacle == nil { obstacle = reason() }
+    }
+
+    // MARK: Adding steps
+
+    /// Adds a step such as `["r", 1, 3]`. Every function other than a read counts as a write.
+    private mutating func addStep(_ step: JSONValue, of operation: HistoryOperation) {
+        guard case .array(let parts) = step, parts.count >= 3, case .string(let function) = parts[0]
+        else {
+            giveUp(because: "a transaction has the step \(step), not [f, key, value]")
+            return
+        }
+
+        let keyValue = parts[1]
+        let value = parts[2]
+        let key = keys.intern(of: keyValue)
+        noteType(ofKey: keyValue)
+
+        if !Self.isRead(function) {
+            addWrite(of: value, to: key, outcome: operation.outcome, keyValue: keyValue)
+        } else if readsLists {
+            addListRead(of: value, from: key, keyValue: keyValue)
+        } else {
+            addRegisterRead(of: value, from: key)
         }
     }
 
-    /// Returns true for the name of a read; Knossos writes it in full.
-    private static func isRead(_ name: String) -> Bool { name == "r" || name == "read" }
-
-    private mutating func add(
-        _ name: String, _ keyValue: JSONValue, _ value: JSONValue, of operation: HistoryOperation
+    /// Adds `["w", 1, 4]` or `["append", 1, 4]`.
+    private mutating func addWrite(
+        of value: JSONValue, to key: Int32, outcome: HistoryOperation.Outcome, keyValue: JSONValue
     ) {
-        let key = keys.intern(of: keyValue)
-        noteType(of: keyValue)
-        guard Self.isRead(name) else {
-            if value == .null, operation.outcome == .ok {
-                obstacle = obstacle ?? "a reply says that null was written to key \(keyValue)"
+        if value == .null {
+            if outcome == .ok {
+                giveUp(because: "a reply says that null was written to key \(keyValue)")
             }
-            if value == initialValue, value != .null, operation.outcome != .failed {
-                obstacle =
-                    obstacle
-                    ?? "\(value) was written to key \(keyValue), and is also its initial value, so "
-                    + "reads of it are ambiguous"
-            }
-            let version = version(key, value)
-            steps.append(Step(isRead: false, key: key, version: version, elements: nil))
-            return
+        } else if value == initialValue, outcome != .failed {
+            giveUp(
+                because: "\(value) was written to key \(keyValue), and is also its initial value, "
+                    + "so reads of it are ambiguous")
         }
-        guard readsLists else {
-            let isInitial = value == .null || value == initialValue
-            let version = isInitial ? -1 : version(key, value)
-            steps.append(Step(isRead: true, key: key, version: version, elements: nil))
-            return
-        }
+
+        let version = internVersion(of: key, value)
+        steps.append(Step(isRead: false, key: key, version: version, elements: nil))
+    }
+
+    /// Adds `["r", 1, 3]` or `["r", 1, null]`.
+    private mutating func addRegisterRead(of value: JSONValue, from key: Int32) {
+        let isInitial = value == .null || value == initialValue
+        let version = isInitial ? Self.nilVersion : internVersion(of: key, value)
+        steps.append(Step(isRead: true, key: key, version: version, elements: nil))
+    }
+
+    /// Adds `["r", 1, [3, 4]]` or `["r", 1, null]`.
+    private mutating func addListRead(of value: JSONValue, from key: Int32, keyValue: JSONValue) {
         var range: Range<Int>?
         if case .array(let list) = value {
             let start = elements.count
-            for element in list { elements.append(version(key, element)) }
+            for element in list { elements.append(internVersion(of: key, element)) }
             range = start..<elements.count
         } else if value != .null {
-            obstacle = obstacle ?? "a read of key \(keyValue) returned \(value), not a list"
+            giveUp(because: "a read of key \(keyValue) returned \(value), not a list")
         }
-        steps.append(Step(isRead: true, key: key, version: -1, elements: range))
+        steps.append(Step(isRead: true, key: key, version: Self.nilVersion, elements: range))
     }
 
-    private mutating func version(_ key: Int32, _ value: JSONValue) -> Int32 {
-        let value = values.intern(of: value)
-        let next = Int32(versions.count)
-        let name = UInt64(UInt32(key)) << 32 | UInt64(UInt32(value))
-        let number = versionNumbers[name, default: next]
-        if number == next {
-            versionNumbers[name] = next
-            versions.append(Version(key: key, value: value))
-        }
-        return number
+    /// Returns the number of a version, assigning the next number if the version is new.
+    private mutating func internVersion(of key: Int32, _ value: JSONValue) -> Int32 {
+        let valueNumber = values.intern(of: value)
+        let keyAndValue = (UInt64(UInt32(key)) << 32) | UInt64(UInt32(valueNumber))
+        if let known = versionNumbers[keyAndValue] { return known }
+
+        let version = Int32(versions.count)
+        versionNumbers[keyAndValue] = version
+        versions.append(Version(key: key, value: valueNumber))
+        return version
     }
 
-    /// The value of a version as text; the initial value for -1.
-    func valueText(of version: Int32) -> String {
-        version < 0
-            ? initialValue.description
-            : values.values[Int(versions[Int(version)].value)].description
-    }
+    // MARK: Keys and versions
 
-    /// The value of a version; nil if it is not an integer.
-    func integer(of version: Int32) -> Int? {
-        values.values[Int(versions[Int(version)].value)].integer
-    }
+    var keyCount: Int { keys.values.count }
 
-    /// True if a client got the result of a transaction.
-    var hasSuccessfulTransaction: Bool { transactions.contains { $0.outcome == .ok } }
+    /// True if some keys are numbers and some are strings, which Maelstrom's checker of registers
+    /// does not accept.
+    var hasMixedKeyTypes: Bool { hasTextKeys && hasOtherKeys }
 
     func name(ofKey key: Int32) -> String { keys.values[Int(key)].description }
 
@@ -176,32 +233,52 @@ struct TransactionLog: Sendable {
 
     /// The versions of each key. O(versions).
     var versionsOfKeys: GroupedLists<Int32> {
-        GroupedLists(Array(0..<Int32(versions.count)), count: keys.values.count, by: key(of:))
+        GroupedLists(Array(0..<Int32(versions.count)), count: keyCount, by: key(of:))
     }
+
+    /// Returns the value of a version as text; the initial value for `nilVersion`.
+    func valueText(of version: Int32) -> String {
+        guard version != Self.nilVersion else { return initialValue.description }
+        return values.values[Int(versions[Int(version)].value)].description
+    }
+
+    /// Returns the value of a version; nil if it is not an integer.
+    func integer(of version: Int32) -> Int? {
+        values.values[Int(versions[Int(version)].value)].integer
+    }
+
+    // MARK: Transactions and their order in time
+
+    subscript(transaction number: Int32) -> Transaction { transactions[Int(number)] }
+
+    func steps(of transaction: Int32) -> ArraySlice<Step> {
+        steps[transactions[Int(transaction)].steps]
+    }
+
+    /// True if a client got the result of a transaction.
+    var hasSuccessfulTransaction: Bool { transactions.contains { $0.outcome == .ok } }
 
     /// The successful transactions in the order of their requests.
     var successfulTransactions: [Int32] {
         transactions.indices.filter { transactions[$0].outcome == .ok }
-            .sorted { transactions[$0].begin.index < transactions[$1].begin.index }.map(Int32.init)
+            .sorted { transactions[$0].begin.index < transactions[$1].begin.index }
+            .map(Int32.init)
     }
 
-    /// True if some keys are numbers and some are strings, which Maelstrom's checker of registers
-    /// does not accept.
-    var hasMixedKeyTypes: Bool { hasTextKeys && hasOtherKeys }
-
-    /// Adds the process and real-time edges that `times` asks for to `graph`.
-    func addTimeEdges(to graph: inout DependencyGraph, _ times: Set<Cycle.OrderingLevel>) {
-        if times.contains(.process) {
-            var last: [Int: Int32] = [:]
+    /// Adds the process and real-time edges that `levels` asks for to `graph`.
+    func addTimeEdges(to graph: inout DependencyGraph, _ levels: Set<Cycle.OrderingLevel>) {
+        if levels.contains(.process) {
+            var latestOfProcess: [Int: Int32] = [:]
             // As in Elle, only successful transactions count, not indeterminate transactions.
-            for index in successfulTransactions {
-                let process = transactions[Int(index)].process
-                if let previous = last.updateValue(index, forKey: process) {
-                    graph.add(.process, from: previous, to: index)
+            for transaction in successfulTransactions {
+                let process = self[transaction: transaction].process
+                if let previous = latestOfProcess.updateValue(transaction, forKey: process) {
+                    graph.add(.process, from: previous, to: transaction)
                 }
             }
         }
-        if times.contains(.realtime) { graph.addRealtime(timeline) }
+
+        if levels.contains(.realtime) { graph.addRealtime(timeline) }
     }
 
     /// All invocations and successful completions, in history order.
