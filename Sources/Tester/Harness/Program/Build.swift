@@ -3,7 +3,8 @@ import Files
 import Platform
 import SystemPackage
 
-/// A shell command that builds the program of the nodes, in the current folder.
+/// A shell command that builds the program of the nodes, in the current folder, such as
+/// `go build -o node .`. The user gives it with `--build`.
 package struct Build: Hashable, Sendable {
     /// The reason why there is no program to test.
     package struct Failure: Error, CustomStringConvertible {
@@ -12,49 +13,59 @@ package struct Build: Hashable, Sendable {
         /// The lines that the command has printed to standard output and standard error.
         package var output: [String] = []
 
-        /// The reason with the line of the output that most likely names the first error.
+        /// The reason with the line of the output that most likely names the first error:
+        /// `the build ended with status 1: ./main.go:7:2: undefined: x`.
         package var description: String {
-            let error = output.first { $0.contains(/error|:\d+:/) } ?? output.last
-            return reason + (error.map { ": \($0)" } ?? "")
+            // 'error: no such file', or a place such as './main.go:7:2'.
+            let firstError = output.first { $0.contains(/error|:\d+:/) }
+            guard let line = firstError ?? output.last else { return reason }
+            return "\(reason): \(line)"
         }
     }
 
-    /// The maximum number of bytes kept from the end of the output.
-    private static let maxOutputSize = 1 << 20
+    /// The time between the request to end and the kill.
+    private static var gracePeriod: Duration { .milliseconds(500) }
 
     package let command: String
 
     /// Runs the command, and ends it when `shouldContinue` returns false. Throws if it fails, or if
     /// there is no executable file at `program` afterwards.
     package func run(for program: String, while shouldContinue: () -> Bool) throws(Failure) {
-        let shell = try start()
-        defer { for stream in [shell.input, shell.output] { close(stream) } }
-        var output: [UInt8] = []
-        let end = Self.wait(for: shell, collecting: &output, while: shouldContinue)
-        let lines = String(decoding: output.suffix(Self.maxOutputSize), as: UTF8.self)
-            .split(whereSeparator: \.isNewline).map(String.init)
-        guard end == .exited(status: 0) else {
-            throw Failure(reason: "the build \(end)", output: lines)
+        let shell = try startShell()
+        defer {
+            close(shell.input)
+            close(shell.output)
         }
-        let flaw: String
-        switch ProgramFile(path: program) {
-        case .executable: return
-        case .missing: flaw = "does not exist: name the file that it writes with '--bin'"
-        case .directory: flaw = "is a folder: name the file that it writes with '--bin'"
-        case .notExecutable: flaw = "may not be run: name the program that it writes with '--bin'"
+
+        var output = BuildOutput(pipe: shell.output)
+        let termination = Self.wait(for: shell.process, collecting: &output, while: shouldContinue)
+        guard termination == .exited(status: 0) else {
+            throw Failure(reason: "the build \(termination)", output: output.lines)
         }
-        throw Failure(reason: "the build has succeeded, but '\(program)' \(flaw)", output: lines)
+
+        if let flaw = Self.flaw(ofProgram: program) {
+            throw Failure(
+                reason: "the build has succeeded, but '\(program)' \(flaw)", output: output.lines)
+        }
     }
 
-    private func start() throws(Failure) -> started_program {
+    /// Returns why there is no program at `path`, with advice; nil if there is one.
+    private static func flaw(ofProgram path: String) -> String? {
+        switch ProgramFile(path: path) {
+        case .executable: nil
+        case .missing: "does not exist: name the file that it writes with '--bin'"
+        case .directory: "is a folder: name the file that it writes with '--bin'"
+        case .notExecutable: "may not be run: name the program that it writes with '--bin'"
+        }
+    }
+
+    private func startShell() throws(Failure) -> started_program {
         // The outer shell makes the redirection cover syntax errors in the command too.
-        let arguments = ["/bin/sh", "-c", #"exec /bin/sh -c "$0" </dev/null 2>&1"#, command]
-        var words = unsafe arguments.map { unsafe strdup($0) }
-        unsafe words.append(nil)
-        defer { unsafe words.forEach { unsafe free($0) } }
+        let words = ["/bin/sh", "-c", #"exec /bin/sh -c "$0" </dev/null 2>&1"#, command]
         var shell = started_program()
-        let code = unsafe program_start(
-            words, "GOSSIP_BUILD=1", nil, ".", STDERR_FILENO, nil, &shell)
+        let code = unsafe words.withCArguments { arguments in
+            unsafe program_start(arguments, "GOSSIP_BUILD=1", nil, ".", STDERR_FILENO, nil, &shell)
+        }
         guard code == 0 else {
             throw Failure(reason: "the build cannot be started: \(ProgramFailure(code: code))")
         }
@@ -64,33 +75,60 @@ package struct Build: Hashable, Sendable {
     /// Waits for the shell to exit. It does not wait for the end of the output, which a build
     /// tool's daemon may keep open.
     private static func wait(
-        for shell: started_program, collecting output: inout [UInt8],
-        while shouldContinue: () -> Bool
+        for shell: pid_t, collecting output: inout BuildOutput, while shouldContinue: () -> Bool
     ) -> Termination {
-        var buffer = [UInt8](repeating: 0, count: 1 << 16)
-        var stream = pollfd(fd: shell.output, events: Int16(POLLIN), revents: 0)
-        var stoppedAt: ContinuousClock.Instant?
+        // The shell leads a process group, which `kill` addresses by the negated number.
+        let group = -shell
+        var interruptedAt: ContinuousClock.Instant?
         while true {
             var status: Int32 = 0
-            let hasEnded = unsafe waitpid(shell.process, &status, WNOHANG) != 0
-            // The buffer is at least as large as a pipe's capacity.
-            if let count = try? FileDescriptor(rawValue: shell.output).read(into: &buffer) {
-                output += buffer[..<count]
-                if count == 0 { stream.fd = -1 }
-            }
-            if output.count > 2 * maxOutputSize { output.removeFirst(maxOutputSize) }
+            let hasEnded = unsafe waitpid(shell, &status, WNOHANG) != 0
+            output.readAvailableBytes()
             if hasEnded {
-                if stoppedAt != nil { kill(-shell.process, SIGKILL) }
+                if interruptedAt != nil { kill(group, SIGKILL) }
                 return Termination(status: status)
             }
-            if let stoppedAt {
-                if .now - stoppedAt > .milliseconds(500) { kill(-shell.process, SIGKILL) }
+
+            if let interruptedAt {
+                if .now - interruptedAt > gracePeriod { kill(group, SIGKILL) }
             } else if !shouldContinue() {
                 // This lets make remove a file that is only half written.
-                kill(-shell.process, SIGINT)
-                stoppedAt = .now
+                kill(group, SIGINT)
+                interruptedAt = .now
             }
-            _ = unsafe wait_for_streams(&stream, 1, 10_000)
+            output.waitForBytes(atMostMicroseconds: 10_000)
         }
+    }
+}
+
+/// The end of what a build prints, collected from a non-blocking pipe.
+private struct BuildOutput {
+    /// The maximum number of bytes kept from the end of the output.
+    private static var maxByteCount: Int { 1 << 20 }
+
+    private let pipe: Int32
+    private var isAtEnd = false
+    private var bytes: [UInt8] = []
+    /// At least as large as a pipe's capacity, so that one read empties the pipe.
+    private var buffer = [UInt8](repeating: 0, count: 1 << 16)
+
+    init(pipe: Int32) { self.pipe = pipe }
+
+    var lines: [String] {
+        let text = String(decoding: bytes.suffix(Self.maxByteCount), as: UTF8.self)
+        return text.split(whereSeparator: \.isNewline).map(String.init)
+    }
+
+    mutating func readAvailableBytes() {
+        guard let count = try? FileDescriptor(rawValue: pipe).read(into: &buffer) else { return }
+        if count == 0 { isAtEnd = true }
+        bytes += buffer[..<count]
+        if bytes.count > 2 * Self.maxByteCount { bytes.removeFirst(Self.maxByteCount) }
+    }
+
+    func waitForBytes(atMostMicroseconds limit: Int64) {
+        // A closed pipe is always ready, whereas `poll` ignores the descriptor -1.
+        var stream = pollfd(fd: isAtEnd ? -1 : pipe, events: Int16(POLLIN), revents: 0)
+        _ = unsafe wait_for_streams(&stream, 1, limit)
     }
 }

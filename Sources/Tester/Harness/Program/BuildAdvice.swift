@@ -2,7 +2,12 @@ import Files
 import Formats
 
 /// The options that test a program which must be compiled first.
+///
+/// If the user gives source code as the program, such as `--bin main.c`, the error message suggests
+/// `--build 'cc -pthread -o node main.c' --bin ./node`. The advice is a guess from the names of
+/// files. It says `NAME` where the user must fill in the name of the program.
 struct BuildAdvice: CustomStringConvertible {
+    /// The shell command after `--build`.
     private let command: String
     /// The words after `--bin`, quoted for a shell.
     private let program: String
@@ -13,8 +18,9 @@ struct BuildAdvice: CustomStringConvertible {
     /// The name of the program that a compiler is told to write.
     private static var output: String { ProgramFile(path: "node") == .directory ? "app" : "node" }
 
-    private init(_ command: String, _ program: String = "./\(Self.output)") {
-        (self.command, self.program) = (command, program)
+    private init(_ command: String, program: String = "./\(Self.output)") {
+        self.command = command
+        self.program = program
     }
 
     /// Creates the advice for a source file or a project folder; nil if the name suggests that it
@@ -26,99 +32,138 @@ struct BuildAdvice: CustomStringConvertible {
 
     /// Creates the advice for a command that compiles and runs, such as `go run .`; nil for others.
     init?(command words: [String]) {
-        let operands = words.dropFirst(2).filter { !$0.hasPrefix("-") }
-        let advice: BuildAdvice? =
-            switch (words.first.map(Self.name), words.dropFirst().first) {
-            case ("go", "run"):
-                Self.go(flags: words.dropFirst(2).prefix { $0.hasPrefix("-") }, operands)
-            case ("cargo", "run"):
-                Self.cargo(in: ".", binary: words.drop { $0 != "--bin" }.dropFirst().first)
-            case ("swift", "run"):
-                BuildAdvice("swift build", ".build/debug/\(operands.first ?? "NAME")".shellQuoted)
-            case ("dotnet", "run"): Self.dotnet
-            case ("zig", "run"), ("nim", "r"), ("crystal", "run"), ("dart", "run"):
-                operands.first.flatMap(Self.ofFile)
-            case ("java", let word?):
-                Self.ofFile(at: word.hasSuffix(".java") ? word : "\(word).java")
-            default: nil
-            }
-        guard let advice else { return nil }
+        guard let advice = Self.ofCommand(words) else { return nil }
         self = advice
     }
 
-    private static func exists(_ path: String) -> Bool { FileVersion(path: path) != nil }
+    // MARK: Kinds of input
 
-    private static func name(_ path: String) -> String {
-        path.split(separator: "/").last.map(String.init) ?? path
+    private static func ofCommand(_ words: [String]) -> BuildAdvice? {
+        guard words.count >= 2 else { return nil }
+        let tool = lastComponent(of: words[0])
+        let arguments = words.dropFirst(2)
+        let operands = arguments.filter { !$0.hasPrefix("-") }
+
+        switch (tool, words[1]) {
+        case ("go", "run"):
+            return goRun(flags: arguments.prefix { $0.hasPrefix("-") }, operands: operands)
+        case ("cargo", "run"):
+            // cargo run --bin echo
+            let binary = words.drop { $0 != "--bin" }.dropFirst().first
+            return cargo(in: ".", binary: binary)
+        case ("swift", "run"):
+            let program = ".build/debug/\(operands.first ?? "NAME")"
+            return BuildAdvice("swift build", program: program.shellQuoted)
+        case ("dotnet", "run"):
+            return dotnet
+        case ("zig", "run"), ("nim", "r"), ("crystal", "run"), ("dart", "run"):
+            return operands.first.flatMap(ofFile)
+        case ("java", let fileOrClass):
+            return ofFile(at: fileOrClass.hasSuffix(".java") ? fileOrClass : "\(fileOrClass).java")
+        default:
+            return nil
+        }
     }
 
+    /// Returns the advice for a folder with a project in Rust or Go; nil for others.
     private static func ofProject(in folder: String) -> BuildAdvice? {
         if exists("\(folder)/Cargo.toml") { return cargo(in: folder) }
         guard exists("\(folder)/go.mod") || exists("\(folder)/main.go") else { return nil }
-        return go(in: folder) ?? ofFile(at: "\(folder)/main.go")
+        return goPackage(in: folder) ?? ofFile(at: "\(folder)/main.go")
     }
 
+    /// Returns the advice for a file such as `src/main.rs`, by its extension.
     private static func ofFile(at path: String) -> BuildAdvice? {
-        guard exists(path), let dot = name(path).lastIndex(of: ".") else { return nil }
-        let (stem, file) = (String(name(path)[..<dot]), path.shellQuoted)
+        let name = lastComponent(of: path)
+        guard exists(path), let dot = name.lastIndex(of: ".") else { return nil }
+        let file = path.shellQuoted
         let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
-        switch name(path)[dot...] {
-        case ".go": return go(in: folder) ?? BuildAdvice("go build -o \(output) \(file)")
+
+        return switch name[dot...] {
+        case ".go": goPackage(in: folder) ?? BuildAdvice("go build -o \(output) \(file)")
         case ".rs":
-            let project = folder == "src" ? "." : String(folder.dropLast("/src".count))
-            return name(folder) == "src" && exists("\(project)/Cargo.toml")
-                ? cargo(in: project) : BuildAdvice("rustc --edition 2021 -o \(output) \(file)")
-        case ".c": return BuildAdvice("cc -pthread -o \(output) \(file)")
-        case ".cc", ".cpp", ".cxx": return BuildAdvice("c++ -pthread -o \(output) \(file)")
-        case ".java":
-            return BuildAdvice(
-                "javac -d classes -sourcepath \(folder.shellQuoted) \(file)",
-                #""$(which java)" -- -cp "$PWD/classes" "# + stem.shellQuoted)
+            cargo(withSourcesIn: folder) ?? BuildAdvice("rustc --edition 2021 -o \(output) \(file)")
+        case ".c": BuildAdvice("cc -pthread -o \(output) \(file)")
+        case ".cc", ".cpp", ".cxx": BuildAdvice("c++ -pthread -o \(output) \(file)")
+        case ".java": java(at: path, in: folder, className: String(name[..<dot]))
         case ".kt":
-            return BuildAdvice(
+            BuildAdvice(
                 "kotlinc -include-runtime -d node.jar \(file)",
-                #""$(which java)" -- -jar "$PWD/node.jar""#)
-        case ".cs", ".fs", ".csproj", ".fsproj": return dotnet
-        case ".swift": return BuildAdvice("swiftc -o \(output) \(file)")
-        case ".hs": return BuildAdvice("ghc -threaded -o \(output) \(file)")
-        case ".zig": return BuildAdvice("zig build-exe -femit-bin=\(output) \(file)")
-        case ".nim": return BuildAdvice("nim c -o:\(output) \(file)")
-        case ".cr": return BuildAdvice("crystal build -o \(output) \(file)")
-        case ".dart": return BuildAdvice("dart compile exe -o \(output) \(file)")
-        default: return nil
+                program: #""$(which java)" -- -jar "$PWD/node.jar""#)
+        case ".cs", ".fs", ".csproj", ".fsproj": dotnet
+        case ".swift": BuildAdvice("swiftc -o \(output) \(file)")
+        case ".hs": BuildAdvice("ghc -threaded -o \(output) \(file)")
+        case ".zig": BuildAdvice("zig build-exe -femit-bin=\(output) \(file)")
+        case ".nim": BuildAdvice("nim c -o:\(output) \(file)")
+        case ".cr": BuildAdvice("crystal build -o \(output) \(file)")
+        case ".dart": BuildAdvice("dart compile exe -o \(output) \(file)")
+        default: nil
         }
     }
 
     // MARK: Tools
 
-    private static var dotnet: BuildAdvice { BuildAdvice("dotnet build -o out", "out/NAME") }
+    private static var dotnet: BuildAdvice {
+        BuildAdvice("dotnet build -o out", program: "out/NAME")
+    }
 
-    /// Returns the advice for the package in `folder`; nil if that is in no module.
-    private static func go(in folder: String) -> BuildAdvice? {
+    private static func java(at path: String, in folder: String, className: String) -> BuildAdvice {
+        BuildAdvice(
+            "javac -d classes -sourcepath \(folder.shellQuoted) \(path.shellQuoted)",
+            program: #""$(which java)" -- -cp "$PWD/classes" "# + className.shellQuoted)
+    }
+
+    /// Returns the advice for the Go package in `folder`; nil unless that folder or the current
+    /// one is the root of a module.
+    private static func goPackage(in folder: String) -> BuildAdvice? {
         if folder != "." && exists("\(folder)/go.mod") {
             let command = "cd \(folder.shellQuoted) && go build -o \(output) ."
-            return BuildAdvice(command, "\(folder)/\(output)".shellQuoted)
+            return BuildAdvice(command, program: "\(folder)/\(output)".shellQuoted)
         }
         guard exists("go.mod") else { return nil }
+
+        // Go takes 'cmd/echo' for an import path, and './cmd/echo' for a folder.
         let package = folder.hasPrefix(".") || folder.hasPrefix("/") ? folder : "./\(folder)"
         return BuildAdvice("go build -o \(output) \(package.shellQuoted)")
     }
 
-    /// Returns the advice for `go run`, which takes several files or one package.
-    private static func go(flags: ArraySlice<String>, _ operands: [String]) -> BuildAdvice {
+    /// Returns the advice for `go run`, which takes several files (`go run main.go node.go`) or one
+    /// package (`go run .`).
+    private static func goRun(flags: ArraySlice<String>, operands: [String]) -> BuildAdvice {
         let files = operands.prefix { $0.hasSuffix(".go") }
         let sources = files.isEmpty ? [operands.first ?? "."] : Array(files)
-        let words = ["go", "build"] + Array(flags) + ["-o", output] + sources
+
+        var words = ["go", "build"]
+        words += flags
+        words += ["-o", output]
+        words += sources
         return BuildAdvice(words.shellCommand)
+    }
+
+    /// Returns the advice for the Cargo project whose `src` is `folder`; nil if there is none.
+    private static func cargo(withSourcesIn folder: String) -> BuildAdvice? {
+        guard lastComponent(of: folder) == "src" else { return nil }
+        let project = folder == "src" ? "." : String(folder.dropLast("/src".count))
+        return exists("\(project)/Cargo.toml") ? cargo(in: project) : nil
     }
 
     private static func cargo(in folder: String, binary: String? = nil) -> BuildAdvice {
         let manifest = (try? TextFile(path: "\(folder)/Cargo.toml").text) ?? ""
-        let package = manifest.firstMatch(of: /\bname\s*=\s*"([^"]+)"/).map { String($0.1) }
+        // name = "echo"
+        let nameSetting = manifest.firstMatch(of: /\bname\s*=\s*"(?<name>[^"]+)"/)
+        let package = nameSetting.map { String($0.name) }
         let program = "target/debug/\(binary ?? package ?? "NAME")"
-        return folder == "."
-            ? BuildAdvice("cargo build", program.shellQuoted)
-            : BuildAdvice(
-                "cd \(folder.shellQuoted) && cargo build", "\(folder)/\(program)".shellQuoted)
+
+        if folder == "." { return BuildAdvice("cargo build", program: program.shellQuoted) }
+        return BuildAdvice(
+            "cd \(folder.shellQuoted) && cargo build", program: "\(folder)/\(program)".shellQuoted)
+    }
+
+    // MARK: Paths
+
+    private static func exists(_ path: String) -> Bool { FileVersion(path: path) != nil }
+
+    private static func lastComponent(of path: String) -> String {
+        path.split(separator: "/").last.map(String.init) ?? path
     }
 }

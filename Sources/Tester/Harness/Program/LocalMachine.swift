@@ -5,21 +5,28 @@ import Platform
 import SystemPackage
 import VirtualTime
 
-/// The machine that runs this process. The programs are killed when this object is deinitialized.
+/// The `Machine` on which the nodes' programs are real processes, with a pipe for their standard
+/// input and another for their standard output.
+///
+/// With a `VirtualClock`, the programs are traced, and time is skipped while all of them sleep.
+/// The `ProcessReaper` kills the programs when this object is deinitialized.
 final class LocalMachine: Machine {
     /// A running program and our ends of its pipes, which are closed on deinitialization.
     private final class Process {
-        let number: pid_t
+        let id: pid_t
         let input: Int32
         let output: Int32
         let errorPath: String
 
         init(_ program: started_program, errorPath: String) {
             self.errorPath = errorPath
-            number = program.process
+            id = program.process
             input = program.input
             output = program.output
         }
+
+        /// Sends a signal to the process group that the program leads.
+        func signalGroup(_ signal: Int32) { kill(-id, signal) }
 
         deinit {
             close(input)
@@ -55,12 +62,16 @@ final class LocalMachine: Machine {
         reaper = try ProcessReaper(name: name)
         program_allow_many_streams()
         self.isLowPriority = isLowPriority
+
         systemObstacle = usesVirtualTime ? VirtualClock.systemObstacle : nil
         virtualClock = usesVirtualTime && systemObstacle == nil ? VirtualClock() : nil
         // Pacing must be enabled before the programs start.
         if isPaced { virtualClock?.setSpeed(thousandths: nil) }
+
         processes = Array(repeating: nil, count: count)
     }
+
+    // MARK: Time
 
     var time: Instant {
         Instant(microseconds: virtualClock?.microseconds ?? MonotonicClock.microseconds)
@@ -82,13 +93,15 @@ final class LocalMachine: Machine {
 
     func setStalling(_ isOn: Bool) { virtualClock?.setStalling(isOn) }
 
+    // MARK: Inspection
+
     func takeLongestCPUWait() -> TimeSpan {
         .microseconds(virtualClock?.takeLatenessInMicroseconds() ?? 0)
     }
 
     private func threads(of nodeIndex: Int) -> [SystemProcess.ThreadSample] {
         guard let process = processes[nodeIndex] else { return [] }
-        return SystemProcess(id: process.number).selfAndDescendants.flatMap { $0.sampleThreads() }
+        return SystemProcess(id: process.id).selfAndDescendants.flatMap { $0.sampleThreads() }
     }
 
     func totalCPUWait(of nodeIndex: Int) -> TimeSpan {
@@ -96,23 +109,24 @@ final class LocalMachine: Machine {
     }
 
     func starvedCPUWait(of nodeIndex: Int) -> TimeSpan {
-        threads(of: nodeIndex).filter { thread in
+        let starved = threads(of: nodeIndex).filter { thread in
             thread.isRunnable
                 && thread.cpuWait.microseconds > 3 * thread.processorTime.microseconds
         }
-        .map(\.cpuWait).max() ?? .zero
+        return starved.map(\.cpuWait).max() ?? .zero
     }
 
     func takeStacks(of nodeIndices: [Int]) -> [Int: StackDump] {
-        let requests = nodeIndices.compactMap { nodeIndex in
-            processes[nodeIndex].flatMap { process in
-                StackRequest(to: process.number, at: nodeIndex, errorPath: process.errorPath)
-            }
+        let requests = nodeIndices.compactMap { nodeIndex -> StackRequest? in
+            guard let process = processes[nodeIndex] else { return nil }
+            return StackRequest(to: process.id, at: nodeIndex, errorPath: process.errorPath)
         }
         if requests.isEmpty { return [:] }
+
         setStalling(false)
         // Skipping time would let time-outs expire while the programs print their stacks.
-        virtualClock?.setSpeed(thousandths: 1_000)
+        let realTimeSpeed = 1_000
+        virtualClock?.setSpeed(thousandths: realTimeSpeed)
         virtualClock?.release()
         return StackRequest.perform(requests, on: self, within: stackDumpTimeout)
     }
@@ -124,17 +138,18 @@ final class LocalMachine: Machine {
         virtualClock?.release()
         let errors = try Self.openErrors(at: errorPath)
         defer { try? errors.close() }
+
         var program = started_program()
-        var words = unsafe command.map { unsafe strdup($0) }
-        unsafe words.append(nil)
-        defer { unsafe words.forEach { unsafe free($0) } }
-        let code = unsafe program_start(
-            words, reaper.mark, PythonHook.environmentEntry, Self.workingFolder, errors.rawValue,
-            virtualClock?.handle, &program)
+        let code = unsafe command.withCArguments { arguments in
+            unsafe program_start(
+                arguments, reaper.mark, PythonHook.environmentEntry, Self.workingFolder,
+                errors.rawValue, virtualClock?.handle, &program)
+        }
         guard code == 0 else { throw ProgramFailure(code: code, program: command.first) }
+
         if isLowPriority { program_give_way(program.process) }
         processes[nodeIndex] = Process(program, errorPath: errorPath)
-        reaper.note(program.process, at: nodeIndex)
+        reaper.setGroup(program.process, at: nodeIndex)
     }
 
     private static func openErrors(at path: String) throws(ProgramFailure) -> FileDescriptor {
@@ -150,21 +165,21 @@ final class LocalMachine: Machine {
     func send(_ signal: ProgramSignal, to nodeIndex: Int) {
         guard let process = processes[nodeIndex] else { return }
         virtualClock?.release()
-        let number =
-            switch signal {
-            case .kill: SIGKILL
-            case .pause: SIGSTOP
-            case .resume: SIGCONT
-            }
-        kill(-process.number, number)
+        switch signal {
+        case .kill: process.signalGroup(SIGKILL)
+        case .pause: process.signalGroup(SIGSTOP)
+        case .resume: process.signalGroup(SIGCONT)
+        }
     }
 
     func reap(at nodeIndex: Int, waits: Bool) -> Termination? {
         guard let process = processes[nodeIndex],
-            let status = status(of: process.number, waits: waits)
+            let status = status(of: process.id, waits: waits)
         else { return nil }
-        kill(-process.number, SIGKILL)
-        reaper.note(0, at: nodeIndex)
+
+        // The program's children may still be running.
+        process.signalGroup(SIGKILL)
+        reaper.setGroup(0, at: nodeIndex)
         return Termination(status: status)
     }
 
@@ -172,7 +187,8 @@ final class LocalMachine: Machine {
     private func status(of process: pid_t, waits: Bool) -> Int32? {
         if let virtualClock { return virtualClock.status(of: process, waits: waits) }
         var status: Int32 = 0
-        return unsafe waitpid(process, &status, waits ? 0 : WNOHANG) == process ? status : nil
+        let hasEnded = unsafe waitpid(process, &status, waits ? 0 : WNOHANG) == process
+        return hasEnded ? status : nil
     }
 
     // MARK: Streams
@@ -180,12 +196,14 @@ final class LocalMachine: Machine {
     func wait(
         forOutputOf readers: [Int], writableAt writers: [Int], atMost limit: TimeSpan
     ) -> [Int] {
+        // `poll` ignores the descriptor -1.
         var streams = readers.map { nodeIndex in
             pollfd(fd: processes[nodeIndex]?.output ?? -1, events: Int16(POLLIN), revents: 0)
         }
         streams += writers.map { nodeIndex in
             pollfd(fd: processes[nodeIndex]?.input ?? -1, events: Int16(POLLOUT), revents: 0)
         }
+
         let isReady =
             if let virtualClock {
                 virtualClock.wait(for: &streams, atMost: limit.microseconds)
@@ -193,7 +211,10 @@ final class LocalMachine: Machine {
                 unsafe wait_for_streams(&streams, nfds_t(streams.count), limit.microseconds) > 0
             }
         guard isReady else { return [] }
-        return zip(readers, streams).compactMap { $1.revents != 0 ? $0 : nil }
+
+        return zip(readers, streams).compactMap { nodeIndex, stream in
+            stream.revents != 0 ? nodeIndex : nil
+        }
     }
 
     func read(from nodeIndex: Int, into buffer: inout [UInt8]) -> Int? {
@@ -202,7 +223,8 @@ final class LocalMachine: Machine {
     }
 
     func hasUnreadInput(_ nodeIndex: Int) -> Bool {
-        processes[nodeIndex].map { stream_has_unread_bytes($0.input) } ?? false
+        guard let process = processes[nodeIndex] else { return false }
+        return stream_has_unread_bytes(process.input)
     }
 
     func write(_ line: [UInt8], from start: Int, to nodeIndex: Int) -> Int? {
@@ -225,24 +247,25 @@ final class LocalMachine: Machine {
 /// ends through the reaper too, so every test covers it.
 private struct ProcessReaper: ~Copyable {
     private let process: pid_t
-    private let line: Int32
+    /// Our end of the pipe to the reaper.
+    private let pipe: Int32
     /// The environment entry by which the reaper finds the programs.
     let mark: String
 
     /// Starts the reaper. Throws if the system does not allow another process.
     init(name: String) throws(ProgramFailure) {
         let mark: String = "GOSSIP_RUN=\(name)"
-        var line: Int32 = -1
-        let process: pid_t = unsafe guard_start(mark, &line)
+        var pipe: Int32 = -1
+        let process: pid_t = unsafe guard_start(mark, &pipe)
         guard process > 0 else { throw ProgramFailure(code: errno) }
         self.process = process
-        self.line = line
+        self.pipe = pipe
         self.mark = mark
     }
 
     /// Records that the program at `nodeIndex` now has this process group; 0 for none.
-    func note(_ group: pid_t, at nodeIndex: Int) { guard_tell(line, Int32(nodeIndex), group) }
+    func setGroup(_ group: pid_t, at nodeIndex: Int) { guard_tell(pipe, Int32(nodeIndex), group) }
 
     /// Kills every program and its descendants, and waits for them.
-    deinit { guard_end(process, line) }
+    deinit { guard_end(process, pipe) }
 }

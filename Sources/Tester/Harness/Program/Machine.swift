@@ -3,8 +3,12 @@ import Engine
 /// The operating system as a run sees it: a clock, and the nodes' programs.
 ///
 /// Programs are identified by node index. Time passes only in `wait`, `takeStacks`, and a waiting
-/// `end`.
+/// `reap`. `LocalMachine` runs real processes; other machines only simulate the programs.
+///
+/// In *virtual time*, the clock skips ahead while all programs sleep. That requires tracing them.
 protocol Machine: AnyObject {
+    // MARK: Time
+
     /// The time on a monotonic clock, since an arbitrary moment.
     var time: Instant { get }
 
@@ -31,6 +35,8 @@ protocol Machine: AnyObject {
     /// Turns random thread stalls on or off. Has no effect without `allowStalls`.
     func setStalling(_ isOn: Bool)
 
+    // MARK: Inspection
+
     /// Returns the longest known time that a program waited for a CPU since the previous call.
     func takeLongestCPUWait() -> TimeSpan
 
@@ -39,12 +45,14 @@ protocol Machine: AnyObject {
     /// as it has run.
     func starvedCPUWait(of nodeIndex: Int) -> TimeSpan
 
-    /// Returns that time for any thread of a program, whatever it does now.
+    /// Returns the same as `starvedCPUWait`, but every thread counts, whatever it does now.
     func totalCPUWait(of nodeIndex: Int) -> TimeSpan
 
     /// Collects stack dumps from running programs, appends them to their standard error, and kills
     /// the programs. Takes at most a second. Returns nothing on systems without `/proc`.
     func takeStacks(of nodeIndices: [Int]) -> [Int: StackDump]
+
+    // MARK: Programs
 
     /// Starts a program, replacing the node's exited program, if any.
     ///
@@ -77,6 +85,7 @@ protocol Machine: AnyObject {
     func reap(at nodeIndex: Int, waits: Bool) -> Termination?
 }
 
+/// The defaults for a machine without virtual time.
 extension Machine {
     var skippedTime: TimeSpan { .zero }
     var virtualTimeObstacle: String? { nil }
@@ -104,22 +113,24 @@ enum Termination: Hashable, Sendable {
     /// Decodes a status from `waitpid`.
     init(status: Int32) {
         let signal = Int(status & 0x7F)
-        self = signal == 0 ? .exited(status: Int(status >> 8 & 0xFF)) : .killed(signal: signal)
+        let exitStatus = Int((status >> 8) & 0xFF)
+        self = signal == 0 ? .exited(status: exitStatus) : .killed(signal: signal)
     }
 }
 
 extension Termination: CustomStringConvertible {
-    /// The predicate of a sentence, such as `ended with status 1`.
+    /// The predicate of a sentence: `ended with status 1`, or `was ended by signal 6, an abort`.
     var description: String {
         switch self {
-        case .exited(let status): "ended with status \(status)"
+        case .exited(let status):
+            return "ended with status \(status)"
         case .killed(let signal):
-            "was ended by signal \(signal)"
-                + (Self.names[signal].map { ", \($0)" } ?? "")
+            let meaning = Self.signalMeanings[signal].map { ", \($0)" } ?? ""
+            return "was ended by signal \(signal)\(meaning)"
         }
     }
 
-    private static let names = [
+    private static let signalMeanings = [
         4: "an illegal instruction", 6: "an abort", 8: "an arithmetic error", 9: "a kill",
         11: "a memory error", 13: "writing to a closed stream", 15: "a request to end",
     ]

@@ -1,7 +1,10 @@
 import Files
 import Platform
 
-/// The reason why a program could not be started.
+/// The reason why a program could not be started, with advice for the common causes.
+///
+/// The system's error alone can mislead: a script whose interpreter is missing gets the same
+/// `ENOENT` as a missing program. So we also look at the program's file.
 package struct ProgramFailure: Error, CustomStringConvertible {
     /// The system's error number.
     let code: Int32
@@ -23,7 +26,7 @@ package struct ProgramFailure: Error, CustomStringConvertible {
         switch code {
         case ENOENT where isMissing:
             "it is not there. If it is being built, try again after that"
-        case ENOENT where shebang?.hasCarriageReturn == true: "it \(Shebang.windowsAdvice)"
+        case ENOENT where hasWindowsLineEndings: "it \(Shebang.windowsAdvice)"
         case ENOENT where shebang != nil: "the program that its first line names does not exist"
         case ETXTBSY: "it is just being written. Try again when it is built"
         case EMFILE, ENFILE:
@@ -33,6 +36,8 @@ package struct ProgramFailure: Error, CustomStringConvertible {
         default: unsafe strerror(code).map { unsafe String(cString: $0) } ?? "error \(code)"
         }
     }
+
+    private var hasWindowsLineEndings: Bool { shebang?.hasCarriageReturn ?? false }
 }
 
 /// A program's file, which may explain why the program does not get ready.
@@ -46,23 +51,29 @@ struct ProgramFileCheck {
         version = FileVersion(path: path)
     }
 
-    /// A problem with the file, with advice; nil if none is known.
+    /// A problem with the file, with advice; nil if none is known. For example:
+    /// `'./node' is empty. If it is being built, try again after that.`
     var flaw: String? {
         guard let version else { return nil }
+
+        let adviceToWait = "If it is being built, try again after that."
         if FileVersion(path: path) != version {
-            return
-                "'\(path)' has changed since it was started. If it is being built, try again after "
-                + "that."
+            return "'\(path)' has changed since it was started. \(adviceToWait)"
         }
-        // A compiled program has zero bytes near its start.
         let start = FilePart(of: path, atMost: 512).bytes
-        if start.isEmpty {
-            return "'\(path)' is empty. If it is being built, try again after that."
-        }
+        if start.isEmpty { return "'\(path)' is empty. \(adviceToWait)" }
+
         if let shebang = Shebang(ofFileAt: path) {
             return shebang.hasCarriageReturn ? "'\(path)' \(Shebang.windowsAdvice)." : nil
         }
-        if start.contains(0) { return nil }
+
+        // A compiled program has zero bytes near its start.
+        let isCompiled = start.contains(0)
+        return isCompiled ? nil : flawOfText(beginningWith: start)
+    }
+
+    /// Returns the problem of a text file that does not begin with `#!`, and so went to a shell.
+    private func flawOfText(beginningWith start: [UInt8]) -> String {
         if start.starts(with: "\u{FEFF}#!".utf8) {
             return "'\(path)' has a byte order mark before '#!', so a shell tried to run it. Save "
                 + "it as UTF-8 without BOM."
@@ -76,7 +87,7 @@ struct ProgramFileCheck {
     }
 }
 
-/// The first line of a script, which names its interpreter.
+/// The first line of a script, which names its interpreter: `#!/usr/bin/env python3`.
 private struct Shebang {
     /// The predicate of a sentence about a script for which `hasCarriageReturn` is true.
     static let windowsAdvice =
@@ -90,6 +101,7 @@ private struct Shebang {
     init?(ofFileAt path: String) {
         let line = FilePart(of: path, atMost: 512).bytes.prefix { $0 != UInt8(ascii: "\n") }
         guard line.starts(with: "#!".utf8) else { return nil }
+
         let words = String(decoding: line.dropFirst(2), as: UTF8.self).split(separator: " ")
         let interpreter = words.first { !$0.hasSuffix("/env") }
         hasCarriageReturn = interpreter?.hasSuffix("\r") ?? false

@@ -9,14 +9,17 @@ import Platform
 /// and imports the `sitecustomize` that it hides. Python does not load it with the options `-E`,
 /// `-I` or `-S`.
 enum PythonHook {
-    /// The environment variable that loads the module; nil on systems without in-memory files.
+    /// The environment variable that loads the module, such as `PYTHONPATH=/proc/4711/fd/5`; nil on
+    /// systems without in-memory files.
     static let environmentEntry: String? = {
-        let bytes = archive(of: Array(source.utf8), named: Array("sitecustomize.py".utf8))
-        let file = unsafe create_memory_file(bytes, bytes.count)
-        guard file >= 0 else { return nil }
+        let archive = ZIPArchive.bytes(
+            of: Array(source.utf8), named: Array("sitecustomize.py".utf8))
+        let descriptor = unsafe create_memory_file(archive, archive.count)
+        guard descriptor >= 0 else { return nil }
+
+        let entry = "PYTHONPATH=/proc/\(getpid())/fd/\(descriptor)"
         let inherited = unsafe getenv("PYTHONPATH").map { unsafe String(cString: $0) } ?? ""
-        return "PYTHONPATH=/proc/\(getpid())/fd/\(file)"
-            + (inherited.isEmpty ? "" : ":\(inherited)")
+        return inherited.isEmpty ? entry : "\(entry):\(inherited)"
     }()
 
     /// Returns the line with which a process ends its stacks.
@@ -71,29 +74,4 @@ enum PythonHook {
             sys.modules.setdefault("sitecustomize", this)
 
         """#
-
-    /// Returns a ZIP archive with one uncompressed file.
-    private static func archive(of content: [UInt8], named name: [UInt8]) -> [UInt8] {
-        func field(_ value: Int, _ length: Int) -> [UInt8] {
-            (0..<length).map { UInt8(truncatingIfNeeded: value >> (8 * $0)) }
-        }
-        var checksum = UInt32.max
-        for byte in content {
-            checksum ^= UInt32(byte)
-            for _ in 0..<8 { checksum = (checksum >> 1) ^ ((checksum & 1) * 0xEDB8_8320) }
-        }
-        // Version 1.0, no flags, no compression, and midnight on 1 January 1980.
-        let description = [
-            field(10, 8), field(0x21, 2), field(Int(~checksum), 4), field(content.count, 4),
-            field(content.count, 4), field(name.count, 4),
-        ].flatMap(\.self)
-        let file = [field(0x0403_4B50, 4), description, name, content].flatMap(\.self)
-        let directory = [field(0x0201_4B50, 4), field(10, 2), description, field(0, 14), name]
-            .flatMap(\.self)
-        let end = [
-            field(0x0605_4B50, 8), field(1, 2), field(1, 2), field(directory.count, 4),
-            field(file.count, 6),
-        ].flatMap(\.self)
-        return file + directory + end
-    }
 }

@@ -4,6 +4,8 @@ import Maelstrom
 /// A program that runs as a node, with its input and output.
 ///
 /// I/O never blocks: input that the program has not read is queued, up to a limit.
+///
+///     write ─▶ queue ─▶ flush ─▶ program ─▶ read ─▶ PrintedLines ─▶ nextLine
 final class RunningProgram {
     /// The maximum number of queued input bytes.
     static let maxQueuedByteCount = 64 << 20
@@ -11,12 +13,12 @@ final class RunningProgram {
     private let machine: any Machine
     /// The index of the program's node.
     private let nodeIndex: Int
-    /// The input queue. The lines from `nextWaiting` onwards are not written yet.
-    private var lines: [[UInt8]] = []
-    private var nextWaiting = 0
-    /// The number of bytes written of the next line.
-    private var written = 0
-    /// The number of queued bytes.
+    /// The lines of input. Those before `nextLineIndex` are written, and are removed in batches.
+    private var queue: [[UInt8]] = []
+    private var nextLineIndex = 0
+    /// The number of bytes written of the line at `nextLineIndex`.
+    private var offsetInLine = 0
+    /// The number of queued bytes that are not written yet.
     private(set) var queuedByteCount = 0
     /// The number of bytes written to the program so far.
     private(set) var writtenByteCount = 0
@@ -65,36 +67,55 @@ final class RunningProgram {
     /// Queues a line of input, or drops it if the queue is full.
     func write(_ line: [UInt8]) {
         guard termination == nil, queuedByteCount < Self.maxQueuedByteCount else { return }
-        lines.append(line)
+        queue.append(line)
         queuedByteCount += line.count
     }
 
     /// Writes as much as the pipe takes. Each line has its own write, because some programs treat
     /// each read as one line.
     func flush() {
-        while nextWaiting < lines.count {
-            let line = lines[nextWaiting]
-            guard let count = machine.write(line, from: written, to: nodeIndex) else {
+        while nextLineIndex < queue.count {
+            let line = queue[nextLineIndex]
+            guard let count = machine.write(line, from: offsetInLine, to: nodeIndex) else {
                 // The program will never read again.
-                lines.removeAll()
-                (nextWaiting, written, queuedByteCount) = (0, 0, 0)
-                break
+                discardInput()
+                return
             }
-            written += count
+            offsetInLine += count
             queuedByteCount -= count
             writtenByteCount += count
-            guard written == line.count else { break }
-            written = 0
-            nextWaiting += 1
+
+            let isPipeFull = offsetInLine != line.count
+            if isPipeFull { break }
+            offsetInLine = 0
+            nextLineIndex += 1
         }
-        if nextWaiting == lines.count {
-            lines.removeAll(keepingCapacity: true)
-            nextWaiting = 0
-        } else if nextWaiting > max(1_000, lines.count / 2) {
-            lines.removeSubrange(..<nextWaiting)
-            nextWaiting = 0
+        removeWrittenLines()
+    }
+
+    private func discardInput() {
+        queue.removeAll()
+        nextLineIndex = 0
+        offsetInLine = 0
+        queuedByteCount = 0
+    }
+
+    /// Removes the written lines if they are all lines, or so many that moving the rest pays.
+    private func removeWrittenLines() {
+        if nextLineIndex == queue.count {
+            queue.removeAll(keepingCapacity: true)
+            nextLineIndex = 0
+        } else if nextLineIndex > max(1_000, queue.count / 2) {
+            queue.removeSubrange(..<nextLineIndex)
+            nextLineIndex = 0
         }
     }
+
+    /// True if the program has not read everything that was sent to it.
+    var hasUnreadInput: Bool { queuedByteCount > 0 || machine.hasUnreadInput(nodeIndex) }
+
+    /// True if input is queued for a running program.
+    var hasQueuedInput: Bool { queuedByteCount > 0 && termination == nil }
 
     // MARK: Output
 
@@ -123,15 +144,12 @@ final class RunningProgram {
 
     /// True if the output is open and not ignored.
     var isReadable: Bool { isOutputRead && !hasClosedOutput }
-
-    /// True if the program has not read everything that was sent to it.
-    var hasUnreadInput: Bool { queuedByteCount > 0 || machine.hasUnreadInput(nodeIndex) }
-
-    /// True if input is queued for a running program.
-    var hasQueuedInput: Bool { queuedByteCount > 0 && termination == nil }
 }
 
-/// The lines that a program prints. Long lines are outlined incrementally, so that finding their
+/// The lines that a program prints.
+///
+/// A long line also gets an *outline*: the fields of the message's body, without their nested
+/// contents. The outline grows as the pieces of the line arrive, so that finding the line's
 /// receiver never needs megabytes to be parsed at once.
 struct PrintedLines {
     /// The length from which lines have an outline, in bytes.
@@ -141,11 +159,13 @@ struct PrintedLines {
     typealias Line = (line: LineSplitter.Line, outline: [UInt8]?)
 
     private var splitter = LineSplitter(limit: Packet.lineLimit)
-    /// The outline of the unterminated line: the fields of the message's body, without their nested
-    /// contents.
-    private var outline = JSONOutline(depth: 2)
+    /// The outline of the unterminated line.
+    private var outline = Self.emptyOutline
     /// The number of bytes of that line that are in the outline.
     private var outlinedLength = 0
+
+    /// An outline that keeps two levels: the message and its body.
+    private static var emptyOutline: JSONOutline { JSONOutline(depth: 2) }
 
     mutating func append(_ piece: ArraySlice<UInt8>) { splitter.append(piece) }
 
@@ -156,7 +176,11 @@ struct PrintedLines {
             if unfinishedLength > Self.outlineThresholdBytes { extendOutline(to: unfinishedLine) }
             return nil
         }
-        defer { (outline, outlinedLength) = (JSONOutline(depth: 2), 0) }
+        defer {
+            outline = Self.emptyOutline
+            outlinedLength = 0
+        }
+
         guard case .whole(let bytes) = line, bytes.count > Self.outlineThresholdBytes else {
             return (line, nil)
         }

@@ -1,6 +1,6 @@
 import Files
 
-/// The source files of a build command.
+/// The source files of a build command, which are watched so that a change starts a new build.
 ///
 /// They are recognized by name, so that object files and logs do not count as sources. The tree
 /// contains the files that the command names, and the code and manifests, such as `go.mod`, below
@@ -8,15 +8,15 @@ import Files
 /// and folders of dependencies, such as `node_modules`, are skipped.
 struct SourceTree: Sendable {
     /// The maximum number of names to scan, breadth first.
-    private static let maxNames = 20_000
+    private static let maxNameCount = 20_000
 
-    private static let extensions = words(
+    private static let sourceExtensions = words(
         """
         go mod rs toml c h cc cpp cxx hh hpp hxx s java kt kts gradle scala sbt clj cljc groovy cs
         csproj fs fsproj swift m zig zon nim d v odin cr dart hs cabal ml mli erl hrl ex exs gleam
         js mjs cjs jsx ts mts cts tsx py pyx rb php pl lua jl rkt lisp scm sh mk cmake proto
         """)
-    private static let names = words(
+    private static let manifestNames = words(
         """
         Makefile makefile GNUmakefile CMakeLists.txt meson.build justfile dune pom.xml package.json
         tsconfig.json deno.json deps.edn go.work
@@ -30,7 +30,7 @@ struct SourceTree: Sendable {
         "target": ["Cargo.toml", "pom.xml", ".sbt", "project.clj", "deps.edn"], "obj": ["proj"],
     ]
 
-    /// Returns true if a folder is named as the folder of a run is, after its time.
+    /// Returns true for the name of a run's folder, which is its time: `20261218T162140.250+0000`.
     static func isRunFolderName(_ name: String) -> Bool {
         FileKind(prefix: "%T%").matchesPrefix(Array(name.utf8))
     }
@@ -39,17 +39,15 @@ struct SourceTree: Sendable {
         Set(text.split(whereSeparator: \.isWhitespace))
     }
 
+    /// The folders at which the search for sources starts.
     private var folders: [String]
+    /// The files that the command names, whatever their extension.
     private var namedFiles: [String] = []
 
     /// Creates the tree of sources below `root` and in the paths that `command` names.
     init(of command: String, in root: String = ".") {
         folders = [root]
-        // The word after a redirection, `-o` or `-d` names an output.
-        let words = command.replacing(/(>+|\s-[od]\s)\s*\S+/, with: " ")
-            .split { $0.isWhitespace || "'\";&|()=".contains($0) }
-        for word in words {
-            let name = word.hasSuffix("/...") ? word.dropLast(4) : word
+        for name in Self.possibleInputs(in: command) {
             let path = name.hasPrefix("/") ? String(name) : "\(root)/\(name)"
             switch ProgramFile(path: path) {
             case .missing: break
@@ -60,34 +58,60 @@ struct SourceTree: Sendable {
         }
     }
 
+    /// Returns the words of a command that may name an input: `cc` and `main.c` for
+    /// `cc -o node main.c > log`.
+    private static func possibleInputs(in command: String) -> [Substring] {
+        // The word after a redirection, `-o` or `-d` names an output.
+        let withoutOutputs = command.replacing(/(>+|\s-[od]\s)\s*\S+/, with: " ")
+        let shellPunctuation = "'\";&|()="
+        let words = withoutOutputs.split { $0.isWhitespace || shellPunctuation.contains($0) }
+
+        // In Go, './cmd/...' stands for all packages below './cmd'.
+        let wildcard = "/..."
+        return words.map { $0.hasSuffix(wildcard) ? $0.dropLast(wildcard.count) : $0 }
+    }
+
     /// The paths of all sources that exist now.
     var paths: [String] {
-        var (found, queue, budget) = (namedFiles, folders[...], Self.maxNames)
-        var seen: Set<FileIdentity> = []
-        while budget > 0, let folder = queue.popFirst() {
-            guard seen.insert(FileIdentity(path: folder)).inserted else { continue }
+        var sources = namedFiles
+        var queue = folders[...]
+        var visited: Set<FileIdentity> = []
+        var nameCount = 0
+        while nameCount < Self.maxNameCount, let folder = queue.popFirst() {
+            guard visited.insert(FileIdentity(path: folder)).inserted else { continue }
             let entries = Self.entries(of: folder)
-            budget -= entries.count
+            nameCount += entries.count
+
             // Editors' temporary files begin with a dot.
             for (name, mayBeFolder) in entries where !name.hasPrefix(".") {
-                let ending = name.lastIndex(of: ".").map { name[$0...].dropFirst() } ?? ""
-                if Self.extensions.contains(ending) || Self.names.contains(name[...]) {
-                    found.append("\(folder)/\(name)")
-                }
-                let isOutput = Self.outputFolders[name]?.contains { ending in
-                    entries.contains { $0.name.hasSuffix(ending) }
-                }
-                if mayBeFolder && !Self.skippedFolders.contains(name[...]) && isOutput != true {
+                if Self.isSource(name) { sources.append("\(folder)/\(name)") }
+                if mayBeFolder && !Self.isSkippedFolder(name, beside: entries) {
                     queue.append("\(folder)/\(name)")
                 }
             }
         }
-        return found
+        return sources
     }
+
+    private typealias Entry = (name: String, mayBeFolder: Bool)
 
     /// Returns the names in a folder in ascending order; none if it cannot be read. Symbolic links
     /// do not count as folders, and the folders of runs are left out.
-    private static func entries(of path: String) -> [(name: String, mayBeFolder: Bool)] {
+    private static func entries(of path: String) -> [Entry] {
         Folder.entries(of: path).filter { !($0.mayBeFolder && isRunFolderName($0.name)) }
+    }
+
+    private static func isSource(_ name: String) -> Bool {
+        let fileExtension = name.lastIndex(of: ".").map { name[$0...].dropFirst() } ?? ""
+        return sourceExtensions.contains(fileExtension) || manifestNames.contains(name[...])
+    }
+
+    /// Returns true for a folder such as `node_modules`, or `target` beside `Cargo.toml`.
+    private static func isSkippedFolder(_ name: String, beside siblings: [Entry]) -> Bool {
+        if skippedFolders.contains(name[...]) { return true }
+        guard let manifestEndings = outputFolders[name] else { return false }
+        return manifestEndings.contains { ending in
+            siblings.contains { $0.name.hasSuffix(ending) }
+        }
     }
 }

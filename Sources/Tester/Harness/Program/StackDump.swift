@@ -1,4 +1,5 @@
-/// The stacks and thread states of a running program.
+/// The stacks and thread states of a running program, which show where a stuck node is.
+/// `StackRequest` collects them.
 struct StackDump: Sendable {
     /// The text that its runtime has printed; empty if the runtime cannot print stacks.
     var text: [UInt8] = []

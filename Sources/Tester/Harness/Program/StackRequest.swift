@@ -5,8 +5,15 @@ import Platform
 /// A request for one node's stack dump. The node is killed afterwards.
 ///
 /// The kernel reports the system calls in which threads are blocked. Go, the JVM, and Python with
-/// the `PythonHook` also print their stacks on SIGQUIT.
+/// the `PythonHook` also print their stacks on SIGQUIT. Both go into the `StackDump`, and are
+/// appended to the node's log.
 final class StackRequest {
+    /// A process that does the node's work, unlike a wrapper such as a shell or `go run`.
+    private struct Worker {
+        let process: SystemProcess
+        let runtime: SystemProcess.Runtime
+    }
+
     /// The time between the two samples that distinguish a spinning thread from a thread that just
     /// woke up.
     private static let sampleInterval = TimeSpan.milliseconds(50)
@@ -15,10 +22,9 @@ final class StackRequest {
 
     private let nodeIndex: Int
     private let errorPath: String
-    /// The processes that do the node's work, without wrappers such as a shell or `go run`.
-    private let workers: [(process: SystemProcess, runtime: SystemProcess.Runtime)]
+    private let workers: [Worker]
     /// The workers that got SIGQUIT.
-    private var asked: [(process: SystemProcess, runtime: SystemProcess.Runtime)] = []
+    private var askedWorkers: [Worker] = []
     /// The length of the log before the request.
     private var logStart: Int64 = 0
     /// The bytes on standard output since the request, where the JVM prints its stacks.
@@ -33,134 +39,194 @@ final class StackRequest {
     init?(to id: pid_t, at nodeIndex: Int, errorPath: String) {
         let root = SystemProcess(id: id)
         if root.name.isEmpty { return nil }
-        (self.nodeIndex, self.errorPath) = (nodeIndex, errorPath)
-        workers = root.selfAndDescendants.map { ($0, $0.runtime) }.filter { process, runtime in
-            // A node in Python may do a part of its work in other processes.
-            process.children.isEmpty
-                || runtime == .python && process.sampleThreads().first?.systemCall != .waitForChild
-        }
+
+        self.nodeIndex = nodeIndex
+        self.errorPath = errorPath
+        let candidates = root.selfAndDescendants.map { Worker(process: $0, runtime: $0.runtime) }
+        workers = candidates.filter { !StackRequest.isWrapper($0) }
+    }
+
+    private static func isWrapper(_ candidate: Worker) -> Bool {
+        if candidate.process.children.isEmpty { return false }
+        guard candidate.runtime == .python else { return true }
+        // A node in Python may do a part of its work in other processes.
+        return candidate.process.sampleThreads().first?.systemCall == .waitForChild
     }
 
     /// Dumps all nodes concurrently, kills them, and returns the dumps by node index.
     static func perform(
         _ requests: [StackRequest], on machine: any Machine, within timeLimit: TimeSpan
     ) -> [Int: StackDump] {
-        let samples = requests.map { $0.workers.map { $0.process.sampleThreads() } }
-        wait(on: machine, atMost: sampleInterval) { false }
-        for (request, earlier) in zip(requests, samples) {
-            request.noteThreadStates(since: earlier)
+        // 1. Sample the threads twice, to see which of them spin.
+        let firstSamples = requests.map { $0.sampleWorkers() }
+        wait(on: machine, atMost: sampleInterval, until: { false })
+        for (request, samples) in zip(requests, firstSamples) {
+            request.noteThreadStates(since: samples)
         }
-        for request in requests { request.ask() }
+
+        // 2. Let the runtimes print their stacks.
+        for request in requests { request.askForStacks() }
+        killWhenAnswered(requests, on: machine, within: timeLimit)
+
+        // 3. Complete the logs, and read the stacks from them.
+        var dumps: [Int: StackDump] = [:]
+        for request in requests {
+            dumps[request.nodeIndex] = request.finish(byteLimit: byteLimit / requests.count)
+        }
+        return dumps
+    }
+
+    /// Kills each node as soon as it has printed its stacks, and the others after `timeLimit`.
+    private static func killWhenAnswered(
+        _ requests: [StackRequest], on machine: any Machine, within timeLimit: TimeSpan
+    ) {
         var buffer = [UInt8](repeating: 0, count: 1 << 16)
-        var open = requests
+        var pending = requests
         wait(on: machine, atMost: timeLimit) {
-            for request in open { request.readOutput(on: machine, into: &buffer) }
+            for request in pending { request.readOutput(on: machine, into: &buffer) }
+
             // A program that keeps running would print more after its stacks.
-            let answered = open.filter(\.isAnswered)
+            let answered = pending.filter(\.isAnswered)
             for request in answered { machine.send(.kill, to: request.nodeIndex) }
-            open.removeAll { request in answered.contains { $0 === request } }
-            return open.isEmpty
+            pending.removeAll { request in answered.contains { $0 === request } }
+            return pending.isEmpty
         }
-        for request in open {
+
+        for request in pending {
             request.dump.isComplete = false
             machine.send(.kill, to: request.nodeIndex)
-        }
-        return requests.reduce(into: [:]) { dumps, request in
-            dumps[request.nodeIndex] = request.finish(byteLimit: byteLimit / requests.count)
         }
     }
 
     /// Lets real time pass. Traced programs make progress only while the machine waits.
-    private static func wait(on machine: any Machine, atMost limit: TimeSpan, until: () -> Bool) {
+    private static func wait(
+        on machine: any Machine, atMost limit: TimeSpan, until isDone: () -> Bool
+    ) {
         let end = MonotonicClock.microseconds + limit.microseconds
-        while !until(), MonotonicClock.microseconds < end {
+        while !isDone(), MonotonicClock.microseconds < end {
             _ = machine.wait(forOutputOf: [], writableAt: [], atMost: .milliseconds(5))
         }
     }
 
     // MARK: The kernel's view
 
-    /// Takes the second sample. `samples` has the first sample of each worker.
-    private func noteThreadStates(since samples: [[SystemProcess.ThreadSample]]) {
-        for ((process, runtime), earlier) in zip(workers, samples)
-        where runtime != .go && runtime != .java {
-            let program = process.name
-            for thread in process.sampleThreads() {
-                let isMain = thread.id == process.id
-                guard isMain || runtime != .javaScript && !thread.name.hasPrefix(".NET"),
-                    var state = Self.state(of: thread, after: earlier.first { $0.id == thread.id })
-                else { continue }
-                let ownName = thread.name == program ? nil : thread.name
-                state.name = workers.count > 1 ? thread.name : isMain ? "main" : ownName
+    private typealias ThreadSample = SystemProcess.ThreadSample
+
+    /// Returns the threads of each worker.
+    private func sampleWorkers() -> [[ThreadSample]] { workers.map { $0.process.sampleThreads() } }
+
+    /// Takes the second sample, except of Go and the JVM. `firstSamples` has one entry per worker.
+    private func noteThreadStates(since firstSamples: [[ThreadSample]]) {
+        for (worker, earlierThreads) in zip(workers, firstSamples) {
+            guard worker.runtime != .go && worker.runtime != .java else { continue }
+
+            let programName = worker.process.name
+            for thread in worker.process.sampleThreads() {
+                let isMain = thread.id == worker.process.id
+                let belongsToRuntime =
+                    !isMain && (worker.runtime == .javaScript || thread.name.hasPrefix(".NET"))
+                guard !belongsToRuntime else { continue }
+
+                let earlier = earlierThreads.first { $0.id == thread.id }
+                guard var state = Self.state(of: thread, after: earlier) else { continue }
+                state.name = name(of: thread, isMain: isMain, programName: programName)
                 dump.threads.append(state)
             }
         }
     }
 
-    private static func state(
-        of thread: SystemProcess.ThreadSample, after earlier: SystemProcess.ThreadSample?
-    ) -> ThreadState? {
+    /// Returns the name by which a dump shows `thread`; nil if it only has that of its program.
+    private func name(of thread: ThreadSample, isMain: Bool, programName: String) -> String? {
+        // Among several processes, 'main' would be ambiguous.
+        if workers.count > 1 { return thread.name }
+        if isMain { return "main" }
+        return thread.name == programName ? nil : thread.name
+    }
+
+    /// Returns the state of `thread`; nil if it is blocked, but in no known system call.
+    private static func state(of thread: ThreadSample, after earlier: ThreadSample?) -> ThreadState?
+    {
+        let id = Int(thread.id)
         let isSteady = thread.blockCount == earlier?.blockCount
-        let work = thread.processorTime - (earlier ?? thread).processorTime
-        let activity: ThreadState.Activity? =
-            if !thread.isRunnable {
-                thread.systemCall
-            } else {
-                isSteady && earlier?.isRunnable == true && work > .zero ? .spinning : .running
-            }
-        return activity.map { ThreadState(id: Int(thread.id), activity: $0, isSteady: isSteady) }
+        guard thread.isRunnable else {
+            return thread.systemCall.map { ThreadState(id: id, activity: $0, isSteady: isSteady) }
+        }
+
+        // A thread spins if it has used the CPU between the samples, and has never blocked.
+        if let earlier, earlier.isRunnable, isSteady, thread.processorTime > earlier.processorTime {
+            return ThreadState(id: id, activity: .spinning, isSteady: isSteady)
+        }
+        return ThreadState(id: id, activity: .running, isSteady: isSteady)
     }
 
     // MARK: The runtime's view
 
-    private func ask() {
+    private func askForStacks() {
         logStart = NodeLogs.length(of: errorPath)
         NodeLogs.append(NodeLogs.stacksHeading.utf8, to: errorPath)
-        asked = workers.filter { process, runtime in
-            [.go, .java, .python].contains(runtime) && process.catchesQuit
+
+        askedWorkers = workers.filter { worker in
+            [.go, .java, .python].contains(worker.runtime) && worker.process.catchesQuit
         }
-        for worker in asked { kill(worker.process.id, SIGQUIT) }
+        for worker in askedWorkers { kill(worker.process.id, SIGQUIT) }
     }
 
     /// Reads standard output, so that no write to it blocks. None of it counts as a message.
     private func readOutput(on machine: any Machine, into buffer: inout [UInt8]) {
         let count = machine.read(from: nodeIndex, into: &buffer) ?? 0
         isOutputDrained = count == 0
-        guard count > 0, asked.contains(where: { $0.runtime == .java }) else { return }
+        guard count > 0, askedWorkers.contains(where: { $0.runtime == .java }) else { return }
         output += buffer[..<count]
-        if output.suffix(count + 16).contains("JNI global ref".utf8) { hasJavaThreads = true }
+
+        // The JVM prints this after its last thread. It may have begun in the previous read.
+        let endOfThreads = "JNI global ref".utf8
+        let overlap = 16
+        if output.suffix(count + overlap).contains(endOfThreads) { hasJavaThreads = true }
     }
 
     /// True if all workers that were asked have printed their stacks, or have ended.
     private var isAnswered: Bool {
-        asked.allSatisfy { process, runtime in
-            switch runtime {
+        askedWorkers.allSatisfy { worker in
+            switch worker.runtime {
             case .java: hasJavaThreads && isOutputDrained
-            case .python: endOfLog.contains(PythonHook.endMarker(of: process.id).utf8)
-            default: process.sampleThreads().isEmpty
+            case .python: endOfLog.contains(PythonHook.endMarker(of: worker.process.id).utf8)
+            // Go exits after printing its stacks.
+            default: worker.process.sampleThreads().isEmpty
             }
         }
     }
 
+    /// The last bytes that the log has received since the request.
     private var endOfLog: [UInt8] {
-        FilePart(of: errorPath, atMost: 1 << 13) { max(logStart, $0 - 1 << 13) }.bytes
+        let limit: Int64 = 1 << 13
+        let end = FilePart(of: errorPath, atMost: limit) { length in max(logStart, length - limit) }
+        return end.bytes
     }
+
+    // MARK: Result
 
     /// Completes the log, and returns the dump with at most `byteLimit` bytes of text.
     private func finish(byteLimit: Int) -> StackDump {
+        // The JVM's stacks are among the node's messages, which begin with a brace.
         let newline = UInt8(ascii: "\n")
         let lines = output.split(separator: newline, omittingEmptySubsequences: false)
-        let printed = lines.filter { $0.first != UInt8(ascii: "{") }.joined(separator: [newline])
-        NodeLogs.append(printed, to: errorPath)
-        if !asked.isEmpty {
+        let javaStacks = lines.filter { $0.first != UInt8(ascii: "{") }.joined(separator: [newline])
+        NodeLogs.append(javaStacks, to: errorPath)
+
+        if !askedWorkers.isEmpty {
             dump.text = FilePart(of: errorPath, atMost: Int64(byteLimit)) { _ in logStart }.bytes
             if dump.text.count == byteLimit { dump.isComplete = false }
         }
-        let states = dump.threads.map { thread in
-            "thread \(thread.id)\(thread.name.map { " (\($0))" } ?? ""): \(thread.activity.rawValue)"
-        }
-        let ending = states.joined(separator: "\n") + NodeLogs.stacksFooter(from: logStart)
+
+        let threadLines = dump.threads.map(Self.logLine).joined(separator: "\n")
+        let ending = threadLines + NodeLogs.stacksFooter(from: logStart)
         NodeLogs.append(ending.utf8, to: errorPath)
         return dump
+    }
+
+    /// Returns a line such as `thread 4711 (main): read`.
+    private static func logLine(for thread: ThreadState) -> String {
+        let name = thread.name.map { " (\($0))" } ?? ""
+        return "thread \(thread.id)\(name): \(thread.activity.rawValue)"
     }
 }

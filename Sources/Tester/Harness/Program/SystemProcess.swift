@@ -5,6 +5,9 @@ import Platform
 import SystemPackage
 
 /// A process as Linux describes it in `/proc`. On other systems it has no threads.
+///
+/// It shows what a node's program is doing: which runtime it has, and in which system calls its
+/// threads are blocked. Nothing is cached: each query reads files such as `/proc/4711/status`.
 struct SystemProcess {
     /// The runtimes that have threads of their own, or can print stacks.
     enum Runtime {
@@ -21,7 +24,9 @@ struct SystemProcess {
         let systemCall: ThreadState.Activity?
         /// The number of times that it has blocked so far.
         let blockCount: Int
+        /// The time that it has run so far.
         let processorTime: TimeSpan
+        /// The time that it has waited for a CPU so far.
         let cpuWait: TimeSpan
     }
 
@@ -37,8 +42,9 @@ struct SystemProcess {
     }
 
     var children: [SystemProcess] {
-        threadIDs.flatMap { words(in: "task/\($0)/children") }.compactMap { pid_t($0) }
-            .map(SystemProcess.init)
+        // The file of each thread lists its children: '4712 4713'.
+        let ids = threadIDs.flatMap { words(in: "task/\($0)/children") }
+        return ids.compactMap { pid_t($0) }.map(SystemProcess.init)
     }
 
     /// The process and its descendants.
@@ -47,50 +53,70 @@ struct SystemProcess {
     /// The name of its program.
     var name: String { words(in: "comm").joined(separator: " ") }
 
+    /// The runtime, recognized by the executable, such as `/usr/bin/python3.12`, or by a thread.
     var runtime: Runtime {
         let path = FileIdentity.resolved("/proc/\(id)/exe")
         let program = path.split(separator: "/").last ?? ""
         if program.hasPrefix("python") || program.hasPrefix("pypy") { return .python }
-        let threadNames = threadIDs.map { words(in: "task/\($0)/comm").joined(separator: " ") }
-        if threadNames.contains("VM Thread") { return .java }
+        if threadIDs.map(name(ofThread:)).contains("VM Thread") { return .java }
+
         // Go's linker puts a note with the build ID near the start of the file. The compiler, which
         // `go run` may be running, has that note too.
         let goNote: [UInt8] = [4, 0, 0, 0] + "Go\0\0".utf8
         if bytes(in: "exe").contains(goNote) {
-            return path.hasSuffix("/bin/go") || path.contains("/pkg/tool/") ? .other : .go
+            let isGoTool = path.hasSuffix("/bin/go") || path.contains("/pkg/tool/")
+            return isGoTool ? .other : .go
         }
+
         return ["node", "nodejs", "deno", "bun"].contains(program) ? .javaScript : .other
     }
 
     /// True if the process has a handler for SIGQUIT, which would otherwise dump its core.
     var catchesQuit: Bool {
-        let mask = value(of: "SigCgt:", in: words(in: "status")).flatMap { UInt64($0, radix: 16) }
-        return (mask ?? 0) >> UInt64(SIGQUIT - 1) & 1 == 1
+        // In 'SigCgt: 0000000000000004', the lowest bit stands for signal 1.
+        guard let digits = value(of: "SigCgt:", in: words(in: "status")),
+            let caughtSignals = UInt64(digits, radix: 16)
+        else { return false }
+        let quitBit = UInt64(1) << (SIGQUIT - 1)
+        return (caughtSignals & quitBit) != 0
     }
+
+    // MARK: Threads
 
     /// Returns the threads that have not ended.
-    func sampleThreads() -> [ThreadSample] {
-        threadIDs.compactMap { thread in
-            let status = words(in: "task/\(thread)/status")
-            guard let state = value(of: "State:", in: status), state != "Z" else { return nil }
-            let nanoseconds = words(in: "task/\(thread)/schedstat").compactMap { Int64($0) }
-            return ThreadSample(
-                id: thread, name: words(in: "task/\(thread)/comm").joined(separator: " "),
-                isRunnable: state == "R", systemCall: call(of: thread),
-                blockCount: value(of: "voluntary_ctxt_switches:", in: status)
-                    .flatMap { Int($0) } ?? 0,
-                processorTime: .microseconds((nanoseconds.first ?? 0) / 1_000),
-                cpuWait: .microseconds((nanoseconds.dropFirst().first ?? 0) / 1_000))
-        }
+    func sampleThreads() -> [ThreadSample] { threadIDs.compactMap(sample(ofThread:)) }
+
+    /// Returns a sample of `thread`; nil if it has ended.
+    private func sample(ofThread thread: Int32) -> ThreadSample? {
+        // 'State: S (sleeping)'. R is runnable, and Z a zombie, which has ended.
+        let status = words(in: "task/\(thread)/status")
+        guard let state = value(of: "State:", in: status), state != "Z" else { return nil }
+        let blockCount = value(of: "voluntary_ctxt_switches:", in: status).flatMap { Int($0) }
+
+        // '2500000 40000 7' begins with the nanoseconds on a CPU, and those spent waiting for one.
+        let nanoseconds = words(in: "task/\(thread)/schedstat").compactMap { Int64($0) }
+        let runNanoseconds = nanoseconds.first ?? 0
+        let waitNanoseconds = nanoseconds.dropFirst().first ?? 0
+
+        return ThreadSample(
+            id: thread, name: name(ofThread: thread), isRunnable: state == "R",
+            systemCall: systemCall(ofThread: thread), blockCount: blockCount ?? 0,
+            processorTime: .microseconds(runNanoseconds / 1_000),
+            cpuWait: .microseconds(waitNanoseconds / 1_000))
     }
 
-    private func call(of thread: Int32) -> ThreadState.Activity? {
-        // The number of the call, and its arguments in hexadecimal.
+    private func name(ofThread thread: Int32) -> String {
+        words(in: "task/\(thread)/comm").joined(separator: " ")
+    }
+
+    private func systemCall(ofThread thread: Int32) -> ThreadState.Activity? {
+        // The number of the call, and its arguments in hexadecimal: '202 0x7f10 0x80 0x2 0x0 …'.
         let parts = words(in: "task/\(thread)/syscall")
         guard parts.count > 4, let number = Int(parts[0]),
-            let argument = UInt64(parts[4].dropFirst(2), radix: 16)
+            let fourthArgument = UInt64(parts[4].dropFirst("0x".count), radix: 16)
         else { return nil }
-        return switch kind_of_system_call(number, argument) {
+
+        return switch kind_of_system_call(number, fourthArgument) {
         case CALL_READ: .read
         case CALL_WRITE: .write
         case CALL_SLEEP: .sleep
@@ -122,6 +148,7 @@ struct SystemProcess {
         }
     }
 
+    /// Returns the word after `key`: `S` for `State:` in `State: S (sleeping)`.
     private func value(of key: String, in words: [String]) -> String? {
         words.drop { $0 != key }.dropFirst().first
     }
