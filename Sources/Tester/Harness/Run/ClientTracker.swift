@@ -8,6 +8,12 @@ import Workloads
 /// A client waits for one reply at a time. After a time-out it is replaced, unless the workload
 /// keeps its clients. As in Maelstrom, it is retired when the next request to its node begins;
 /// later messages to it have no receiver.
+///
+/// Clients are called `c0`, `c1` …, and each numbers its requests from 1. A *slot* is a position
+/// that successive clients fill: if `c3` is replaced by `c9`, then `c9` works in the slot of `c3`.
+///
+///     idle ──begin──▶ waiting ──end──▶ idle
+///                        └─end(isReplaced: true)─▶ leaving ──its slot's next begin──▶ retired
 struct ClientTracker {
     /// An operation that a client carries out.
     struct Job {
@@ -18,8 +24,9 @@ struct ClientTracker {
         let client: Int?
     }
 
-    /// A pending request.
+    /// A request that waits for its reply.
     struct PendingCall {
+        /// The client's name, such as `c3`.
         let client: String
         let messageID: Int
         let call: ClientRequest
@@ -40,11 +47,16 @@ struct ClientTracker {
 
     private struct Client {
         var lastMessageID = 0
-        var open: PendingCall?
+        var pending: PendingCall?
         /// The message IDs of requests that timed out.
         var timedOutIDs: Set<Int> = []
         /// True if a new client will make this slot's next request.
         var isLeaving = false
+    }
+
+    private struct Deadline {
+        let instant: Instant
+        let call: PendingCall
     }
 
     /// The classification of a message to a client.
@@ -53,83 +65,93 @@ struct ClientTracker {
         case reply(PendingCall)
         /// A reply to a request that timed out.
         case late
-        /// A reply to no known request. `open` is the client's pending request.
-        case unexpected(open: PendingCall?)
+        /// A reply to no known request. `pending` is the client's pending request.
+        case unexpected(pending: PendingCall?)
         /// The client is retired. `hasTimedOut` is true if the request had timed out.
         case retired(hasTimedOut: Bool)
+        /// No client has ever had this name.
         case unknown
     }
 
+    /// The clients that are not retired, by name.
     private var clients: [String: Client] = [:]
     /// The retired clients, each with the IDs of its requests that timed out.
     private var retiredClients: [String: Set<Int>] = [:]
     /// The idle clients of each slot, in the order in which they will be used.
-    private var idle: [Int: [String]] = [:]
+    private var idleClients: [Int: [String]] = [:]
+    /// The number of clients so far, including retired clients.
     private var clientCount = 0
-    /// The pending requests of operations, sorted by deadline.
-    private var deadlines: ArraySlice<(at: Instant, call: PendingCall)> = []
+    /// The deadlines of the operations' requests, ascending. An entry stays until it expires, even
+    /// if its request has been answered.
+    private var deadlines: ArraySlice<Deadline> = []
+
+    // MARK: Requests
 
     /// Begins a request of an idle client, or of a new one.
-    mutating func begin(_ call: ClientRequest, at node: NodeID, for job: Job? = nil) -> PendingCall
+    mutating func begin(_ request: ClientRequest, at node: NodeID, for job: Job? = nil)
+        -> PendingCall
     {
-        let name = idleClient(at: job?.client ?? node.index) ?? newName()
-        return open(call, by: name, at: node, for: job)
+        let slot = job?.client ?? node.index
+        let name = takeIdleClient(in: slot) ?? makeClientName()
+        return begin(request, by: name, at: node, for: job)
     }
 
     /// Begins the operation's next request, after `call` has received its reply.
     mutating func beginFollowUp(_ call: PendingCall, with next: ClientRequest) -> PendingCall {
-        open(next, by: call.client, at: call.node, for: call.job)
+        begin(next, by: call.client, at: call.node, for: call.job)
     }
 
-    private mutating func open(
-        _ call: ClientRequest, by name: String, at node: NodeID, for job: Job?
+    private mutating func begin(
+        _ request: ClientRequest, by name: String, at node: NodeID, for job: Job?
     ) -> PendingCall {
         var client = clients[name] ?? Client()
         client.lastMessageID += 1
-        let open = PendingCall(
-            client: name, messageID: client.lastMessageID, call: call, node: node, job: job)
-        client.open = open
+        let call = PendingCall(
+            client: name, messageID: client.lastMessageID, call: request, node: node, job: job)
+        client.pending = call
         clients[name] = client
-        return open
-    }
-
-    /// Returns the client for a slot's next request; nil if a new client is needed.
-    private mutating func idleClient(at slot: Int) -> String? {
-        guard let name = idle[slot]?.first else { return nil }
-        idle[slot]?.removeFirst()
-        guard let client = clients[name], client.isLeaving else { return name }
-        clients[name] = nil
-        retiredClients[name] = client.timedOutIDs
-        return nil
-    }
-
-    private mutating func newName() -> String {
-        defer { clientCount += 1 }
-        return "c\(clientCount)"
-    }
-
-    /// Classifies a message to the client called `name`.
-    func disposition(of body: JSONObject, by name: String) -> Disposition {
-        let id = body["in_reply_to"]?.integer
-        guard let client = clients[name] else {
-            guard let timedOutIDs = retiredClients[name] else { return .unknown }
-            return .retired(hasTimedOut: id.map(timedOutIDs.contains) ?? false)
-        }
-        if let id, client.timedOutIDs.contains(id) { return .late }
-        guard let open = client.open, id == open.messageID else {
-            return .unexpected(open: client.open)
-        }
-        return .reply(open)
+        return call
     }
 
     /// Ends a request. If `isReplaced` is true, a new client makes the next request.
     mutating func end(_ call: PendingCall, isReplaced: Bool = false, hasTimedOut: Bool = false) {
-        clients[call.client]?.open = nil
+        clients[call.client]?.pending = nil
         if hasTimedOut { clients[call.client]?.timedOutIDs.insert(call.messageID) }
         clients[call.client]?.isLeaving = isReplaced
-        // The client that sent `init` is retired before any other request begins.
-        let index = call.job == nil ? 0 : idle[call.slot, default: []].count
-        idle[call.slot, default: []].insert(call.client, at: index)
+
+        // After a setup request, the client goes to the front, so that the client that sent `init`
+        // is retired before any other request begins.
+        if call.job == nil {
+            idleClients[call.slot, default: []].insert(call.client, at: 0)
+        } else {
+            idleClients[call.slot, default: []].append(call.client)
+        }
+    }
+
+    /// The pending setup requests, such as `init` and `topology`.
+    var pendingSetupCalls: [PendingCall] {
+        clients.values.compactMap(\.pending).filter { $0.job == nil }
+    }
+
+    // MARK: Clients
+
+    /// Returns the client for a slot's next request; nil if a new client is needed, because the
+    /// slot has no idle client, or its next client is leaving. That client is then retired.
+    private mutating func takeIdleClient(in slot: Int) -> String? {
+        guard let name = idleClients[slot]?.first else { return nil }
+        idleClients[slot]?.removeFirst()
+
+        if let client = clients[name], client.isLeaving {
+            clients[name] = nil
+            retiredClients[name] = client.timedOutIDs
+            return nil
+        }
+        return name
+    }
+
+    private mutating func makeClientName() -> String {
+        defer { clientCount += 1 }
+        return "c\(clientCount)"
     }
 
     /// True if `name` belongs to a client, past or present.
@@ -140,27 +162,41 @@ struct ClientTracker {
     /// True if `name` belongs to a client that is not retired.
     func isActiveClient(_ name: String) -> Bool { clients[name] != nil }
 
+    /// Classifies a message to the client called `name`, such as
+    /// `{"type":"echo_ok","in_reply_to":2}`.
+    func disposition(of body: JSONObject, by name: String) -> Disposition {
+        let requestID = body["in_reply_to"]?.integer
+        guard let client = clients[name] else {
+            guard let timedOutIDs = retiredClients[name] else { return .unknown }
+            return .retired(hasTimedOut: requestID.map(timedOutIDs.contains) ?? false)
+        }
+
+        if let requestID, client.timedOutIDs.contains(requestID) { return .late }
+        if let call = client.pending, call.messageID == requestID { return .reply(call) }
+        return .unexpected(pending: client.pending)
+    }
+
+    // MARK: Deadlines
+
     /// The earliest deadline; nil if there is none.
-    var nextDeadline: Instant? { deadlines.first?.at }
+    var nextDeadline: Instant? { deadlines.first?.instant }
 
     /// Sets the deadline for the reply to `call`.
-    mutating func setDeadline(for call: PendingCall, to deadline: Instant) {
+    mutating func setDeadline(for call: PendingCall, to instant: Instant) {
         // All clients have the same time-out, so this nearly always appends.
-        let previous = deadlines.lastIndex { $0.at <= deadline }
-        deadlines.insert((deadline, call), at: previous.map { $0 + 1 } ?? deadlines.startIndex)
+        let previous = deadlines.lastIndex { $0.instant <= instant }
+        let index = previous.map { $0 + 1 } ?? deadlines.startIndex
+        deadlines.insert(Deadline(instant: instant, call: call), at: index)
     }
 
-    /// Removes and returns the next open request whose deadline is at `instant` or before.
+    /// Removes and returns the next pending request whose deadline is at `instant` or before.
     mutating func takeExpired(at instant: Instant) -> PendingCall? {
-        while let (deadline, call) = deadlines.first, deadline <= instant {
+        while let deadline = deadlines.first, deadline.instant <= instant {
             deadlines.removeFirst()
-            if clients[call.client]?.open?.messageID == call.messageID { return call }
+            let call = deadline.call
+            let isStillPending = clients[call.client]?.pending?.messageID == call.messageID
+            if isStillPending { return call }
         }
         return nil
-    }
-
-    /// The pending setup requests, such as `init` and `topology`.
-    var pendingSetupCalls: [PendingCall] {
-        clients.values.compactMap(\.open).filter { $0.job == nil }
     }
 }

@@ -3,6 +3,9 @@ package import Engine
 import Text
 
 /// A minimal sequence of operations that proves an anomaly, as text.
+///
+/// An *anomaly* is a result that a checker has found to be wrong, such as a lost message. Its
+/// `Evidence` is the list of the clients' steps that show it.
 package struct Counterexample: Hashable, Sendable {
     /// The anomaly in a few words, such as `a message was lost: key 7, offset 12`.
     package let summary: String
@@ -15,9 +18,11 @@ package struct Counterexample: Hashable, Sendable {
     /// The nodes that take part.
     package let nodes: NodeSet
 
-    /// The summary, the steps and the advice.
+    /// The summary, the steps and the advice, each line with a line break at its end.
     package var text: String {
-        (["\(summary):"] + lines + (advice.isEmpty ? [""] : [advice, ""])).joined(separator: "\n")
+        var allLines = ["\(summary):"] + lines
+        if !advice.isEmpty { allLines.append(advice) }
+        return allLines.joined(separator: "\n") + "\n"
     }
 }
 
@@ -28,20 +33,25 @@ extension Counterexample {
         lines = Evidence.lines(of: anomaly.evidence, naming: plan.name(ofProcess:))
         advice = anomaly.advice
         nodes = NodeSet(anomaly.evidence.map { plan.node(ofProcess: $0.process) })
-        at = Instant(microseconds: (anomaly.evidence.map(\.moment.nanoseconds).max() ?? 0) / 1_000)
+
+        let lastStepNanoseconds = anomaly.evidence.map(\.moment.nanoseconds).max() ?? 0
+        at = Instant(microseconds: lastStepNanoseconds / 1_000)
     }
 }
 
 extension Evidence {
-    /// Returns one aligned line for each step, with its time, process and action.
+    /// Returns one aligned line for each step, with its time, process and action:
+    /// `  8.176 s  process 3  …`.
     package static func lines(
         of evidence: [Evidence], naming name: (Int) -> String = { "process \($0)" }
     ) -> [String] {
         let timeWidth = evidence.map(\.moment.text.displayWidth).max() ?? 0
         let nameWidth = evidence.map { name($0.process).displayWidth }.max() ?? 0
-        return evidence.map { line in
-            let time = line.moment.text.rightAligned(to: timeWidth)
-            return "  \(time)  \(name(line.process).padded(to: nameWidth))  \(line.text)"
+
+        return evidence.map { step in
+            let time = step.moment.text.rightAligned(to: timeWidth)
+            let process = name(step.process).padded(to: nameWidth)
+            return "  \(time)  \(process)  \(step.text)"
         }
     }
 }

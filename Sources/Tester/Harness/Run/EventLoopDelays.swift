@@ -1,10 +1,18 @@
 import Engine
 
-/// The turns of the tester's event loop that took much longer than they meant to wait.
+/// The turns of the tester's event loop that took much longer than they meant to wait. They show
+/// how much a busy machine may have distorted the measurements.
+///
+/// A delay has up to two parts:
+///
+/// * The *stall*, about its first 200 ms, counts as time of the run.
+/// * The *suspension*, the rest, is left out of the run's clock, so that requests do not time out
+///   before their nodes have seen them. The nodes' clocks do count it.
 struct EventLoopDelays {
     private struct Delay {
         /// The time of the run at which the delay ended.
         let end: Instant
+        /// The delay beyond the `tolerance`.
         let length: TimeSpan
         /// The part of `length` that the run's clock has left out, but the nodes' clocks have not.
         let suspension: TimeSpan
@@ -21,6 +29,7 @@ struct EventLoopDelays {
     /// The delays in order.
     private var delays: [Delay] = []
 
+    /// Records a turn that took `delay` longer than it meant to wait, unless that is tolerable.
     mutating func record(_ delay: TimeSpan, suspension: TimeSpan, endingAt end: Instant) {
         guard delay > Self.tolerance else { return }
         delays.append(Delay(end: end, length: delay - Self.tolerance, suspension: suspension))
@@ -36,7 +45,8 @@ struct EventLoopDelays {
     /// Returns the lateness of a run whose slowest value took `maxLatency`. `cpuWait` is the
     /// longest time that a node is known to have waited for a CPU.
     func lateness(maxLatency: TimeSpan, cpuWait: TimeSpan) -> MachineLateness {
-        let peak = max(peak(of: \.length, within: maxLatency), cpuWait - Self.tolerance)
+        let testerPeak = self.peak(of: \.length, within: maxLatency)
+        let peak = max(testerPeak, cpuWait - Self.tolerance)
         return MachineLateness(total: max(sum(of: \.length), peak), peak: peak)
     }
 
@@ -55,13 +65,18 @@ struct EventLoopDelays {
     /// a run of this `duration`.
     func lowerQuartileSuspension(within period: TimeSpan, of duration: TimeSpan) -> TimeSpan {
         let suspended = delays.filter { $0.suspension > .zero }
-        let step = max(.zero, duration - period) / Self.sampleCount
-        let sums = (0..<Self.sampleCount).map { index in
-            let start = Instant.zero + step * index
-            return suspended.lazy.filter { (start...start + period).contains($0.end) }
-                .reduce(TimeSpan.zero) { $0 + $1.suspension }
+
+        // Sample periods whose starts are spread evenly over the run.
+        let spacing = max(.zero, duration - period) / Self.sampleCount
+        let samples = (0..<Self.sampleCount).map { index in
+            let start = Instant.zero + spacing * index
+            var sum = TimeSpan.zero
+            for delay in suspended where (start...start + period).contains(delay.end) {
+                sum = sum + delay.suspension
+            }
+            return sum
         }
-        return sums.sorted()[sums.count / 4]
+        return samples.sorted()[samples.count / 4]
     }
 
     private func sum(of part: (Delay) -> TimeSpan) -> TimeSpan {
@@ -71,16 +86,17 @@ struct EventLoopDelays {
     /// Returns the largest sum of `part` over the delays that ended within one `period`.
     private func peak(of part: (Delay) -> TimeSpan, within period: TimeSpan) -> TimeSpan {
         var peak = TimeSpan.zero
-        var recent = TimeSpan.zero
-        var oldest = 0
+        // A sliding window, from `delays[windowStart]` to the current delay.
+        var windowStart = 0
+        var windowSum = TimeSpan.zero
 
         for delay in delays {
-            recent = recent + part(delay)
-            while delay.end - delays[oldest].end > period {
-                recent = recent - part(delays[oldest])
-                oldest += 1
+            windowSum = windowSum + part(delay)
+            while delay.end - delays[windowStart].end > period {
+                windowSum = windowSum - part(delays[windowStart])
+                windowStart += 1
             }
-            peak = max(peak, recent)
+            peak = max(peak, windowSum)
         }
         return peak
     }

@@ -4,6 +4,8 @@ import Workloads
 
 /// A message that a node sent under a client's name, such as a request forwarded to the leader. The
 /// reply goes to the client.
+///
+/// For example, n1 prints `{"src":"c4","dest":"n0","body":{"type":"read","key":1,"msg_id":7}}`.
 package struct ForwardedMessage: Sendable {
     /// The name of the node that sent it.
     package let node: String
@@ -18,17 +20,24 @@ package struct ForwardedMessage: Sendable {
 /// Messages that nodes forward under a client's name. As in Maelstrom, they have no latency, and
 /// cross partitions. They are written to the log, but are not events of the simulation's trace.
 extension ProcessRun {
+    /// Sends a message that the node at `nodeIndex` has printed with a client's name as `src`.
     func forward(_ message: PrintedMessage, from nodeIndex: Int, to destination: NodeID) {
+        let node = plan.nodeNames[nodeIndex]
         let forwarded = ForwardedMessage(
-            node: plan.nodeNames[nodeIndex], client: message.source, receiver: message.destination,
-            body: message.body, at: timeOfRun)
+            node: node, client: message.source, receiver: message.destination, body: message.body,
+            at: timeOfRun)
         pendingNotifications.append(.forwarded(forwarded))
         trafficLog.recordSend(
-            message.body, message.body.bytes, from: plan.nodeNames[nodeIndex],
-            source: message.source, to: message.destination, at: timeOfRun)
+            message.body, message.body.bytes, from: node, source: message.source,
+            to: message.destination, at: timeOfRun)
+
+        // The simulation carries it like a client's request. A negative number tells the two apart.
         forwardCount += 1
         let number = -forwardCount
-        (forwardsInFlight[number], latestForwards[forwarded.client]) = (forwarded, forwarded)
+        forwardsInFlight[number] = forwarded
+        latestForwards[forwarded.client] = forwarded
+
+        // Before the first operation there is no network yet.
         if simulation == nil {
             deliverForwarded(number, at: destination)
         } else {
@@ -38,28 +47,38 @@ extension ProcessRun {
 
     /// Returns the node or service to which a request was forwarded; nil if it was not forwarded.
     func forwardingTarget(of call: ClientTracker.PendingCall) -> String? {
-        let message = latestForwards[call.client]
-        return message?.body["msg_id"]?.integer == call.messageID ? message?.receiver : nil
+        guard let message = latestForwards[call.client],
+            message.body["msg_id"]?.integer == call.messageID
+        else { return nil }
+        return message.receiver
     }
 
     /// Delivers the forwarded message with this number. Returns false if there is none.
     @discardableResult
     func deliverForwarded(_ number: Int, at destination: NodeID) -> Bool {
         guard let message = forwardsInFlight.removeValue(forKey: number) else { return false }
-        guard destination.index >= plan.nodeNames.count else {
+
+        if let service = serviceIndex(of: destination) {
+            answer(message, byService: service)
+        } else {
             write(message.body.bytes, from: message.client, to: destination)
-            return true
-        }
-        let (body, remark) = services.reply(
-            to: message.body, at: destination.index - plan.nodeNames.count, from: message.client)
-        let nodeIndex = plan.nodeNames.firstIndex(of: message.node) ?? 0
-        if let remark { report(.wrongCall, nodeIndex, remark) }
-        // A reply that the client no longer waits for is dropped silently.
-        if let body, case .reply = clientTracker.disposition(of: body, by: message.client) {
-            handleReply(
-                body, to: message.client, from: message.receiver, by: nodeIndex,
-                body.bytes[...])
         }
         return true
+    }
+
+    /// Lets a service reply to the client. The node that forwarded the request is responsible for
+    /// any mistake.
+    private func answer(_ message: ForwardedMessage, byService service: Int) {
+        let (reply, remark) = services.reply(to: message.body, at: service, from: message.client)
+        let nodeIndex = plan.nodeNames.firstIndex(of: message.node) ?? 0
+        if let remark { report(.wrongCall, nodeIndex, remark) }
+
+        // A reply that the client no longer waits for is dropped silently.
+        guard let reply, case .reply = clientTracker.disposition(of: reply, by: message.client)
+        else { return }
+        handleReply(
+            NodeReply(
+                body: reply, source: message.receiver, client: message.client, nodeIndex: nodeIndex,
+                line: reply.bytes[...]))
     }
 }

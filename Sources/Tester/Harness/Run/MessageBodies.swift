@@ -2,54 +2,63 @@ import Engine
 
 /// The bodies of messages in flight, by number. The simulated network knows only their numbers and
 /// values, so the engine needs no JSON.
+///
+/// A body, such as `{"type":"gossip","messages":[3,4]}`, is added when its message is sent. It is
+/// freed when the last copy of the message has been delivered or dropped.
 struct MessageBodies {
-    private struct Text {
+    private struct Body {
         let bytes: [UInt8]
-        let sender: Int
+        let senderIndex: Int
+        /// The number of copies in flight; more than 1 if the network has duplicated the message.
         var copyCount = 1
+
+        /// The memory that the message needs, in bytes.
+        var size: Int { bytes.count + MessageBodies.overheadPerMessage }
     }
 
     /// The maximum total size of messages in flight, in bytes. Beyond it, output from the largest
     /// senders is not read until some messages arrive (backpressure).
-    private static let limit = 512 << 20
+    private static let maxTotalSize = 512 << 20
     /// The number of bytes that each node may always have in flight.
-    private static let share = 8 << 20
+    private static let guaranteedSizePerNode = 8 << 20
     /// The memory that a message needs besides its body, in bytes.
-    private static let overhead = 200
+    private static let overheadPerMessage = 200
 
-    private var texts: [Int: Text] = [:]
+    private var bodies: [Int: Body] = [:]
     private var sizeOfSender: [Int: Int] = [:]
-    private var size = 0
+    private var totalSize = 0
 
     /// Returns the text of the message with this number; empty if it is no longer in flight.
-    subscript(number: Int) -> [UInt8] { texts[number]?.bytes ?? [] }
+    subscript(number: Int) -> [UInt8] { bodies[number]?.bytes ?? [] }
 
     /// Returns true if nothing more may be read from the node at `nodeIndex` for now.
     func isBackpressured(_ nodeIndex: Int) -> Bool {
-        size > Self.limit && sizeOfSender[nodeIndex, default: 0] > Self.share
+        totalSize > Self.maxTotalSize
+            && sizeOfSender[nodeIndex, default: 0] > Self.guaranteedSizePerNode
     }
 
     mutating func add(_ bytes: [UInt8], number: Int, from sender: NodeID) {
-        texts[number] = Text(bytes: bytes, sender: sender.index)
-        count(bytes.count + Self.overhead, from: sender.index)
+        let body = Body(bytes: bytes, senderIndex: sender.index)
+        bodies[number] = body
+        changeSize(by: body.size, ofSender: body.senderIndex)
     }
 
     /// Records a duplicate of a message.
-    mutating func addCopy(_ number: Int) { texts[number]?.copyCount += 1 }
+    mutating func addCopy(_ number: Int) { bodies[number]?.copyCount += 1 }
 
     /// Records that a copy was delivered or dropped. The body is freed with the last copy.
     mutating func removeCopy(_ number: Int) {
-        guard let text = texts[number] else { return }
-        if text.copyCount > 1 {
-            texts[number]?.copyCount -= 1
+        guard let body = bodies[number] else { return }
+        if body.copyCount > 1 {
+            bodies[number]?.copyCount -= 1
         } else {
-            texts[number] = nil
-            count(-text.bytes.count - Self.overhead, from: text.sender)
+            bodies[number] = nil
+            changeSize(by: -body.size, ofSender: body.senderIndex)
         }
     }
 
-    private mutating func count(_ bytes: Int, from sender: Int) {
-        size += bytes
-        sizeOfSender[sender, default: 0] += bytes
+    private mutating func changeSize(by byteCount: Int, ofSender senderIndex: Int) {
+        totalSize += byteCount
+        sizeOfSender[senderIndex, default: 0] += byteCount
     }
 }

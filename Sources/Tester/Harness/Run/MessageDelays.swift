@@ -1,9 +1,12 @@
 import Engine
 
 /// The random delays that a stress test adds to messages.
+///
+/// Now and then, a message begins a *hold*: for a random time, the messages on its link are held
+/// back. Holds come in three classes, of up to 2, 20 and 200 ms.
 struct MessageDelays {
     /// The maximum duration of each class of hold.
-    private static let longest: [TimeSpan] = [2, 20, 200].map { .milliseconds($0) }
+    private static let maxDurations: [TimeSpan] = [2, 20, 200].map { .milliseconds($0) }
     /// One message in this many begins a hold, as far as `shareOfTime` allows.
     private static let messagesPerHold = 5
     /// The holds of one class take at most `1 / shareOfTime` of a sender's time, so that a long
@@ -14,7 +17,7 @@ struct MessageDelays {
     private struct Sender {
         var random: RandomStream
         /// The earliest time for the next hold of each class.
-        var next = longest.map { _ in Instant.zero }
+        var earliestStarts = maxDurations.map { _ in Instant.zero }
     }
 
     /// Each sender has its own random stream, so that scheduling does not change its draws.
@@ -30,12 +33,18 @@ struct MessageDelays {
 
     /// Returns the time for which the next message of `sender` is held; nil if it is not.
     mutating func nextHold(of sender: NodeID, at now: Instant) -> TimeSpan? {
-        let size = senders[sender.index].random.integer(
-            below: Self.messagesPerHold * Self.longest.count)
-        guard size < Self.longest.count else { return nil }
-        let span = senders[sender.index].random.span(below: Self.longest[size])
-        guard now >= senders[sender.index].next[size] else { return nil }
-        senders[sender.index].next[size] = now + .microseconds(span.microseconds * Self.shareOfTime)
-        return span
+        let index = sender.index
+
+        // One draw decides both whether a hold begins, and its class.
+        let classCount = Self.maxDurations.count
+        let holdClass = senders[index].random.integer(below: Self.messagesPerHold * classCount)
+        guard holdClass < classCount else { return nil }
+
+        let duration = senders[index].random.span(below: Self.maxDurations[holdClass])
+        guard now >= senders[index].earliestStarts[holdClass] else { return nil }
+
+        let timeToNextHold = TimeSpan.microseconds(duration.microseconds * Self.shareOfTime)
+        senders[index].earliestStarts[holdClass] = now + timeToNextHold
+        return duration
     }
 }

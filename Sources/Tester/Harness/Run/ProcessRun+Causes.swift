@@ -3,37 +3,57 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// The search for the cause of a failure.
+/// The search for the cause of a failure, at the end of a run.
+///
+/// A mistake that is evident from one line of output is reported at once. Others, such as the
+/// reason why requests timed out, show only in the traffic of the whole run, which `Diagnosis`
+/// examines. A mistake is *decisive* if it explains a wrong result.
 extension ProcessRun {
     /// Returns the diagnosis of the run up to its latest event, at `end`.
     func diagnosis(of findings: Findings, until end: Instant) -> Diagnosis {
         let neighbors =
             plan.workload.hasTopology
             ? plan.scenario.overlay.neighbors(nodeCount: plan.nodeNames.count) : nil
-        var trafficLog = trafficLog
-        (trafficLog.timing.end, trafficLog.timing.timeout) = (end, clients.timeout)
-        let faults = Array(monitor.latestFaultTimes.values) + (pausedNodes.isEmpty ? [] : [end])
-        trafficLog.timing.lastFault =
-            (faults + [trafficLog.timing.lastFault].compactMap(\.self)).max()
-        trafficLog.additionCount = valueCount
+
+        var log = trafficLog
+        log.timing.end = end
+        log.timing.timeout = clients.timeout
+        log.timing.lastFault = timeOfLastFault(until: end)
+        log.additionCount = valueCount
+
         return Diagnosis(
-            plan.nodeNames, plan.workload, trafficLog, neighbors: neighbors, findings: findings,
+            plan.nodeNames, plan.workload, log, neighbors: neighbors, findings: findings,
             clientCount: plan.clientCount)
     }
 
+    /// Returns the latest time at which a node or a message had a fault; nil if none had.
+    private func timeOfLastFault(until end: Instant) -> Instant? {
+        var times = Array(monitor.latestFaultTimes.values)
+        // A pause that has not ended lasts to the end of the run.
+        if !pausedNodes.isEmpty { times.append(end) }
+        if let logged = trafficLog.timing.lastFault { times.append(logged) }
+        return times.max()
+    }
+
     /// Returns the mistakes that only the whole run can prove, in addition to the `known` mistakes.
-    func causes(in diagnosis: Diagnosis, isValid: Bool, besides known: [Mistake])
-        -> [Mistake]
-    {
-        // Nothing is inferred if a decisive mistake is known. A commit that times out is only a
-        // symptom.
-        let decisive = known.map(\.kind).filter(\.isDecisive)
-        guard decisive.allSatisfy({ $0 == .refusedCommit }) else { return [] }
-        let timeoutCauses = [diagnosis.causeOfTimeouts()].compactMap(\.self)
-        if !decisive.isEmpty || timeoutCauses.contains(where: \.kind.isDecisive) {
-            return timeoutCauses
+    func causes(in diagnosis: Diagnosis, isValid: Bool, besides known: [Mistake]) -> [Mistake] {
+        // 1. Nothing is inferred if a decisive mistake is known. The exception is a refused commit,
+        // because a commit that times out is only a symptom.
+        let decisiveKinds = known.map(\.kind).filter(\.isDecisive)
+        guard decisiveKinds.allSatisfy({ $0 == .refusedCommit }) else { return [] }
+
+        // 2. Explain the time-outs. The search ends here if there is a decisive mistake by now.
+        var causes: [Mistake] = []
+        if let cause = diagnosis.causeOfTimeouts() { causes.append(cause) }
+        let isExplained = !decisiveKinds.isEmpty || causes.contains(where: \.kind.isDecisive)
+        if isExplained { return causes }
+
+        // 3. Correct nodes also reply that they are not the leader, so that counts only if the run
+        // is not valid. Then try the other rules.
+        if !isValid { causes += notLeaderErrors }
+        if let cause = diagnosis.findCause(isValid: isValid, excluding: known) {
+            causes.append(cause)
         }
-        let cause = diagnosis.findCause(isValid: isValid, excluding: known)
-        return timeoutCauses + (isValid ? [] : notLeaderErrors) + [cause].compactMap(\.self)
+        return causes
     }
 }

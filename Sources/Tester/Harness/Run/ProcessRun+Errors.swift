@@ -1,8 +1,20 @@
 import Engine
 import Maelstrom
 
-/// Programs and threads that have ended, and the errors that they printed.
+/// Reports programs and threads that have ended, with the error that they printed to standard
+/// error: "n0 ended with KeyError: 'echo' (line 9 of node.py)".
 extension ProcessRun {
+    /// The bytes at the end of a log that are searched for the errors of threads.
+    private static let threadErrorSearchLength: Int64 = 1 << 20
+    /// The bytes at the end of a log that are searched for the error that ended a program.
+    private static let exitErrorSearchLength: Int64 = 1 << 18
+    /// The lines at the end of a log that are searched for a missing file.
+    private static let missingFileSearchLineCount = 20
+    /// The ends that are unrelated to any error printed earlier: success, `SIGKILL` and `SIGSEGV`.
+    private static let endsUnrelatedToErrors: [Termination] = [
+        .exited(status: 0), .killed(signal: 9), .killed(signal: 11),
+    ]
+
     /// Returns the path of a node's standard error log.
     func stderrPath(of nodeIndex: Int) -> String {
         NodeLogs.path(of: plan.nodeNames[nodeIndex], in: errorFolder)
@@ -17,13 +29,13 @@ extension ProcessRun {
 
     /// Returns the uncaught errors of a program that is still running; nil if there are none.
     func threadErrors(of nodeIndex: Int) -> ThreadErrors? {
-        ThreadErrors(in: errorLines(of: nodeIndex, length: 1 << 20))
+        ThreadErrors(in: errorLines(of: nodeIndex, length: Self.threadErrorSearchLength))
     }
 
     /// Reports the uncaught errors of all programs that are still running.
     func reportThreadErrors() {
-        for (nodeIndex, program) in programs.enumerated()
-        where program != nil && program?.termination == nil {
+        for (nodeIndex, program) in programs.enumerated() {
+            guard let program, program.termination == nil else { continue }
             guard let errors = threadErrors(of: nodeIndex) else { continue }
             report(errors.mistake(errors.kind, of: plan.nodeNames[nodeIndex], at: timeOfRun))
         }
@@ -31,66 +43,95 @@ extension ProcessRun {
 
     // MARK: Ends
 
-    /// Reports that a program has exited, or could not be restarted.
+    /// Reports that a program has exited, or could not be restarted. `end` says how, as in
+    /// `ended with status 1`.
+    ///
+    /// The advice is the first of these that applies:
+    ///
+    /// 1. During the start, the program's file has a flaw.
+    /// 2. During the start, the program missed a file whose path may be relative.
+    /// 3. Its last error says that it does not know the type of a reply.
+    /// 4. A node must not end.
     func reportExit(of nodeIndex: Int, _ end: String) {
         let rule = "A node must run until it is killed."
-        guard let way = programs[nodeIndex]?.termination else {
-            return report(.ended, nodeIndex, end, advice: rule)
+        guard let termination = programs[nodeIndex]?.termination else {
+            report(.ended, nodeIndex, end, advice: rule)
+            return
         }
-        let log = ErrorLog(errorLines(of: nodeIndex, length: 1 << 18).lines)
+
+        let log = ErrorLog(errorLines(of: nodeIndex, length: Self.exitErrorSearchLength).lines)
         if state == .starting, let flaw = programSource.flaw {
-            let evidence = log.lines.suffix(2).joined(separator: "\n")
-            return report(.ended, nodeIndex, end, evidence: [evidence], advice: flaw)
+            let lastLines = log.lines.suffix(2).joined(separator: "\n")
+            report(.ended, nodeIndex, end, evidence: [lastLines], advice: flaw)
+            return
         }
+
+        // Begin with the general report, and replace its parts where the log tells more.
         let arrivals = trafficLog.arrivals(at: plan.nodeNames[nodeIndex])
         var finding = end
+        var evidence = arrivals.last.map { ["the last message delivered to it: \($0.line)"] } ?? []
         var advice = (log.lines.isEmpty ? "It printed nothing to standard error. " : "") + rule
-        var evidence = arrivals.last.map { "the last message delivered to it: \($0.line)" }
-        // These terminations are unrelated to any error printed earlier.
-        let isUnrelated = [.exited(status: 0), .killed(signal: 9), .killed(signal: 11)].contains(
-            way)
-        if let entry = log.finalEntry, !isUnrelated {
+
+        if let entry = log.finalEntry, !Self.endsUnrelatedToErrors.contains(termination) {
             let error = log.error(of: entry)
-            finding =
-                log.isCrashReport(entry, before: way)
-                ? "ended with \(error)" : "\(end) after it printed \(error)"
-            let text = String(log.lines[entry.errorLineIndex]) + error.message
-            if let reply = Self.unknownReply(namedBy: text, among: arrivals) {
-                evidence = "the last \(reply.type) delivered to it: \(reply.line)"
+            let hasCrashed = log.isCrashReport(entry, before: termination)
+            finding = hasCrashed ? "ended with \(error)" : "\(end) after it printed \(error)"
+
+            let errorText = String(log.lines[entry.errorLineIndex]) + error.message
+            if let reply = Self.unknownReply(namedBy: errorText, among: arrivals) {
+                evidence = ["the last \(reply.type) delivered to it: \(reply.line)"]
                 advice = "Nodes get replies to what they send: handle \(reply.type), or ignore it."
             }
         }
-        if state == .starting, let file = log.lines.suffix(20).compactMap(MissingFile.init).last,
-            file.mayBeRelative(among: plan.arguments)
-        {
+
+        if state == .starting, missesRelativePath(in: log) {
             advice =
                 "As in Maelstrom, nodes run in \(LocalMachine.workingFolder), so that is the working "
                 + "directory in which relative paths are looked up."
         }
-        report(.ended, nodeIndex, finding, evidence: [evidence].compactMap(\.self), advice: advice)
+        report(.ended, nodeIndex, finding, evidence: evidence, advice: advice)
+    }
+
+    /// Returns true if the log ends with a missing file whose path may be relative, as in
+    /// `open node.log: no such file or directory`.
+    private func missesRelativePath(in log: ErrorLog) -> Bool {
+        let lastLines = log.lines.suffix(Self.missingFileSearchLineCount)
+        guard let file = lastLines.compactMap(MissingFile.init).last else { return false }
+        return file.mayBeRelative(among: plan.arguments)
     }
 
     /// Returns the last reply whose type an error calls unknown; nil if there is none.
+    ///
+    /// * Symptom: an error such as `unknown message broadcast_ok`, or `KeyError: 'broadcast_ok'`.
+    /// * Evidence: a reply of that type has arrived at the node.
+    /// * Ruled out if the error contains several such types: it may list those that the program
+    ///   knows.
     private static func unknownReply(
         namedBy error: String, among arrivals: [TrafficLog.Message]
     ) -> TrafficLog.Message? {
-        let pattern =
+        // `No handler for …`, `unknown message …`, `unhandled type …`, `unknown variant …`
+        let complaint =
             /(?i)no handler|(unknown|unhandled|unexpected|unsupported) (mess|msg|type|var)/
-        let isUnknown = error.contains(pattern)
-        let types = Set(arrivals.filter(\.isOk).map(\.type)).filter { type in
-            isUnknown && error.contains(type) || error.hasPrefix("KeyError: '\(type)'")
+        let hasComplaint = error.contains(complaint)
+
+        let replyTypes = Set(arrivals.filter(\.isOk).map(\.type))
+        let namedTypes = replyTypes.filter { type in
+            (hasComplaint && error.contains(type)) || error.hasPrefix("KeyError: '\(type)'")
         }
-        // An error may also list the types that the program knows.
-        return types.count == 1 ? arrivals.last { types.contains($0.type) } : nil
+
+        guard namedTypes.count == 1 else { return nil }
+        return arrivals.last { namedTypes.contains($0.type) }
     }
 
     // MARK: Load
 
     /// The longest time that a node has waited for a CPU since the clients began; zero if unknown.
     var longestCPUWait: TimeSpan {
-        initialCPUWaits.enumerated().reduce(.zero) { longest, node in
-            max(longest, machine.totalCPUWait(of: node.offset) - node.element)
+        var longest = TimeSpan.zero
+        for (nodeIndex, initialWait) in initialCPUWaits.enumerated() {
+            longest = max(longest, machine.totalCPUWait(of: nodeIndex) - initialWait)
         }
+        return longest
     }
 
     /// Returns a line about machine load if the node is runnable and has waited long for a CPU; an
@@ -98,8 +139,9 @@ extension ProcessRun {
     func busyMachineAdvice(for nodeIndex: Int) -> String {
         let wait = machine.starvedCPUWait(of: nodeIndex)
         guard wait >= .seconds(1) else { return "" }
-        return
-            "\nOr the machine is too busy: \(plan.nodeNames[nodeIndex]) has waited \(Int(wait.inSeconds)) s "
+
+        let node = plan.nodeNames[nodeIndex]
+        return "\nOr the machine is too busy: \(node) has waited \(Int(wait.inSeconds)) s "
             + "for a CPU. Then try again later, or with fewer nodes."
     }
 }

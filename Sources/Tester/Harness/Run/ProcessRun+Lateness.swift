@@ -1,42 +1,37 @@
 import Checkers
 import Engine
 
-/// The effects of a busy machine on the measurements. See `docs/development/tester.md`.
+/// Estimates how a busy machine has affected the measurements that a challenge limits: the
+/// latencies, and the messages per operation. See "Lateness" in `docs/development/tester.md`.
+///
+/// Lost time can raise a measurement, so that a good node misses a limit. It can also lower a
+/// measurement, so that a slow or costly node passes:
+///
+/// * In a *stall*, the run's clock continues, but timers miss ticks, and more values share a batch.
+///   That hides messages.
+/// * A *suspension* is left out of the run's clock, but not of the nodes' clocks, so their timers
+///   seem to fire early. That hides latency.
 extension ProcessRun {
     /// Returns the lateness of the finished run. `cpuWait` is the longest time that a node is known
     /// to have waited for a CPU.
     func lateness(_ diagnosis: Diagnosis, traffic: TrafficCounts, cpuWait: TimeSpan)
         -> MachineLateness
     {
+        // `duration` is the time in which clients work; the whole run includes the recovery period.
         let wholeRun = diagnosis.trafficLog.timing.end.sinceStart
         let duration = plan.scenario.workload.timeLimit ?? wholeRun
         let whileClientsWork = eventLoopDelays.prefix(until: .zero + duration)
-        let latencies = diagnosis.findings.stableLatencies
-        let maximum = TimeSpan.milliseconds(Int64(latencies.last ?? 0))
-        var lateness = whileClientsWork.lateness(maxLatency: maximum, cpuWait: cpuWait)
-        guard ChallengeLimits.areMeant(for: plan.scenario), !latencies.isEmpty, duration > .zero
-        else { return lateness }
+
+        var lateness = whileClientsWork.lateness(maxLatency: diagnosis.maxLatency, cpuWait: cpuWait)
+        let hasLatencies = !diagnosis.findings.stableLatencies.isEmpty
+        guard ChallengeLimits.areMeant(for: plan.scenario), hasLatencies, duration > .zero else {
+            return lateness
+        }
 
         if whileClientsWork.suspension > .zero {
-            // A suspension shortens waits at nodes, but not the time on links.
-            let hop = plan.scenario.network.latency.mean
-            let hopCounts = diagnosis.hopCounts
-            let median = TimeSpan.milliseconds(Int64(latencies[latencies.count / 2]))
-            let medianWait = max(.zero, median - hop * hopCounts.median)
-            let longestWait = max(.zero, maximum - hop * hopCounts.slowest)
-
-            // The nodes' timers have run faster than the run's clock, by this share on average.
-            let lead = whileClientsWork.suspension.inSeconds / duration.inSeconds
-            lateness.possibleUnderstatement.median = .microseconds(
-                Int64(Double(medianWait.microseconds) * lead))
-
-            // The worst case calls for a second attempt. It would never let a fast node pass on a
-            // machine that keeps stalling, so that attempt assumes that slow values recur. It can
-            // therefore miss a single slow value.
-            lateness.possibleUnderstatement.maximum =
-                plan.isSecondAttempt
-                ? whileClientsWork.lowerQuartileSuspension(within: longestWait, of: duration)
-                : whileClientsWork.peakSuspension(within: max(.zero, maximum - hop))
+            let hidden = hiddenLatency(diagnosis, delays: whileClientsWork, duration: duration)
+            lateness.possibleUnderstatement.median = hidden.median
+            lateness.possibleUnderstatement.maximum = hidden.maximum
         }
 
         // Timers also send messages in the recovery period.
@@ -48,24 +43,83 @@ extension ProcessRun {
 
         // Searching all messages for values takes time, so only a doubtful miss is worth it.
         let costs = [Metric.messagesPerOperation: traffic.messagesPerOperation ?? 0]
-        let misses = ChallengeLimits.all.flatMap { $0.excesses(measuring: { costs[$0] }) }
-        if misses.contains(where: { lateness.canExplain($0, in: duration) }) {
+        let missedLimits = ChallengeLimits.all.flatMap { limits in
+            limits.excesses(measuring: { metric in costs[metric] })
+        }
+        let isMissDoubtful = missedLimits.contains { lateness.canExplain($0, in: duration) }
+        if isMissDoubtful {
             lateness.timerMessagesPerOperation = diagnosis.timedMessagesPerOperation(in: traffic)
         }
         return lateness
     }
+
+    /// The amounts by which suspensions may have lowered the latencies.
+    private struct HiddenLatency {
+        let median: TimeSpan
+        let maximum: TimeSpan
+    }
+
+    /// Estimates the latency that the suspensions in `delays` hide. The run must have latencies.
+    private func hiddenLatency(_ diagnosis: Diagnosis, delays: EventLoopDelays, duration: TimeSpan)
+        -> HiddenLatency
+    {
+        // A suspension shortens waits at nodes, but not the time on links.
+        let hop = plan.scenario.network.latency.mean
+        let hopCounts = diagnosis.hopCounts
+        let medianWait = max(.zero, diagnosis.medianLatency - hop * hopCounts.median)
+        let longestWait = max(.zero, diagnosis.maxLatency - hop * hopCounts.slowest)
+
+        // The nodes' timers have run faster than the run's clock, by this share on average.
+        let suspendedShare = delays.suspension.inSeconds / duration.inSeconds
+        let median = TimeSpan.microseconds(Int64(Double(medianWait.microseconds) * suspendedShare))
+
+        // The worst case calls for a second attempt. It would never let a fast node pass on a
+        // machine that keeps stalling, so that attempt assumes that slow values recur. It can
+        // therefore miss a single slow value.
+        let maximum =
+            plan.isSecondAttempt
+            ? delays.lowerQuartileSuspension(within: longestWait, of: duration)
+            : delays.peakSuspension(within: max(.zero, diagnosis.maxLatency - hop))
+        return HiddenLatency(median: median, maximum: maximum)
+    }
+}
+
+/// The numbers of hops by which values reached their last nodes.
+private struct LastHopCounts {
+    var median: Int64 = 1
+    /// The hops of the slowest value.
+    var slowest: Int64 = 1
+}
+
+/// A directed link, by the names of its ends.
+private struct NamedLink: Hashable {
+    let sender: String
+    let destination: String
 }
 
 extension Diagnosis {
-    /// The numbers of hops by which values reached their last nodes: the median, and that of the
-    /// slowest value. Both are 1 unless the messages explain all values.
-    fileprivate var hopCounts: (median: Int64, slowest: Int64) {
-        guard let flow = valueFlow, flow.explainsAllReads else { return (1, 1) }
-        let lastDeliveries = Dictionary(grouping: flow.deliveries, by: \.start).values
-            .compactMap(\.last)
+    /// The longest stable latency; zero if there is none.
+    fileprivate var maxLatency: TimeSpan {
+        .milliseconds(Int64(findings.stableLatencies.last ?? 0))
+    }
+
+    /// The median of the stable latencies, of which there must be at least one.
+    fileprivate var medianLatency: TimeSpan {
+        let latencies = findings.stableLatencies
+        return .milliseconds(Int64(latencies[latencies.count / 2]))
+    }
+
+    /// The hops of the values. Both counts are 1 unless the messages explain all values.
+    fileprivate var hopCounts: LastHopCounts {
+        guard let flow = valueFlow, flow.explainsAllReads else { return LastHopCounts() }
+
+        // The time at which a value was added stands for that value.
+        let deliveriesByValue = Dictionary(grouping: flow.deliveries, by: \.start)
+        let lastDeliveries = deliveriesByValue.values.compactMap(\.last)
         let counts = lastDeliveries.map(\.path.hopCount).sorted()
-        guard let slowest = flow.slowestPath, !counts.isEmpty else { return (1, 1) }
-        return (Int64(counts[counts.count / 2]), Int64(slowest.hopCount))
+        guard let slowest = flow.slowestPath, !counts.isEmpty else { return LastHopCounts() }
+        return LastHopCounts(
+            median: Int64(counts[counts.count / 2]), slowest: Int64(slowest.hopCount))
     }
 
     /// Returns the messages per operation that may be missing from `traffic`, because the machine
@@ -74,8 +128,11 @@ extension Diagnosis {
         -> Double
     {
         guard let measured = traffic.messagesPerOperation else { return 0 }
-        let growth = 1 / max(0.01, 1 - stalledShare)
-        let roughAmount = measured * (growth - 1)
+
+        // Roughly, the stalled time would have had messages at the rate of the other time.
+        let minRunningShare = 0.01
+        let growthFactor = 1 / max(minRunningShare, 1 - stalledShare)
+        let roughAmount = measured * (growthFactor - 1)
 
         // Searching all messages for values takes time, and seldom changes a verdict.
         let isNearLimit = ChallengeLimits.all.contains {
@@ -85,8 +142,12 @@ extension Diagnosis {
 
         // A batch cannot split into more messages than it has values, and neither can its reply.
         // Stalls therefore hide no messages of a flood.
-        let overestimate = batchSizes(in: flow).reduce(0.0) { $0 + max(0, growth - Double($1)) }
-        return max(0, roughAmount - measured * overestimate / Double(traffic.serverSendCount))
+        var impossibleMessages = 0.0
+        for size in batchSizes(in: flow) {
+            impossibleMessages += max(0, growthFactor - Double(size))
+        }
+        let overestimate = measured * impossibleMessages / Double(traffic.serverSendCount)
+        return max(0, roughAmount - overestimate)
     }
 
     /// Returns the messages per operation that a timer may have prompted: all but those that
@@ -101,22 +162,27 @@ extension Diagnosis {
     /// same number for its reply. A timer may have prompted a message that repeats a value on its
     /// link, or whose type is also sent without values.
     private func batchSizes(in flow: ValueFlow) -> [Int] {
-        let carriers = Set(flow.carriers.map(\.message.sendOrder))
+        // A *carrier* is a message with values. Messages are identified by their `sendOrder`.
+        let carrierIDs = Set(flow.carriers.map(\.message.sendOrder))
         let periodicTypes = Set(
-            peerMessages.lazy.filter { !carriers.contains($0.sendOrder) }.map(\.type))
-        var sent: [[String]: ValueSet] = [:]
-        var sizes: [Int: Int] = [:]
+            peerMessages.lazy.filter { !carrierIDs.contains($0.sendOrder) }.map(\.type))
 
+        var valuesSentOnLink: [NamedLink: ValueSet] = [:]
+        var sizeOfBatch: [Int: Int] = [:]
         for carrier in flow.carriers where !periodicTypes.contains(carrier.message.type) {
-            let link = [carrier.message.sender, carrier.message.destination]
-            let news = carrier.values.subtracting(sent[link] ?? ValueSet())
-            sent[link, default: ValueSet()].formUnion(news)
-            if news.count == carrier.values.count { sizes[carrier.message.sendOrder] = news.count }
+            let message = carrier.message
+            let link = NamedLink(sender: message.sender, destination: message.destination)
+            let newValues = carrier.values.subtracting(valuesSentOnLink[link] ?? ValueSet())
+            valuesSentOnLink[link, default: ValueSet()].formUnion(newValues)
+
+            let hasOnlyNewValues = newValues.count == carrier.values.count
+            if hasOnlyNewValues { sizeOfBatch[message.sendOrder] = newValues.count }
         }
 
         return peerMessages.compactMap { message in
-            let request = message.requestIndex.map { trafficLog.messages[$0] }
-            return sizes[message.sendOrder] ?? request.flatMap { sizes[$0.sendOrder] }
+            if let size = sizeOfBatch[message.sendOrder] { return size }
+            guard let requestIndex = message.requestIndex else { return nil }
+            return sizeOfBatch[trafficLog.messages[requestIndex].sendOrder]
         }
     }
 }

@@ -3,60 +3,90 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// Lines on standard output that are not valid messages.
+/// Reports lines on standard output that are not valid messages: "n1 printed an empty line".
+///
+/// A valid line is one JSON object, the *envelope*, such as
+/// `{"src":"n0","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}`. Maelstrom stops reading a
+/// node's output at its first invalid line. So does the tester, unless it is `--forgiving`.
 extension ProcessRun {
     /// Reports a mistake, and reads nothing more from the node, as Maelstrom does.
     func reject(
         _ nodeIndex: Int, _ kind: Mistake.Kind, _ finding: String, _ line: ArraySlice<UInt8>? = nil,
         advice: String
     ) {
+        if plan.isForgiving {
+            let remark = ReplyMistake(finding, advice: "\(advice)\nThe line is skipped.")
+            report(kind, nodeIndex, remark, line)
+            return
+        }
+
+        let node = plan.nodeNames[nodeIndex]
         let consequence =
-            plan.isForgiving
-            ? "The line is skipped."
-            : "Maelstrom reads nothing more from \(plan.nodeNames[nodeIndex]); with --forgiving, only the "
-                + "line is skipped."
+            "Maelstrom reads nothing more from \(node); with --forgiving, only the line is skipped."
         // Always report the line that silences a node, even after a harmless mistake of its kind.
-        if !plan.isForgiving { monitor.reportedKinds[plan.nodeNames[nodeIndex]]?.remove(kind) }
+        monitor.reportedKinds[node]?.remove(kind)
         report(kind, nodeIndex, ReplyMistake(finding, advice: "\(advice)\n\(consequence)"), line)
-        if !plan.isForgiving { programs[nodeIndex]?.isOutputRead = false }
+        programs[nodeIndex]?.isOutputRead = false
     }
 
+    /// Rejects a line that could not be parsed as a message.
     func reject(_ nodeIndex: Int, _ error: PrintedLineError, _ line: ArraySlice<UInt8>) {
-        let merged = monitor.mergedLines.removeValue(forKey: nodeIndex)
-        if error == .blank, let merged, merged.hasTwoEnvelopes {
-            return reject(
+        // Two threads have printed their messages first, and their newlines afterwards.
+        let earlierMergedLine = monitor.mergedLines.removeValue(forKey: nodeIndex)
+        if error == .blank, let earlierMergedLine, earlierMergedLine.hasTwoEnvelopes {
+            reject(
                 nodeIndex, .mixedLines, "printed two messages on one line, and later an empty line",
-                merged, advice: Self.writingAdvice)
+                earlierMergedLine, advice: Self.writingAdvice)
+            return
         }
-        if case .notJSON = error, line.first == UInt8(ascii: "{"), line.hasTwoEnvelopes {
-            return reject(
+
+        // One message has been printed into the middle of another.
+        if case .notJSON = error, line.beginsWithBrace, line.hasTwoEnvelopes {
+            reject(
                 nodeIndex, .mixedLines, "printed parts of two messages on one line", line,
                 advice: Self.writingAdvice)
+            return
         }
+
         let finding =
             switch error {
             case .blank: "printed an empty line"
-            case .notJSON(let error): "printed a line that is not JSON (\(error))"
+            case .notJSON(let syntaxError): "printed a line that is not JSON (\(syntaxError))"
             case .malformed(let mistake): "printed a line that is no message (\(mistake))"
             }
-        let advice =
-            switch error {
-            case .blank: "Print no empty lines: one newline after each message, not two."
-            case .malformed(let mistake)
-            where mistake.hasPrefix("'src' is null") && awaitsInitialization(nodeIndex)
-                && !line.contains("init_ok".utf8):
-                Self.initializationAdvice
-            case .malformed: "A message has 'src', 'dest' and 'body', and all else inside the body."
-            case .notJSON(let error) where "\(error)".hasSuffix("found the end"):
-                "Each message must be complete, and on one line: JSON without indentation."
-            case .notJSON where line.first == UInt8(ascii: "{"):
-                "Print only valid JSON to standard output, as json.dumps() or JSON.stringify() "
-                    + "write it, and all else to standard error."
-            default:
-                "Print only messages to standard output, one JSON object a line, and all else to "
-                    + "standard error."
-            }
+        let advice = advice(on: error, in: line, from: nodeIndex)
         reject(nodeIndex, .notAMessage, finding, line, advice: advice)
+    }
+
+    private func advice(on error: PrintedLineError, in line: ArraySlice<UInt8>, from nodeIndex: Int)
+        -> String
+    {
+        switch error {
+        case .blank:
+            return "Print no empty lines: one newline after each message, not two."
+
+        case .malformed(let mistake):
+            // `{"src":null,"dest":"n1","body":{"type":"gossip"}}`, before the node knows its name.
+            let isSentBeforeInit =
+                mistake.hasPrefix("'src' is null") && awaitsInitialization(nodeIndex)
+                && !line.contains("init_ok".utf8)
+            if isSentBeforeInit { return Self.initializationAdvice }
+            return "A message has 'src', 'dest' and 'body', and all else inside the body."
+
+        case .notJSON(let syntaxError):
+            // `{`, the first line of indented JSON.
+            if "\(syntaxError)".hasSuffix("found the end") {
+                return "Each message must be complete, and on one line: JSON without indentation."
+            }
+            // `{'src': 'n0'}`, as Python prints a dictionary.
+            if line.beginsWithBrace {
+                return "Print only valid JSON to standard output, as json.dumps() or "
+                    + "JSON.stringify() write it, and all else to standard error."
+            }
+            // `starting up`
+            return "Print only messages to standard output, one JSON object a line, and all else "
+                + "to standard error."
+        }
     }
 
     /// Rejects a line that is too long. It may not have ended yet.
@@ -68,7 +98,7 @@ extension ProcessRun {
                 + "send long lists in parts.")
     }
 
-    /// Reports a reply of which only the outline was read.
+    /// Reports a reply that is longer than `maxReplyLength`, so that only its outline was read.
     func reportLongReply(to call: ClientRequest, _ nodeIndex: Int, _ line: ArraySlice<UInt8>) {
         report(
             .longReply, nodeIndex, "answered \(call.type) with \(line.count >> 10) KB",
@@ -106,9 +136,12 @@ extension ProcessRun {
 }
 
 extension ArraySlice<UInt8> {
+    fileprivate var beginsWithBrace: Bool { first == UInt8(ascii: "{") }
+
     /// True if the line has the key `dest` twice. Only its ends are searched.
     fileprivate var hasTwoEnvelopes: Bool {
-        let ends = Array(prefix(4_000)) + dropFirst(4_000).suffix(4_000)
+        let endLength = 4_000
+        let ends = Array(prefix(endLength)) + dropFirst(endLength).suffix(endLength)
         return ends.ranges(of: "\"dest\"".utf8).count > 1
     }
 }

@@ -4,7 +4,25 @@ import Maelstrom
 import Workloads
 
 /// Message routing: from the nodes' output to the simulated network, and on to the receivers.
+///
+/// A node prints a line such as `{"src":"n0","dest":"n1","body":{"type":"gossip"}}`. Its `src` and
+/// `dest` decide on its way:
+///
+///     src                 dest                way
+///     node or service     node or service     `send`: the simulated network, and later `arrive`
+///     client              node or service     `forward`: without latency
+///     any                 client              `handleReply`: at once
+///
+/// The tester itself provides the *services*, such as the key-value store `lin-kv`. Their IDs
+/// follow those of the nodes.
 extension ProcessRun {
+    /// Returns the position of a service among the services; nil if `id` is that of a node.
+    func serviceIndex(of id: NodeID) -> Int? { isNode(id) ? nil : id.index - plan.nodeNames.count }
+
+    private func isNode(_ id: NodeID) -> Bool { id.index < plan.nodeNames.count }
+
+    // MARK: Output of nodes
+
     /// Handles all whole lines that the node at `nodeIndex` has printed.
     func receiveLines(from nodeIndex: Int) {
         while let program = programs[nodeIndex], program.isOutputRead,
@@ -12,24 +30,33 @@ extension ProcessRun {
         {
             monitor.recentLineCounts[nodeIndex, default: NodeMonitor.Lines(since: machine.time)]
                 .count += 1
+
             switch line {
-            case .whole(let bytes):
-                if receiveLongReadReply(bytes, from: nodeIndex) { break }
-                do throws(PrintedLineError) {
-                    receive(try message(in: bytes, outline), from: nodeIndex, bytes)
-                } catch {
-                    reject(nodeIndex, error, bytes)
-                }
+            case .whole(let bytes): receiveLine(bytes, outline: outline, from: nodeIndex)
             case .tooLong(let count): rejectLine(from: nodeIndex, byteCount: count)
             }
+
             // If the node were not flushing its buffer, the next line would already have begun.
             if program.unfinishedLength == 0 { withdraw(.unfinishedLine, of: nodeIndex) }
         }
     }
 
+    private func receiveLine(_ line: ArraySlice<UInt8>, outline: [UInt8]?, from nodeIndex: Int) {
+        if receiveLongReadReply(line, from: nodeIndex) { return }
+
+        do throws(PrintedLineError) {
+            route(try message(in: line, outline), from: nodeIndex, line)
+        } catch {
+            reject(nodeIndex, error, line)
+        }
+    }
+
     /// The maximum length of a reply that is parsed in full. All values sent so far fit into half
     /// of it, and typically 25 times over, because Maelstrom accepts duplicates.
-    var maxReplyLength: Int { PrintedLines.outlineThresholdBytes + 16 * operationCount }
+    var maxReplyLength: Int {
+        let bytesPerOperation = 16
+        return PrintedLines.outlineThresholdBytes + bytesPerOperation * operationCount
+    }
 
     /// Returns the message in a line, or only its outline if it is too long for a client.
     private func message(
@@ -44,15 +71,19 @@ extension ProcessRun {
         return try PrintedMessage(parsing: line)
     }
 
-    private func receive(_ message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>)
-    {
+    private func route(_ message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>) {
+        // Trailing text is reported later, when an empty line may have shown its cause.
         if message.hasTrailingText && monitor.mergedLines[nodeIndex] == nil {
             monitor.mergedLines[nodeIndex] = Array(line)[...]
         }
-        guard isSenderKnown(message, at: nodeIndex, line) else { return }
+        guard checkSender(of: message, from: nodeIndex, line) else { return }
+
         guard let destination = idsByAddress[message.destination] else {
-            return handleReply(
-                message.body, to: message.destination, from: message.source, by: nodeIndex, line)
+            let reply = NodeReply(
+                body: message.body, source: message.source, client: message.destination,
+                nodeIndex: nodeIndex, line: line)
+            handleReply(reply)
+            return
         }
         if let source = idsByAddress[message.source] {
             send(message.body, from: source, to: destination)
@@ -61,32 +92,32 @@ extension ProcessRun {
         }
     }
 
-    /// Returns true if a message's `src` names a node, a service or a client. Like Maelstrom, this
-    /// does not require the sender's own name.
-    private func isSenderKnown(
-        _ message: PrintedMessage, at nodeIndex: Int, _ line: ArraySlice<UInt8>
+    /// Returns true if a message's `src` names a node, a service or a client that is not retired,
+    /// and otherwise rejects the line. Like Maelstrom, this does not require the sender's own name.
+    private func checkSender(
+        of message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>
     ) -> Bool {
-        if message.source == plan.nodeNames[nodeIndex]
-            || clientTracker.isActiveClient(message.source)
-        {
-            return true
-        }
+        let isOwnName = message.source == plan.nodeNames[nodeIndex]
+        if isOwnName || clientTracker.isActiveClient(message.source) { return true }
+
+        let isSentBeforeInit = awaitsInitialization(nodeIndex) && message.body["type"] != "init_ok"
         let advice =
-            awaitsInitialization(nodeIndex) && message.body["type"] != "init_ok"
+            isSentBeforeInit
             ? Self.initializationAdvice
             : "'src' must be the node's own name, which 'init' gives as 'node_id'."
         let source = JSONValue.string(message.source).summary
-        if idsByAddress[message.source] != nil {
-            // A node may forward another node's message, but must reply to clients under its own
-            // name.
-            if idsByAddress[message.destination] == nil {
-                report(
-                    .unknownSender, nodeIndex,
-                    ReplyMistake("signed a message as \(source)", advice: advice),
-                    line)
+
+        // A node may forward another node's message, but must reply to clients under its own name.
+        let isFromNodeOrService = idsByAddress[message.source] != nil
+        if isFromNodeOrService {
+            let isToClient = idsByAddress[message.destination] == nil
+            if isToClient {
+                let remark = ReplyMistake("signed a message as \(source)", advice: advice)
+                report(.unknownSender, nodeIndex, remark, line)
             }
             return true
         }
+
         if clientTracker.isKnownClient(message.source) {
             reject(
                 nodeIndex, .lateReply,
@@ -95,67 +126,73 @@ extension ProcessRun {
         } else {
             reject(
                 nodeIndex, .unknownSender, "signed a message as \(source), which does not exist",
-                line,
-                advice: advice)
+                line, advice: advice)
         }
         return false
     }
 
     // MARK: Between nodes
 
+    /// Hands a message to the simulated network, which gets only its values. The body waits in
+    /// `messageBodies`, under the number that the network gives it.
     private func send(_ body: JSONObject, from source: NodeID, to destination: NodeID) {
         let text = body.bytes
         var values: [ValueID] = []
         collectValues(in: .object(body), into: &values)
-        if let span = stressDelays?.nextHold(of: source, at: timeOfRun) {
-            simulation?.hold(from: source, to: destination, for: span)
+
+        if let hold = stressDelays?.nextHold(of: source, at: timeOfRun) {
+            simulation?.hold(from: source, to: destination, for: hold)
         }
         let number = simulation?.send(values, from: source, to: destination)
         trafficLog.recordSend(
             body, text, from: addresses[source.index], to: addresses[destination.index],
             number: number, at: timeOfRun)
-        // Before the first operation there is no network yet.
-        guard let number else { return arrive(text, from: source, at: destination) }
-        messageBodies.add(text, number: number, from: source)
-        queueSimulationEvents()
+
+        if let number {
+            messageBodies.add(text, number: number, from: source)
+            queueSimulationEvents()
+        } else {
+            // Before the first operation there is no network yet.
+            arrive(text, from: source, at: destination)
+        }
     }
 
     /// Gives a message to its receiver, a node or a service.
     private func arrive(_ text: [UInt8], from source: NodeID, at destination: NodeID) {
-        guard destination.index >= plan.nodeNames.count else {
-            if source.index < plan.nodeNames.count {
+        guard let service = serviceIndex(of: destination) else {
+            if isNode(source) {
                 monitor.deliveredCount += 1
                 monitor.usedLinks.insert(source.index * plan.nodeNames.count + destination.index)
             }
-            return write(text, from: addresses[source.index], to: destination)
+            write(text, from: addresses[source.index], to: destination)
+            return
         }
+
+        // A service answers at once, but its reply travels through the network.
         guard case .object(let request)? = try? JSONValue(parsing: text[...]) else { return }
-        let (body, remark) = services.reply(
-            to: request, at: destination.index - plan.nodeNames.count, from: addresses[source.index]
-        )
-        if let remark, source.index < plan.nodeNames.count {
-            report(.wrongCall, source.index, remark)
-        }
-        guard let body else { return }
-        send(body, from: destination, to: source)
+        let (reply, remark) = services.reply(
+            to: request, at: service, from: addresses[source.index])
+        if let remark, isNode(source) { report(.wrongCall, source.index, remark) }
+        if let reply { send(reply, from: destination, to: source) }
     }
 
     /// Adds the values that a message carries: the numbers under the workload's keys, at any depth.
+    /// With the key `messages`, `{"type":"gossip","round":9,"messages":[3,4]}` carries 3 and 4.
     private func collectValues(
-        in body: JSONValue, isListed: Bool = false, into values: inout [ValueID]
+        in json: JSONValue, isUnderValueKey: Bool = false, into values: inout [ValueID]
     ) {
-        switch body {
-        case .number(let number) where isListed:
+        switch json {
+        case .number(let number) where isUnderValueKey:
             guard let value = number.integer, (0..<valueCount).contains(value) else { return }
             values.append(ValueID(value))
         case .array(let elements):
             for element in elements {
-                collectValues(in: element, isListed: isListed, into: &values)
+                collectValues(in: element, isUnderValueKey: isUnderValueKey, into: &values)
             }
         case .object(let object) where !plan.valueKeys.isEmpty:
             for member in object.members {
-                let isListed = isListed || plan.valueKeys.contains(member.key)
-                collectValues(in: member.value, isListed: isListed, into: &values)
+                let hasValues = isUnderValueKey || plan.valueKeys.contains(member.key)
+                collectValues(in: member.value, isUnderValueKey: hasValues, into: &values)
             }
         default: break
         }
@@ -163,9 +200,9 @@ extension ProcessRun {
 
     /// Begins or ends the bursts of requests, held messages and stalled threads.
     func setStress(_ isOn: Bool) {
-        if stressDelays != nil && simulation?.phase == .recovering {
-            skippedUnderStress = machine.skippedTime
-        }
+        let wasOn = stressDelays != nil
+        if wasOn, simulation?.phase == .recovering { skippedUnderStress = machine.skippedTime }
+
         simulation?.hasBursts = isOn
         stressDelays =
             isOn ? MessageDelays(seed: plan.scenario.seed, senderCount: addresses.count) : nil
@@ -174,11 +211,12 @@ extension ProcessRun {
 
     // MARK: Deliveries
 
-    /// Delivers everything that is due, and times out requests in order. A reply that is printed
-    /// but not yet read is not late.
+    /// Delivers everything that is due, and times out requests in order.
     func deliverDueMessages() {
         guard simulation != nil else { return }
         let now = now
+
+        // A reply that is printed but not yet read is not late, so time-outs stop at `readUntil`.
         while let deadline = clientTracker.nextDeadline, deadline <= min(now, readUntil) {
             deliver(until: deadline)
             timeOutRequests(dueBy: deadline)
@@ -186,30 +224,36 @@ extension ProcessRun {
         deliver(until: now)
     }
 
+    /// Advances the simulation to `now`, until nothing more is due. A delivery can make more inputs
+    /// due, as when a service replies.
     private func deliver(until now: Instant) {
-        while let deliveries = simulation?.advance(to: now) {
-            let entries = simulation?.takeTrace() ?? []
-            let ended = entries.compactMap { beginOperation($0) }
+        while let inputs = simulation?.advance(to: now) {
+            let events = simulation?.takeTrace() ?? []
+            let immediateEnds = events.compactMap { beginOperation($0) }
+
             // Recording a delivery frees its body, so copy the bodies first.
-            let due = deliveries.map { ($0, text(of: $0)) }
-            note(entries)
-            for (job, step) in ended { endOperation(job, step) }
-            for (delivery, text) in due { perform(delivery, text) }
+            let texts = inputs.map { text(of: $0) }
+            record(events)
+
+            for end in immediateEnds { endOperation(end.job, end.step) }
+            for (input, text) in zip(inputs, texts) { perform(input, text) }
             queueSimulationEvents()
-            if deliveries.isEmpty { return }
+            if inputs.isEmpty { return }
         }
     }
 
-    private func text(of delivery: LiveSimulation.DueInput) -> [UInt8] {
-        if case .message(let number, _, _) = delivery { messageBodies[number] } else { [] }
+    /// Returns the body of a message; empty for any other input.
+    private func text(of input: LiveSimulation.DueInput) -> [UInt8] {
+        if case .message(let number, _, _) = input { messageBodies[number] } else { [] }
     }
 
-    private func perform(_ delivery: LiveSimulation.DueInput, _ text: [UInt8]) {
-        switch delivery {
+    private func perform(_ input: LiveSimulation.DueInput, _ text: [UInt8]) {
+        switch input {
         case .message(let number, let source, let destination):
             trafficLog.recordArrival(number: number, at: now)
             arrive(text, from: source, at: destination)
         case .request(let operation):
+            // The simulation carries forwarded messages as requests too.
             if deliverForwarded(operation.number, at: operation.node) { return }
             if let (call, line) = requestsInFlight.removeValue(forKey: operation.number) {
                 sendRequest(call, line)
@@ -220,28 +264,35 @@ extension ProcessRun {
     }
 
     /// Queues the simulated network's latest events as notifications.
-    func queueSimulationEvents() { note(simulation?.takeTrace() ?? []) }
+    func queueSimulationEvents() { record(simulation?.takeTrace() ?? []) }
 
-    private func note(_ entries: [TimedEvent]) {
-        for entry in entries {
+    /// Queues a notification for each event, with the message that belongs to it, and keeps count
+    /// of the copies in `messageBodies`.
+    private func record(_ events: [TimedEvent]) {
+        for entry in events {
             var text: [UInt8]?
-            var message: ClientMessage?
+            var clientMessage: ClientMessage?
+
             switch entry.event {
-            case .sent(let sent): text = messageBodies[sent.number]
+            case .sent(let sent):
+                text = messageBodies[sent.number]
+            case .duplicated(let copy):
+                messageBodies.addCopy(copy.number)
             case .delivered(let delivered):
                 text = messageBodies[delivered.number]
                 messageBodies.removeCopy(delivered.number)
             case .dropped(let dropped, let reason):
                 trafficLog.recordDrop(number: dropped.number, because: reason)
                 messageBodies.removeCopy(dropped.number)
-            // Stress ends with the faults, so that the nodes recover undisturbed.
-            case .entered(let phase) where phase != .operating: setStress(false)
-            case .duplicated(let copy): messageBodies.addCopy(copy.number)
             case .invoked(let operation), .completed(let operation), .failed(let operation, _):
-                message = clientMessages.removeValue(forKey: operation.number)
+                clientMessage = clientMessages.removeValue(forKey: operation.number)
+            case .entered(let phase) where phase != .operating:
+                // Stress ends with the faults, so that the nodes recover undisturbed.
+                setStress(false)
             default: break
             }
-            pendingNotifications.append(.event(entry, text: text, message))
+
+            pendingNotifications.append(.event(entry, text: text, clientMessage))
         }
     }
 }

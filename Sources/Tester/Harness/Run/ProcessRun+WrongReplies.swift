@@ -1,0 +1,210 @@
+import Checkers
+import Engine
+import Maelstrom
+import Workloads
+
+/// Reports the replies to clients that are wrong: they come too late, go to the wrong client, do
+/// not match their request, or are errors.
+///
+/// A report reads like "n2 answered c7 too late", and has advice. After a *reported* reply, the run
+/// goes on as before. After a *rejected* reply, nothing more is read from the node, as in
+/// Maelstrom, unless the test is forgiving.
+extension ProcessRun {
+    /// The number of a node's latest requests to search for the owner of a stray reply.
+    private static let maxOwners = 200
+    /// The age below which an unanswered request may be the owner of a misrouted reply.
+    private static let maxOwnerAge = TimeSpan.seconds(10)
+    /// Maelstrom's error `temporarily-unavailable`, with which a follower says that it is not the
+    /// leader.
+    private static var notLeaderCode: JSONValue { 11 }
+
+    // MARK: Replies that no client waits for
+
+    /// Reports a reply to a request that has timed out, unless a fault may have delayed it.
+    func reportLateReply(_ reply: NodeReply) {
+        if hasRecentFault(at: reply.nodeIndex) { return }
+        if reportIfMisrouted(reply) { return }
+
+        report(
+            .lateReply, reply.nodeIndex, "answered \(reply.client) too late",
+            evidence: [reply.line.excerpt()],
+            advice:
+                "Clients wait \(clientTimeoutText) for a reply. This one drops what comes later.")
+    }
+
+    /// Reports a reply to no known request, if its client is waiting for the reply to `pending`:
+    /// "answered c3 without in_reply_to".
+    func reportUnexpectedReply(_ reply: NodeReply, pending: ClientTracker.PendingCall?) {
+        if reportIfMisrouted(reply) { return }
+        guard let pending else { return }
+
+        let found =
+            reply.body["in_reply_to"].map { "with in_reply_to \($0.summary)" }
+            ?? "without in_reply_to"
+        let expected = "its open request, \(pending.call.type), has the msg_id \(pending.messageID)"
+        var advice = "The client drops it: \(expected). 'in_reply_to' must be the request's msg_id."
+
+        let startOfLine = String(decoding: reply.line.prefix(1_000), as: UTF8.self)
+        if startOfLine.ranges(of: "\"in_reply_to\"").count > 1 {
+            advice += " The line has it twice, and the last one counts."
+        }
+        report(
+            .unexpectedReply, reply.nodeIndex, "answered \(pending.client) \(found)",
+            evidence: [reply.line.excerpt()], advice: advice)
+    }
+
+    /// Rejects a reply to a retired client whose request had timed out.
+    func rejectReplyAfterTimeout(_ reply: NodeReply) {
+        reject(
+            reply.nodeIndex, .lateReply, "answered \(reply.client) after that client had given up",
+            reply.line,
+            advice: "Clients wait \(clientTimeoutText) for a reply. Answer sooner, or not at all.")
+    }
+
+    /// Rejects any other message to a retired client.
+    func rejectRepeatedReply(_ reply: NodeReply) {
+        if reportIfMisrouted(reply) {
+            // That is the better explanation, but the consequence is that of a rejection.
+            if !plan.isForgiving { programs[reply.nodeIndex]?.isOutputRead = false }
+            return
+        }
+
+        let type = (reply.body["type"] ?? .null).summary
+        reject(
+            reply.nodeIndex, .unexpectedReply,
+            "sent \(type) to \(reply.client), which had its answer and is gone", reply.line,
+            advice: "Answer each request once.")
+    }
+
+    func rejectMessageToUnknownReceiver(_ reply: NodeReply) {
+        let name = JSONValue.string(reply.client).summary
+        let nodeNames = plan.nodeNames.joined(separator: ", ")
+        let serviceNames = Services.addresses.joined(separator: ", ")
+        reject(
+            reply.nodeIndex, .unknownReceiver, "sent a message to \(name), which does not exist",
+            reply.line, advice: "There are \(nodeNames), \(serviceNames), and the clients that ask."
+        )
+    }
+
+    // MARK: Replies that belong to another client
+
+    /// Reports a reply that went to the wrong client. Returns false if that did not happen.
+    ///
+    /// * Symptom: a client gets a reply that it does not wait for.
+    /// * Evidence: another client's recent request to the node has the same `msg_id`, and no reply.
+    /// * Ruled out unless the receiver's own request with that `msg_id` had a reply before.
+    private func reportIfMisrouted(_ reply: NodeReply) -> Bool {
+        guard let id = reply.body["in_reply_to"]?.integer else { return false }
+
+        let requests = latestRequests(toNodeAt: reply.nodeIndex)
+        let owner = requests.last { request in
+            request.source != reply.client && request.id == id && request.answerIndex == nil
+                && timeOfRun - request.sentAt < Self.maxOwnerAge
+        }
+        guard let owner else { return false }
+
+        // A late reply would be the first reply to its own request.
+        let indexOfReply = trafficLog.messages.count - 1
+        let wasAnsweredBefore = requests.contains { request in
+            request.source == reply.client && request.id == id && request.answerIndex != nil
+                && request.answerIndex != indexOfReply
+        }
+        guard wasAnsweredBefore else { return false }
+
+        report(
+            .foreignReply, reply.nodeIndex,
+            "answered \(reply.client) twice, and never \(owner.source), whose request has the same "
+                + "msg_id",
+            evidence: [reply.line.excerpt()],
+            advice: "Each client counts its requests from 1: keep them by 'src' and 'msg_id'.")
+        return true
+    }
+
+    /// Reports a well-formed reply that does not match its request: as another client's result if
+    /// it has an owner, and otherwise as malformed.
+    func reportIfMismatched(_ reply: NodeReply, with call: ClientTracker.PendingCall) {
+        guard let mismatch = plan.workload.mismatch(between: reply.body, and: call.call.body) else {
+            return
+        }
+
+        if let owner = owner(ofMismatched: reply, to: call) {
+            report(
+                .foreignReply, reply.nodeIndex,
+                "answered \(call.client) with the transaction of another client, \(owner.source)",
+                evidence: [reply.line.excerpt()], advice: "Keep the result of each request apart.")
+        } else {
+            report(.malformedReply, reply.nodeIndex, mismatch, reply.line)
+        }
+    }
+
+    /// Returns the latest transaction of another client that `reply` matches. It must contain a
+    /// write, because written values are unique, but reads may look alike.
+    private func owner(ofMismatched reply: NodeReply, to call: ClientTracker.PendingCall)
+        -> TrafficLog.Message?
+    {
+        // The start of `["w",1,6]` or `["append",1,6]`.
+        let write = /\["(w|append)"/
+        return latestRequests(toNodeAt: reply.nodeIndex).last { request in
+            request.source != call.client && request.type == call.call.type
+                && String(decoding: request.bodyBytes, as: UTF8.self).contains(write)
+                && plan.workload.mismatch(between: reply.body, and: request.body) == nil
+        }
+    }
+
+    private func latestRequests(toNodeAt nodeIndex: Int) -> [TrafficLog.Message] {
+        trafficLog.requests(to: plan.nodeNames[nodeIndex], limit: Self.maxOwners)
+    }
+
+    // MARK: Errors
+
+    /// Reports an error reply such as `{"type":"error","code":13,"text":"oops"}`, unless correct
+    /// nodes send it too.
+    func reportErrorReply(
+        _ reply: NodeReply, to request: ClientRequest, of job: ClientTracker.Job, isDefinite: Bool
+    ) {
+        // If availability is required, no error is expected.
+        let code = reply.body["code"]
+        let mayRefuse = plan.availability == nil
+        if mayRefuse, let number = code?.integer, plan.workload.expectedErrorCodes.contains(number)
+        {
+            return
+        }
+
+        let text = reply.body["text"].map { ", \($0.summary)" } ?? ""
+        let finding = "answered \(request.type) with error \((code ?? .null).summary)\(text)"
+        let advice = effectOfError(code, on: job, isDefinite: isDefinite)
+        let isNotLeader = code == Self.notLeaderCode && mayRefuse && plan.workload.hasKeys
+
+        if request.type == "commit_offsets" {
+            report(
+                .refusedCommit, reply.nodeIndex, finding,
+                advice: "The poll before it then counts as failed, too, and its messages as not "
+                    + "read. Try the commit again in the node.")
+        } else if isNotLeader {
+            // Followers reply that they are not the leader. That matters only if the run is not
+            // valid, so keep the node's latest such error for the end.
+            let node = plan.nodeNames[reply.nodeIndex]
+            notLeaderErrors.removeAll { $0.node == node }
+            notLeaderErrors.append(Mistake(.errorReply, of: node, at: now, finding, advice: advice))
+        } else {
+            report(.errorReply, reply.nodeIndex, finding, advice: advice)
+        }
+    }
+
+    /// Returns a sentence on how an error with this code affects the operation's outcome.
+    private func effectOfError(_ code: JSONValue?, on job: ClientTracker.Job, isDefinite: Bool)
+        -> String
+    {
+        guard code?.integer != nil else {
+            return "The code must be a number, such as 10: this one says nothing, and the outcome "
+                + "counts as unknown."
+        }
+        if !plan.workload.hasDefiniteErrors {
+            return "In this workload, errors mean nothing: the outcome counts as unknown."
+        }
+        if isDefinite { return "The operation counts as failed." }
+        if isReadOnly(job) { return "The operation changes nothing, so it counts as failed." }
+        return "With this code, the operation may have taken place all the same: the outcome "
+            + "counts as unknown."
+    }
+}
