@@ -1,20 +1,43 @@
 /// A scanner for lists as people type them and as programs print them: `a: b, c` or `{0: [1, 2]}`.
+///
+/// It returns the tokens of one line at a time: for `a: [b]`, a word, a relation symbol, an opening
+/// bracket, a word and a closing bracket. A *tuple* such as `(b, 3)` is one word. Other
+/// parentheses between tokens are skipped, as are comments and the types that Go prints.
 struct ListScanner {
     struct Token {
-        enum Kind { case word, relationSymbol, comma, openingBracket, closingBracket }
+        enum Kind {
+            /// A name, a number or a tuple. Text in quotes is one word, without the quotes.
+            case word
+            /// A colon, `=` or an arrow.
+            case relationSymbol
+            /// `,` or `;`.
+            case comma
+            /// `[` or `{`.
+            case openingBracket
+            /// `]` or `}`.
+            case closingBracket
+        }
 
         let kind: Kind
         var text: String
         let line: Int
+        /// The number of bytes before the token in its line.
         let column: Int
         /// The number of brackets around the token. A bracket does not count itself.
         let depth: Int
+
+        /// True for the signs between a key and its value in a dictionary.
+        var isMemberSign: Bool {
+            kind == .relationSymbol && (text == ":" || text == "=" || text == "=>")
+        }
     }
 
     /// The signs that need no spaces around them.
     private static let tightSigns = ["<->", "-->", "->", "=>", "→", "="]
     /// The types of Go whose braces do not begin a value.
     private static let goTypesWithBraces = ["interface {}", "interface{}", "struct {}", "struct{}"]
+    /// The beginnings of the types of Go that are skipped.
+    private static let goTypeStarts = ["map[", "[]"] + goTypesWithBraces
 
     private let bytes: [UInt8]
     private var position = 0
@@ -26,20 +49,26 @@ struct ListScanner {
     /// Creates a scanner for UTF-8 whose lines end with LF.
     init(_ bytes: [UInt8]) { self.bytes = bytes }
 
+    /// Returns the pairs in the first line of `text`, such as `{'weight': 3}` or `[delay=5]`.
+    static func attributes(in text: String) -> [NeighborList.Attribute] {
+        var scanner = ListScanner(Array(text.utf8))
+        guard let tokens = scanner.nextLine() else { return [] }
+        return tokens[...].attributes
+    }
+
     /// Returns the tokens of the next line that has any; nil at the end. A line continues while a
     /// bracket is open.
     mutating func nextLine() -> [Token]? {
         var tokens: [Token] = []
         while position < bytes.count {
-            let next = peek()
-            if next == "\n" {
-                (position, line, lineStart) = (position + 1, line + 1, position + 1)
-                if bracketDepth == 0 && !tokens.isEmpty { break }
-            } else if next <= " " || next == ")" || next == "(" && endOfTuple == nil {
+            if peek() == "\n" {
                 position += 1
-            } else if next == "#" || next == "/" && peek(1) == "/"
-                || next == "%" && position == lineStart && peek(1) != "{"
-            {
+                line += 1
+                lineStart = position
+                if bracketDepth == 0 && !tokens.isEmpty { break }
+            } else if isAtBlankOrLoneParenthesis {
+                position += 1
+            } else if isAtComment {
                 while peek() != "\n" { position += 1 }
             } else if let end = endOfGoType {
                 position = end
@@ -50,34 +79,88 @@ struct ListScanner {
         return tokens.isEmpty ? nil : tokens
     }
 
-    private mutating func readToken() -> Token {
-        let start = position
-        let (kind, text) = readText()
-        if kind == .closingBracket { bracketDepth = max(0, bracketDepth - 1) }
-        defer { if kind == .openingBracket { bracketDepth += 1 } }
-        return Token(
-            kind: kind, text: text, line: line, column: start - lineStart, depth: bracketDepth)
+    // MARK: Skipped text
+
+    /// True at white space, or at a parenthesis that does not begin a tuple.
+    private var isAtBlankOrLoneParenthesis: Bool {
+        let next = peek()
+        return next <= " " || next == ")" || (next == "(" && endOfTuple == nil)
     }
 
-    private mutating func readText() -> (kind: Token.Kind, text: String) {
-        let (start, first) = (position, peek())
-        if first == "\"" || first == "'", let end = offset(of: first) {
-            position = end + 1
-            return (.word, String(decoding: bytes[(start + 1)..<end], as: UTF8.self))
+    /// True at `#`, at `//`, or at a `%` that begins a line, except in the dictionary `%{a => b}`.
+    private var isAtComment: Bool {
+        switch peek() {
+        case "#": true
+        case "/": peek(1) == "/"
+        case "%": position == lineStart && peek(1) != "{"
+        default: false
         }
+    }
+
+    /// The offset of the brace after a type such as `map[string][]string`, or the end of a nil
+    /// value such as `[]string(nil)`; nil if neither begins here.
+    private var endOfGoType: Int? {
+        // The first letters of `goTypeStarts` rule out most tokens at once.
+        guard "m[is".unicodeScalars.contains(peek()) else { return nil }
+
+        var rest = bytes[position...].prefix(GraphBuilder.maximumNameLength)
+        func prefixLength(among words: [String]) -> Int? {
+            words.first { rest.starts(with: $0.utf8) }?.utf8.count
+        }
+        guard prefixLength(among: Self.goTypeStarts) != nil else { return nil }
+
+        // A comma or a colon shows that this is a value, such as `map[0:[1]]`.
+        while let next = rest.first, next.ascii >= " ", !",:".utf8.contains(next) {
+            if next.ascii == "{" { return rest.startIndex }
+            if let length = prefixLength(among: ["(nil)"]) { return rest.startIndex + length }
+            rest = rest.dropFirst(prefixLength(among: Self.goTypesWithBraces) ?? 1)
+        }
+        return nil
+    }
+
+    // MARK: Tokens
+
+    private mutating func readToken() -> Token {
+        let column = position - lineStart
+        let (kind, text) = readText()
+
+        if kind == .closingBracket { bracketDepth = max(0, bracketDepth - 1) }
+        let token = Token(kind: kind, text: text, line: line, column: column, depth: bracketDepth)
+        if kind == .openingBracket { bracketDepth += 1 }
+        return token
+    }
+
+    /// Reads text in quotes, punctuation, or a word.
+    private mutating func readText() -> (kind: Token.Kind, text: String) {
+        let first = peek()
+        if first == "\"" || first == "'", let closingQuote = offset(ofClosing: first) {
+            let text = String(decoding: bytes[(position + 1)..<closingQuote], as: UTF8.self)
+            position = closingQuote + 1
+            return (.word, text)
+        }
+
         if let (kind, text) = punctuation {
             position += text.utf8.count
             return (kind, text)
         }
-        repeat {
-            position = (peek() == "(" ? endOfTuple ?? position : position) + 1
-        } while peek() > " " && peek() != ")" && punctuation == nil
-        let word = String(decoding: bytes[start..<position], as: UTF8.self)
+
+        let word = readWord()
         // numpy prints a number in a list as np.int64(3).
-        if word.hasPrefix("np."), let inner = word.tupleComponents?.parts.first {
-            return (.word, inner)
+        if word.hasPrefix("np."), let number = word.tupleComponents?.parts.first {
+            return (.word, number)
         }
-        return (EdgeListParser.arrows[word] == nil ? .word : .relationSymbol, word)
+        let isArrow = EdgeListParser.arrows[word] != nil
+        return (isArrow ? .relationSymbol : .word, word)
+    }
+
+    /// Reads up to white space or punctuation, except within a tuple: `b`, `b(3)` or `(b, 3)`.
+    private mutating func readWord() -> String {
+        let start = position
+        repeat {
+            if peek() == "(", let end = endOfTuple { position = end }
+            position += 1
+        } while peek() > " " && peek() != ")" && punctuation == nil
+        return String(decoding: bytes[start..<position], as: UTF8.self)
     }
 
     /// The token at the position, unless that is a word.
@@ -86,52 +169,46 @@ struct ListScanner {
         case "[", "{": return (.openingBracket, String(peek()))
         case "]", "}": return (.closingBracket, String(peek()))
         case ",", ";": return (.comma, String(peek()))
-        case ":":
-            // An address such as 'fe80::' or 'host:80' is one word.
-            let before = position > 0 ? bytes[position - 1].ascii : " "
-            let isSign =
-                peek(1) <= " " && before != ":" || "[{(\"'".unicodeScalars.contains(peek(1))
-                || " )\"'".unicodeScalars.contains(before) && peek(1) != ":"
-            return isSign ? (.relationSymbol, ":") : nil
+        case ":": return isColonASign ? (.relationSymbol, ":") : nil
+        // E2 is the first byte of `→`.
         case "<", "-", "=", "\u{E2}":
-            return Self.tightSigns.first { bytes[position...].starts(with: $0.utf8) }
-                .map { (.relationSymbol, $0) }
+            let sign = Self.tightSigns.first { bytes[position...].starts(with: $0.utf8) }
+            return sign.map { (.relationSymbol, $0) }
         default: return nil
         }
     }
 
-    /// The offset of the brace after a type such as `map[string][]string`, or the end of a nil
-    /// value such as `[]string(nil)`; nil if neither begins here.
-    private var endOfGoType: Int? {
-        guard "m[is".unicodeScalars.contains(peek()) else { return nil }
-        var rest = bytes[position...].prefix(GraphBuilder.maximumNameLength)
-        func prefixLength(among words: [String]) -> Int? {
-            words.first { rest.starts(with: $0.utf8) }?.utf8.count
-        }
-        guard prefixLength(among: ["map[", "[]"] + Self.goTypesWithBraces) != nil else {
-            return nil
-        }
+    /// True if the colon at the position follows a key. An address such as `fe80::` or `host:80` is
+    /// one word.
+    private var isColonASign: Bool {
+        let before = position > 0 ? bytes[position - 1].ascii : " "
+        let after = peek(1)
 
-        while let next = rest.first, next >= 0x20, !",:".utf8.contains(next) {
-            if next.ascii == "{" { return rest.startIndex }
-            if let length = prefixLength(among: ["(nil)"]) { return rest.startIndex + length }
-            rest = rest.dropFirst(prefixLength(among: Self.goTypesWithBraces) ?? 1)
-        }
-        return nil
+        // `a: b`
+        if after <= " " && before != ":" { return true }
+        // `a:[b]`
+        if "[{(\"'".unicodeScalars.contains(after) { return true }
+        // `"a":b` or `a :b`
+        return " )\"'".unicodeScalars.contains(before) && after != ":"
     }
 
-    /// The offset of the parenthesis that closes this one, if only words are between them.
+    // MARK: Bytes
+
+    /// The offset of the parenthesis that closes this one, if no bracket opens between them.
     private var endOfTuple: Int? {
-        offset(of: ")").flatMap { end in
-            bytes[(position + 1)..<end].contains(where: "([{".utf8.contains) ? nil : end
-        }
+        guard let end = offset(ofClosing: ")") else { return nil }
+        let isNested = bytes[(position + 1)..<end].contains(where: "([{".utf8.contains)
+        return isNested ? nil : end
     }
 
-    /// Returns the offset of the next `mark` in this line, within the length of a name.
-    private func offset(of mark: Unicode.Scalar) -> Int? {
+    /// Returns the offset of the `mark` that closes the quote or parenthesis at the position. It
+    /// must come in this line, within the length of a name, and before the opening mark repeats.
+    private func offset(ofClosing mark: Unicode.Scalar) -> Int? {
+        let opening = bytes[position]
         let rest = bytes[(position + 1)...].prefix(GraphBuilder.maximumNameLength + 1)
-        let stop = rest.firstIndex { $0.ascii == mark || $0 == 0x0A || $0 == bytes[position] }
-        return stop.flatMap { bytes[$0].ascii == mark ? $0 : nil }
+        let stop = rest.firstIndex { $0.ascii == mark || $0.ascii == "\n" || $0 == opening }
+        guard let stop, bytes[stop].ascii == mark else { return nil }
+        return stop
     }
 
     /// Returns a byte as a character; a line break beyond the end.
@@ -144,42 +221,64 @@ extension ArraySlice<ListScanner.Token> {
     /// The tokens between the brackets if the line is one value, as in `[…]`, `graph = {…}` or
     /// `array([…])`; nil otherwise.
     var collectionLiteralContents: Self? {
-        let assignment = firstIndex {
+        guard let start = startOfLiteral else { return nil }
+        let end = self[start...].firstIndex { $0.kind == .closingBracket && $0.depth == 0 }
+        guard let end else { return nil }
+
+        let hasSecondValue = self[end...].contains { $0.kind == .openingBracket }
+        return hasSecondValue ? nil : self[(start + 1)..<end]
+    }
+
+    /// The index of the first opening bracket after `=`, or else of the first one in the line if it
+    /// begins the line or follows a constructor.
+    private var startOfLiteral: Int? {
+        let equalsSign = firstIndex {
             $0.depth == 0 && $0.kind == .relationSymbol && $0.text == "="
         }
-        let open = assignment.flatMap { self[$0...].firstIndex { $0.kind == .openingBracket } }
-        let name = first?.text.prefix(20).lowercased() ?? ""
-        let isCall =
-            name == "map" || name == "%"
+        if let equalsSign,
+            let bracket = self[equalsSign...].firstIndex(where: { $0.kind == .openingBracket })
+        {
+            return bracket
+        }
+
+        guard let bracket = firstIndex(where: { $0.kind == .openingBracket }) else { return nil }
+        return bracket == startIndex || beginsWithConstructor ? bracket : nil
+    }
+
+    /// True for a line such as `map[…]`, `%{…}` or `np.array([…])`.
+    private var beginsWithConstructor: Bool {
+        let maximumNameLength = 20
+        let name = first?.text.prefix(maximumNameLength).lowercased() ?? ""
+        return name == "map" || name == "%"
             || ["array(", "matrix(", "tensor(", "dict("].contains { name.contains($0) }
-        guard let start = open ?? firstIndex(where: { $0.kind == .openingBracket }),
-            open != nil || start == startIndex || isCall,
-            let end = self[start...].firstIndex(where: {
-                $0.kind == .closingBracket && $0.depth == 0
-            }),
-            !self[end...].contains(where: { $0.kind == .openingBracket })
-        else { return nil }
-        return self[(start + 1)..<end]
     }
 
     /// The pairs such as `'weight': 3` or `delay=5`.
     var attributes: [NeighborList.Attribute] {
         indices.dropFirst().dropLast().compactMap { index in
-            let (name, value) = (self[index - 1], self[index + 1])
-            return self[index].kind == .relationSymbol && name.kind == .word && value.kind == .word
-                ? (name.text, value.text) : nil
+            let name = self[index - 1]
+            let value = self[index + 1]
+            let isPair =
+                self[index].kind == .relationSymbol && name.kind == .word && value.kind == .word
+            return isPair ? (name.text, value.text) : nil
         }
     }
 }
 
 extension String {
-    /// The pieces of text such as `(b, 3)` or `b(3)`, without quotes; nil for other text.
+    /// The pieces of a tuple, without quotes; nil for other text. `(b, 3)` has two parts and an
+    /// empty prefix, and `b(3)` has the prefix `b` and one part.
     var tupleComponents: (prefix: String, parts: [String])? {
-        guard utf8.last?.ascii == ")", let open = utf8.firstIndex(of: 0x28) else { return nil }
-        let parts = utf8[open...].dropFirst().dropLast().split(separator: 0x2C).map { part in
-            String(decoding: part.filter { !"'\"".utf8.contains($0) }, as: UTF8.self)
-                .withSingleSpaces
+        guard utf8.last?.ascii == ")", let open = utf8.firstIndex(of: UInt8(ascii: "(")) else {
+            return nil
         }
-        return (String(decoding: utf8[..<open], as: UTF8.self).withSingleSpaces, parts)
+
+        let contents = utf8[open...].dropFirst().dropLast()
+        let parts = contents.split(separator: UInt8(ascii: ",")).map { part in
+            let unquoted = part.filter { !"'\"".utf8.contains($0) }
+            return String(decoding: unquoted, as: UTF8.self).withSingleSpaces
+        }
+        let prefix = String(decoding: utf8[..<open], as: UTF8.self).withSingleSpaces
+        return (prefix, parts)
     }
 }

@@ -1,0 +1,109 @@
+import Text
+
+/// The links that the entries of a matrix stand for.
+///
+/// An entry of 0 is no link. Routing exercises also write "no link" as -1, or as a large cost that
+/// stands for infinity. In `0 5 999 1`, the first node has links to the second and the fourth.
+extension AdjacencyMatrix {
+    /// The size from which an entry that stands out is never taken for a weight.
+    private static var certainInfinity: Double { 1e9 }
+
+    /// Returns the links, with a warning if the meaning of an entry is a guess, such as
+    /// `the entry -1 is taken for a missing link, as 0 is`.
+    func graph(isFormatGiven: Bool) -> (graph: NeighborListGraph, doubt: GraphFileError?) {
+        let entries = entriesOffDiagonal
+        if let large = Self.possibleInfinity(among: entries) {
+            return graph(judging: large, isFormatGiven: isFormatGiven)
+        }
+
+        let hasTwoKindsOfGap = entries.contains(-1) && entries.contains(0) && !isLaplacian
+        let doubt = GraphFileError("the entry -1 is taken for a missing link, as 0 is")
+        return (graph(infinity: nil), hasTwoKindsOfGap ? doubt : nil)
+    }
+
+    /// Returns the links of a matrix whose entry `large` may stand for infinity. The first rule
+    /// that applies decides:
+    ///
+    /// 1. From 10⁹ on, the entry is a missing link.
+    /// 2. If the format is given, it is a weight.
+    /// 3. If it begins with a 9, or the graph is connected without it, it is a missing link.
+    /// 4. Otherwise, it is a weight.
+    private func graph(
+        judging large: Double, isFormatGiven: Bool
+    ) -> (graph: NeighborListGraph, doubt: GraphFileError?) {
+        let text = large.compactText
+        let beginsWithNine = text.hasPrefix("9")
+        let takenForGap = "the entry \(text) is taken for a missing link, as 0 is"
+        let takenForWeight = "the entry \(text) is taken for a weight: write 0 for a missing link"
+
+        if large >= Self.certainInfinity {
+            return (graph(infinity: large), GraphFileError(takenForGap))
+        }
+        if isFormatGiven {
+            return (graph(infinity: nil), beginsWithNine ? GraphFileError(takenForWeight) : nil)
+        }
+
+        let sparse = graph(infinity: large)
+        if beginsWithNine || sparse.isWeaklyConnected {
+            let advice = "if it is a weight, give '--topology-format matrix'"
+            return (sparse, GraphFileError("\(takenForGap): \(advice)"))
+        }
+        let advice = "or confirm it with '--topology-format matrix'"
+        return (graph(infinity: nil), GraphFileError("\(takenForWeight), \(advice)"))
+    }
+
+    /// Returns the links, leaving out those whose entry is `infinity`.
+    private func graph(infinity: Double?) -> NeighborListGraph {
+        let isMinusOneLink = isLaplacian
+        func isLink(_ value: Double) -> Bool {
+            value != 0 && value != infinity && (value != -1 || isMinusOneLink)
+        }
+        let isWeighted = entriesOffDiagonal.contains { isLink($0) && abs($0) != 1 }
+        // The diagonal of weights is what a node keeps for itself, and no link.
+        let keepsDiagonal = isBinary
+
+        let lists = values.indices.map { row in
+            let columns = values.indices.filter { column in
+                isLink(values[row][column]) && (column != row || keepsDiagonal)
+            }
+            let neighbors = columns.map { column in
+                NeighborList.Neighbor(names[column], weight: isWeighted ? rows[row][column] : nil)
+            }
+            return NeighborList(node: names[row], neighbors: neighbors, line: rows[row].line)
+        }
+        return NeighborListGraph(lists)
+    }
+
+    private var entriesOffDiagonal: [Double] {
+        var entries: [Double] = []
+        for row in values.indices {
+            for column in values.indices where column != row { entries.append(values[row][column]) }
+        }
+        return entries
+    }
+
+    /// True if there are positive entries, but only on the diagonal, as in the rows `1 -1 0`,
+    /// `-1 2 -1` and `0 -1 1`. In such a matrix, -1 is a link.
+    private var isLaplacian: Bool {
+        values.indices.contains { values[$0][$0] > 0 } && entriesOffDiagonal.allSatisfy { $0 <= 0 }
+    }
+
+    /// Returns the largest entry if it may stand for infinity, as 999 does among small costs.
+    ///
+    /// The entry must be at least 99 and more than four times any other entry, and none of the
+    /// `entries`, which exclude the diagonal, may be zero. Below 10⁹, it must also be repeated, and
+    /// consist of nines or of one digit followed by zeros.
+    private static func possibleInfinity(among entries: [Double]) -> Double? {
+        guard let largest = entries.max(), largest >= 99, !entries.contains(0) else { return nil }
+        guard let secondLargest = entries.filter({ $0 < largest }).max(),
+            largest > 4 * secondLargest
+        else { return nil }
+        if largest >= certainInfinity { return largest }
+
+        let digits = largest.compactText.utf8
+        let isAllNines = digits.allSatisfy { $0.ascii == "9" }
+        let isRound = digits.dropFirst().allSatisfy { $0.ascii == "0" }
+        let isRepeated = entries.count { $0 == largest } > 1
+        return isRepeated && (isAllNines || isRound) ? largest : nil
+    }
+}

@@ -1,0 +1,84 @@
+/// A row of an edge list with arrows between its nodes, such as `a -> b -> c 5`.
+///
+/// A name may have several words: `Boston -- New York`. The last node may be followed by a weight,
+/// and by attributes such as `[delay=5]`, which apply to all links of the row.
+struct ArrowRow {
+    /// Arrow i is between node i and node i + 1. There is at least one arrow.
+    private(set) var arrows: [EdgeListParser.ArrowDirection] = []
+    /// The words of each node's name.
+    private var nodeWords: [[String]] = [[]]
+    /// The words after the last name, such as `5` and `ms`.
+    private var weightWords: ArraySlice<String> = []
+    private let row: TableRow
+
+    /// Divides `row` at its arrows. Throws unless each arrow is between two nodes.
+    init(_ row: TableRow) throws(GraphFileError) {
+        self.row = row
+        try splitAtArrows()
+        guard !arrows.isEmpty, !nodeWords.contains(where: \.isEmpty) else {
+            throw GraphFileError("expected a link, such as 'a -- b' or 'a -> b'", line: row.line)
+        }
+        separateWeight()
+    }
+
+    var nodeCount: Int { nodeWords.count }
+
+    /// The weight, which may be empty, and pairs such as `[delay=5]` or `{'delay': 5}`.
+    var attributes: [NeighborList.Attribute] {
+        let weight = weightWords.drop { $0 == ":" }.joined()
+        let bracketed = row.fields.drop { !$0.hasPrefix("[") }.joined(separator: " ")
+        return [("weight", weight)] + ListScanner.attributes(in: bracketed + row.pythonDictionary)
+    }
+
+    /// Returns the name of a node. Throws if it has the punctuation of a list, as the middle of
+    /// `a -> b, c -> d` has.
+    func name(ofNode index: Int) throws(GraphFileError) -> String {
+        let words = nodeWords[index]
+        var name = words.joined(separator: " ")
+
+        // A comma or a colon may stand before the weight.
+        let isBeforeWeight = index == arrows.count && !weightWords.isEmpty
+        if isBeforeWeight && (name.hasSuffix(",") || name.hasSuffix(":")) { name.removeLast() }
+
+        let isList = name.hasSuffix(":") || (words.count > 1 && name.contains(","))
+        if isList { throw severalLinksError }
+        return name
+    }
+
+    /// Collects the arrows and the words between them, up to any attributes in brackets. A
+    /// semicolon may end the row, but no arrow may follow it.
+    private mutating func splitAtArrows() throws(GraphFileError) {
+        var isAfterSemicolon = false
+        for field in row.fields {
+            if let arrow = EdgeListParser.arrows[field] {
+                if isAfterSemicolon { throw severalLinksError }
+                arrows.append(arrow)
+                nodeWords.append([])
+            } else if field.hasPrefix("[") {
+                return
+            } else if field.hasSuffix(";") {
+                isAfterSemicolon = true
+                if field != ";" { nodeWords[arrows.count].append(String(field.dropLast())) }
+            } else {
+                nodeWords[arrows.count].append(field)
+            }
+        }
+    }
+
+    /// Cuts the weight off the last name, as in `a -> b 5` or `a -> b : 5`.
+    private mutating func separateWeight() {
+        // In `Node 1 -> Node 2`, the first name shows that a number is part of a name.
+        let firstWords = nodeWords[0]
+        if firstWords.count > 1 && firstWords[1].looksLikeNumber { return }
+
+        let lastWords = nodeWords[arrows.count]
+        let start = lastWords.dropFirst().firstIndex { $0.looksLikeNumber || $0 == ":" }
+        guard let start else { return }
+        nodeWords[arrows.count] = Array(lastWords[..<start])
+        weightWords = lastWords[start...]
+    }
+
+    private var severalLinksError: GraphFileError {
+        GraphFileError("write one link per line, such as 'a -> b'", line: row.line)
+    }
+}

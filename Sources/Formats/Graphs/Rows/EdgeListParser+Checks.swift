@@ -1,0 +1,207 @@
+/// The checks for rows that split into two nodes, but were probably not meant as those links.
+///
+/// Almost any table is a valid edge list: `New York Boston` would link `New` with `York`. Clear
+/// cases are errors, and doubtful ones get a warning.
+extension EdgeListParser {
+    /// The number of rows on which a warning about the format is based.
+    private static var sampleRowCount: Int { 1_000 }
+    /// The number of names that are compared for similar spellings.
+    private static var comparedNameCount: Int { 10_000 }
+
+    // MARK: Other formats
+
+    /// Throws if the rows, which still include any titles and header, are not links.
+    func refuseOtherTables() throws(GraphFileError) {
+        let first = rows[0]
+
+        if areBrokenLists {
+            let culprit = rows.dropFirst().first { !Self.beginsLikeList($0) } ?? first
+            throw GraphFileError(
+                "expected only links, as in 'a b', or only neighbour lists, as in 'a: b, c'",
+                line: culprit.line)
+        }
+
+        // `Paris, FR -> Lyon, FR`, split at its commas
+        if rows.allSatisfy({ $0[1].contains(" -> ") || $0[1].contains(" -- ") }) {
+            throw GraphFileError("put names with commas in quotes", line: first.line)
+        }
+
+        if rows.count <= 2 && rows.allSatisfy(hasSeveralLinks) {
+            throw GraphFileError(
+                "the line seems to have several links: write one per line, as in 'a b', or give "
+                    + "'--topology-format edge-list' to read only its first two fields",
+                line: first.line)
+        }
+
+        // `b {}`: a neighbour with its attributes, on a line of its own
+        if rows.contains(where: { $0[1] == "{}" || $0[1].hasPrefix("{'") }) {
+            throw GraphFormat.unsupportedFormatError(
+                "a multiline adjacency list", networkxReader: "read_multiline_adjlist")
+        }
+
+        // `Id,Label`
+        let headings = first.fields.lazy.map { $0.lowercased() }
+        if headings.starts(with: ["id", "label"]) && !headings.contains("source") {
+            throw GraphFormat.unsupportedFormatError(
+                "a table of nodes", advice: "export the table of edges")
+        }
+    }
+
+    /// True if most rows or the last ten begin like lists, or if all rows are literals that were
+    /// cut at a separator.
+    private var areBrokenLists: Bool {
+        2 * rows.count(where: Self.beginsLikeList) > rows.count
+            || rows.suffix(10).allSatisfy(Self.beginsLikeList)
+            || rows.allSatisfy(Self.beginsWithUnclosedBracket)
+    }
+
+    /// Returns true for a key, as in `a: b`, or an item of YAML, as in `- a`. An address such as
+    /// `fe80::` is no key.
+    private static func beginsLikeList(_ row: TableRow) -> Bool {
+        if row[0] == "-" { return true }
+        let word = row[0].utf8.prefix { $0.ascii != " " }
+        return word.last?.ascii == ":" && word.count { $0.ascii == ":" } == 1
+    }
+
+    /// Returns true if the first field is like `[0`, as when `[0, 1]` is split at its comma.
+    private static func beginsWithUnclosedBracket(_ row: TableRow) -> Bool {
+        let field = row[0].utf8
+        guard let first = field.first, "[{".utf8.contains(first) else { return false }
+        return !field.contains(where: "]}".utf8.contains)
+    }
+
+    /// Returns true for `0 1 1 2 2 0` or `0-1, 1-2, 2-3`: fields that begin like numbers, of which
+    /// there are too many, or of which the third is no weight.
+    private func hasSeveralLinks(_ row: TableRow) -> Bool {
+        guard row.fields.allSatisfy(\.looksLikeNumber) else { return false }
+        return row.fields.count > rows.count + 2 || AdjacencyMatrix.entryValue(row[2]) == nil
+    }
+
+    // MARK: Further columns
+
+    /// Checks the rows that remain without titles and header, and returns the warnings about them.
+    func checkLinkRows(
+        _ columns: EdgeListColumns, separator: Unicode.Scalar?
+    ) throws(GraphFileError) -> [GraphFileError] {
+        var warnings: [GraphFileError] = []
+        if separator == nil {
+            try checkWidths(hasHeader: columns.header != nil)
+        } else if columns.header == nil && mayBeNeighborLists(columns) {
+            warnings.append(.ambiguousFormat(readAs: .edgeList, not: .neighborList))
+        }
+
+        if looksLikeNodeTable(columns) {
+            warnings.append(
+                GraphFileError(
+                    "the rows are read as links, but look like a table of nodes: if they are "
+                        + "links, give '--topology-format edge-list'"))
+        }
+        return warnings
+    }
+
+    /// Throws if white space does not tell the nodes from the rest of a line.
+    private func checkWidths(hasHeader: Bool) throws(GraphFileError) {
+        // `0 1` above `1 2 3 4`
+        let widths = Set(rows.map { $0.fields.count })
+        let isRagged =
+            (widths.count > 2 && widths.contains(1))
+            || (widths.count > 1 && widths.contains { $0 > 3 })
+        if isRagged && rows.allSatisfy(Self.hasOnlyDigits) {
+            throw GraphFileError(
+                "the rows differ in length, but do not agree as neighbour lists: say what they are "
+                    + "with '--topology-format neighbor-list' or 'edge-list'")
+        }
+
+        // `New York Boston`. After two numbers, a word is no part of a name.
+        let wordyRow = rows.first { $0.fields.count > 2 && !$0[2].looksLikeNumber }
+        guard let wordyRow else { return }
+        if rows.allSatisfy({ $0[0].looksLikeNumber && $0[1].looksLikeNumber }) { return }
+
+        // A column of text in every row is an attribute if it has a heading, or if it has more than
+        // three rows and names no node.
+        if widths.count == 1 {
+            if hasHeader || (rows.count > 3 && !hasNodeInThirdColumn) { return }
+        }
+        throw GraphFileError(
+            "expected two nodes and perhaps a weight: write one link per line, as in "
+                + "'a b', and put names with spaces in quotes, or give "
+                + "'--topology-format neighbor-list'",
+            line: wordyRow.line)
+    }
+
+    private static func hasOnlyDigits(_ row: TableRow) -> Bool {
+        row.fields.allSatisfy { $0.utf8.allSatisfy(\.isASCIIDigit) }
+    }
+
+    private var hasNodeInThirdColumn: Bool {
+        let nodes = Set(rows.flatMap { $0.fields.prefix(2) })
+        return rows.contains { nodes.contains($0[2]) }
+    }
+
+    /// Returns true if a further column names a node, as in `a,b,c` above `c,a`. Numbers may be
+    /// weights, so they count only if all are nodes, and the rows have three or more lengths.
+    private func mayBeNeighborLists(_ columns: EdgeListColumns) -> Bool {
+        let sample = rows.prefix(Self.sampleRowCount)
+        let ends = sample.flatMap { [$0[columns.source], $0[columns.target]] }
+        let nodes = Set(ends.map { Array($0.utf8) })
+        func isNode(_ field: String) -> Bool { nodes.contains(Array(field.utf8)) }
+
+        let furtherFields = sample.map { row in row.fields.filter { !$0.isEmpty }.dropFirst(2) }
+        if furtherFields.joined().contains(where: { !$0.looksLikeNumber && isNode($0) }) {
+            return true
+        }
+        let lengths = Set(furtherFields.map(\.count))
+        return lengths.count > 2 && furtherFields.joined().allSatisfy(isNode)
+    }
+
+    /// Returns true for rows such as `0 localhost 5000`, which describe one node each: every row
+    /// pairs a number with a word, and its source occurs nowhere else at either end. A header such
+    /// as `source,target` rules that out.
+    private func looksLikeNodeTable(_ columns: EdgeListColumns) -> Bool {
+        let sample = rows.prefix(Self.sampleRowCount)
+        guard sample.count > 1, columns.header?.linkColumns == nil else { return false }
+
+        let pairsNumbersWithWords = sample.allSatisfy { row in
+            let isSourceNumber = row[columns.source].wholeNumberText != nil
+            let isTargetNumber = row[columns.target].wholeNumberText != nil
+            return isSourceNumber != isTargetNumber
+        }
+        guard pairsNumbersWithWords else { return false }
+
+        let sources = Set(sample.map { Array($0[columns.source].utf8) })
+        return sources.count == sample.count
+            && sources.isDisjoint(with: sample.map { Array($0[columns.target].utf8) })
+    }
+
+    // MARK: Names
+
+    /// Returns a warning about the first likely slip in a list that was typed, such as
+    /// `'a' and 'A' look alike, but are two nodes`; nil if there is none.
+    static func similarNamesWarning(for names: [String]) -> GraphFileError? {
+        var namesByPlainSpelling: [String: String] = [:]
+        for name in names.prefix(comparedNameCount) {
+            let spelling = plainSpelling(of: name)
+            if let other = namesByPlainSpelling.updateValue(name, forKey: spelling) {
+                return GraphFileError(
+                    "\(other.quotedExcerpt) and \(name.quotedExcerpt) look alike, but are two nodes"
+                )
+            }
+        }
+        return nil
+    }
+
+    /// Returns `name` in lower case, without spaces and a final period, and with ASCII in place of
+    /// its full-width forms, such as `Ａ`.
+    private static func plainSpelling(of name: String) -> String {
+        let fullWidthForms: ClosedRange<UInt32> = 0xFF01...0xFF5E
+        let distanceFromASCII: UInt32 = 0xFEE0
+
+        var spelling = String.UnicodeScalarView()
+        let scalars = name.unicodeScalars.dropLast(name.hasSuffix(".") ? 1 : 0)
+        for scalar in scalars where scalar != " " {
+            let isFullWidth = fullWidthForms.contains(scalar.value)
+            spelling.append(isFullWidth ? UInt8(scalar.value - distanceFromASCII).ascii : scalar)
+        }
+        return String(spelling).lowercased()
+    }
+}

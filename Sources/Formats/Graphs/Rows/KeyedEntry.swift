@@ -1,0 +1,227 @@
+/// One node of a file with `KeyedLists`: a line, or a member of a dictionary.
+///
+/// In `a: b, c`, the *key* is `a`, the *sign* is the colon, and the *items* are the three tokens
+/// after it. The items are not yet divided into neighbours.
+struct KeyedEntry {
+    typealias Token = ListScanner.Token
+
+    /// The sign of an entry such as `a:b,c`, which may also be an address with a port.
+    private static let tightColon = "::"
+    /// The marks before an item of a list.
+    private static let bullets = ["-", "*", "•"]
+    /// The words that suggest that a key is a title.
+    private static let titleWords: Set = [
+        "adjacency", "edges", "graph", "links", "list", "name", "network", "node", "nodes",
+        "topology", "vertex", "vertices",
+    ]
+
+    /// The text before the sign; nil if the line has no key, or one that is too long for a name.
+    private(set) var key: String?
+    /// The sign after the key; empty if there is none, as in `a [b, c]`.
+    private(set) var sign = ""
+    private(set) var items: [Token]
+    let line: Int
+    /// The column at which the line begins; one more if it begins with a bullet.
+    private let indent: Int
+
+    /// True for a line such as `a:`, whose items may follow on indented lines, as in YAML.
+    private var opensBlock: Bool { sign == ":" && items.isEmpty }
+
+    // MARK: Reading
+
+    /// Returns the members of the dictionary that ends the file, or else an entry for each line;
+    /// nil as soon as a line shows that the file has another form.
+    static func entries(in bytes: [UInt8]) throws(GraphFileError) -> [KeyedEntry]? {
+        var scanner = ListScanner(bytes)
+        var entries: [KeyedEntry] = []
+        var hasBlock = false
+        while let line = scanner.nextLine() {
+            let isNearTop = entries.count < RowFileParser.maximumTitleRowCount
+            if isNearTop, let members = members(ofDictionary: line[...]) {
+                var lookahead = scanner
+                guard let nextLine = lookahead.nextLine() else { return members }
+                // A line such as `a = {b: 3}` may be the first of several lists.
+                if line[0].kind == .openingBracket {
+                    throw GraphFileError(
+                        "expected nothing after the dictionary", line: nextLine[0].line)
+                }
+            }
+
+            let isYAMLDocumentStart = line.count == 1 && line[0].text == "---"
+            if isYAMLDocumentStart { continue }
+
+            let entry = entry(ofLine: line[...])
+            if scanner.bracketDepth > 0 {
+                guard entry.sign == ":" || line[0].text == "{" else { return nil }
+                throw GraphFileError("a bracket is not closed", line: entry.line)
+            }
+
+            // A line without a key may be a title, an item of a block, or a node without a list.
+            if entry.opensBlock { hasBlock = true }
+            if entry.key == nil {
+                let isLoneNode = line.count == 1 && entries.last?.key != nil
+                guard isNearTop || hasBlock || isLoneNode else { return nil }
+            }
+            entries.append(entry)
+        }
+        return entries
+    }
+
+    /// Returns the members of a line such as `{0: [1, 2], 1: [0]}`; nil if it is no dictionary.
+    private static func members(ofDictionary line: ArraySlice<Token>) -> [KeyedEntry]? {
+        guard let tokens = line.collectionLiteralContents else { return nil }
+
+        // Each sign at the top level must have a word of its own before it, which is its key.
+        var keyIndices: [Int] = []
+        var earliestKeyIndex = tokens.startIndex
+        for index in tokens.indices
+        where tokens[index].depth == 1 && tokens[index].kind == .relationSymbol {
+            let keyIndex = index - 1
+            guard keyIndex >= earliestKeyIndex, tokens[keyIndex].kind == .word,
+                tokens[index].isMemberSign
+            else { return nil }
+            keyIndices.append(keyIndex)
+            earliestKeyIndex = index + 1
+        }
+        guard keyIndices.first == tokens.startIndex else { return nil }
+
+        // A value lasts from after the sign until the next key.
+        let valueEnds = keyIndices.dropFirst() + [tokens.endIndex]
+        return zip(keyIndices, valueEnds).map { keyIndex, valueEnd in
+            let key = tokens[keyIndex]
+            let items = Array(tokens[(keyIndex + 2)..<valueEnd])
+            return KeyedEntry(key: key.text, sign: ":", items: items, line: key.line, indent: 0)
+        }
+    }
+
+    /// Divides a line such as `a: b, c`. A line of no known form has only items.
+    private static func entry(ofLine line: ArraySlice<Token>) -> KeyedEntry {
+        let first = line[line.startIndex]
+        let hasBullet = bullets.contains(first.text)
+        let tokens = hasBullet ? line.dropFirst() : line
+        // The items of a YAML list need not be indented.
+        let indent = hasBullet ? first.column + 1 : first.column
+        var entry = KeyedEntry(items: Array(tokens), line: first.line, indent: indent)
+
+        let words = tokens.prefix { $0.kind == .word }
+        guard !words.isEmpty else { return entry }
+        let rest = tokens[words.endIndex...]
+
+        if let sign = rest.first, sign.kind == .relationSymbol {
+            // `New York: Boston` or `a -> b, c`
+            entry.key = key(of: words)
+            entry.sign = sign.text
+            entry.items = Array(rest.dropFirst())
+        } else if words.count == 1 && isBracketedList(rest) {
+            // `a [b, c]`
+            entry.key = key(of: words)
+            entry.items = Array(rest)
+        } else {
+            entry.splitAtTightColon()
+        }
+        return entry
+    }
+
+    /// Returns the words as one name; nil if that is too long.
+    private static func key(of words: ArraySlice<Token>) -> String? {
+        let key = words.map(\.text).joined(separator: " ")
+        return key.utf8.count <= GraphBuilder.maximumNameLength ? key : nil
+    }
+
+    /// Returns true for `[b, c]`, if no word ends the line.
+    private static func isBracketedList(_ tokens: ArraySlice<Token>) -> Bool {
+        tokens.first?.kind == .openingBracket && tokens.collectionLiteralContents != nil
+            && tokens.last?.kind != .word
+    }
+
+    /// Takes the key from the first word of `a:b,c`, which the scanner leaves whole. A colon in a
+    /// later word, as in `host:80 host:81`, rules that out.
+    private mutating func splitAtTightColon() {
+        let halves = items[0].text.utf8.split(separator: UInt8(ascii: ":"))
+        guard halves.count == 2, !items.dropFirst().contains(where: { $0.text.contains(":") })
+        else { return }
+
+        key = String(Substring(halves[0]))
+        sign = Self.tightColon
+        items[0].text = String(Substring(halves[1]))
+    }
+
+    // MARK: Titles
+
+    /// Returns true for a first line such as `5`, `Adjacency list:` or `nodes: 5`. The first rule
+    /// that applies decides:
+    ///
+    /// 1. A line without a key is a title.
+    /// 2. A key that is among the items below is a node.
+    /// 3. A key without items is a title if all other lines are indented below it.
+    /// 4. A key is a title if it has one of `titleWords` that the last key lacks. So `Node 0` is no
+    ///    title above `Node 1`.
+    func isTitle(above rest: ArraySlice<KeyedEntry>) -> Bool {
+        guard let key else { return true }
+
+        let isNeighbor = rest.contains { entry in entry.items.contains { $0.text == key } }
+        if isNeighbor { return false }
+
+        let enclosesRest =
+            items.isEmpty && rest.first?.key != nil && rest.allSatisfy { $0.indent > indent + 1 }
+        if enclosesRest { return true }
+
+        let ownWords = Self.words(in: key).subtracting(Self.words(in: rest.last?.key ?? ""))
+        return !ownWords.isDisjoint(with: Self.titleWords)
+    }
+
+    private static func words(in key: String) -> Set<String> {
+        Set(key.lowercased().split(separator: " ").map(String.init))
+    }
+
+    // MARK: Blocks
+
+    /// Returns one entry per node, each with a key; nil if a line belongs to no node.
+    ///
+    /// The lines of a block become items of the line that opens it: `a:` above `- b` and `- c`
+    /// becomes `a: b, c,`. Outside a block, a single word is a node without neighbours.
+    static func joiningBlocks(in entries: [KeyedEntry]) -> [KeyedEntry]? {
+        var joined: [KeyedEntry] = []
+        var blockIndent: Int?
+        for var entry in entries {
+            if let blockIndent, entry.indent > blockIndent {
+                joined[joined.count - 1].items += entry.tokensInBlock
+                continue
+            }
+
+            if entry.key == nil {
+                guard !joined.isEmpty, let name = entry.singleName else { return nil }
+                entry.key = name
+                entry.items = []
+            }
+            blockIndent = entry.opensBlock ? entry.indent : nil
+            joined.append(entry)
+        }
+
+        // An empty list says nothing about the signs in the other lines.
+        if let firstFilled = joined.first(where: { !$0.items.isEmpty }) {
+            joined[0].sign = firstFilled.sign
+        }
+        return joined
+    }
+
+    /// The only item, if it is a word that is short enough for a name.
+    private var singleName: String? {
+        guard items.count == 1, items[0].kind == .word else { return nil }
+        let name = items[0].text
+        return name.utf8.count <= GraphBuilder.maximumNameLength ? name : nil
+    }
+
+    /// The entry as it would be written within one line: `b,` or `b: 3,`.
+    private var tokensInBlock: [Token] {
+        func token(_ kind: Token.Kind, _ text: String) -> Token {
+            Token(kind: kind, text: text, line: line, column: 0, depth: 0)
+        }
+
+        var tokens: [Token] = []
+        if let key { tokens = [token(.word, key), token(.relationSymbol, ":")] }
+        tokens += items
+        tokens.append(token(.comma, ","))
+        return tokens
+    }
+}
