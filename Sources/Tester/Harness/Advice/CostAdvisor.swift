@@ -3,11 +3,16 @@ import Text
 
 /// The search for the fewest changes with which real nodes would meet a challenge's limits.
 ///
+/// The limits are on the latency, and on the *cost*: the messages per client operation (msgs/op).
+/// A flood over a grid costs 78 msgs/op where challenge 3d allows 30, and is advised to use a star
+/// and not to send values back.
+///
 /// The run has no faults, because only then do the limits apply. `PushDesign` and `RoundDesign`
 /// each describe one family of nodes, and list the changes that are safe and fast enough for it.
 /// The advisor tries each set of changes, and takes the smallest that is fault-tolerant,
 /// predictable and within the limits. Nodes of neither family are advised to replace their messages
-/// by anti-entropy over a star, whose cost does not depend on the present design.
+/// by *anti-entropy* (sending all values periodically) over a star, whose cost does not depend on
+/// the present design.
 ///
 /// `CostAdviceTests` applies the advice sentence by sentence, so a new wording needs a new edit in
 /// `CostlyNode+Advice.swift`.
@@ -28,13 +33,12 @@ struct CostAdvisor {
     var recommendation: Recommendation? {
         // If reads lag behind the messages, as with a cache, other messages may not help.
         let longestDelivery = audit.deliveries.maxLatency + hopLatency
-        guard isFastEnough || stableLatencies.maximum ?? .zero <= longestDelivery else {
-            return nil
-        }
+        let doReadsLag = (stableLatencies.maximum ?? .zero) > longestDelivery
+        if doReadsLag && !isFastEnough { return nil }
 
         let candidates = PushDesign(self)?.candidates ?? RoundDesign(self)?.candidates ?? []
-        let shortest = candidates.filter(isCheapEnough).min { $0.steps.count < $1.steps.count }
-        return shortest ?? replacement
+        let simplest = candidates.filter(isCheapEnough).min { $0.steps.count < $1.steps.count }
+        return simplest ?? replacement
     }
 
     /// Returns the msgs/op that would remain.
@@ -49,28 +53,36 @@ struct CostAdvisor {
     /// Anti-entropy over a star, in place of all present messages. It assumes nothing about them.
     private var replacement: Recommendation? {
         guard let interval = longestInterval(along: .star) else { return nil }
-        let linking: [Recommendation.Step] = isStar ? [] : [.starForRounds(hub: hubName)]
-        let replacement = Recommendation(
-            steps: linking + [.onlyWholeSets(every: interval)],
-            messageCount: Double(starLinkCount) * tickCount(every: interval))
+
+        var steps: [Recommendation.Step] = []
+        if !isStar { steps.append(.starForRounds(hub: hubName)) }
+        steps.append(.onlyWholeSets(every: interval))
+
+        let messageCount = Double(starLinkCount) * tickCount(every: interval)
+        let replacement = Recommendation(steps: steps, messageCount: messageCount)
         return isCheapEnough(replacement) ? replacement : nil
     }
 
     // MARK: The cluster
 
+    /// The node that the advice puts at the centre of a star.
     var hubName: String { plan.nodeNames[0] }
 
     /// The number of one-way links in a star.
     var starLinkCount: Int { 2 * (plan.nodeNames.count - 1) }
 
+    /// True if the links in use already look like a star.
     var isStar: Bool {
         audit.links.count == starLinkCount && audit.deliveries.maxHops == 2 && !usesServices
     }
 
+    /// True if a service such as `seq-kv` takes part. Services are numbered after the nodes.
     var usesServices: Bool { audit.links.keys.contains { $0.source.index >= plan.nodeNames.count } }
 
-    /// The time in which clients work, and the time in which timers fire.
+    /// The time in which clients work.
     var operatingTime: TimeSpan { plan.scenario.workload.timeLimit ?? .zero }
+
+    /// The time in which timers fire, which includes the recovery period after the clients stop.
     var runDuration: TimeSpan { operatingTime + plan.scenario.recovery }
 
     /// Returns how often a timer fires in the whole run.
@@ -90,7 +102,7 @@ extension CostAdvisor {
         let maxHops: Double
     }
 
-    /// The intervals that advice may suggest.
+    /// The intervals that advice may suggest, ascending.
     private static let intervals = [60, 120, 250, 400, 1_000].map { TimeSpan.milliseconds($0) }
 
     var hopLatency: TimeSpan { plan.scenario.network.latency.mean }
@@ -136,7 +148,8 @@ extension CostAdvisor {
 }
 
 extension [Int] {
-    /// True if these counts of messages on links could all come from timers with one interval.
+    /// True if these counts of messages on links could all come from timers with one interval:
+    /// none is 0, and they differ by at most one message more than a fifth of the highest.
     var areUniform: Bool {
         guard let least = self.min(), let most = self.max(), least > 0 else { return false }
         return most - least <= 1 + most / 5

@@ -1,10 +1,25 @@
 import Engine
 
-/// The changes of nodes that push values, and their effects.
+/// Predicts the effects of changes to nodes that push values.
+///
+/// A set of changes, such as "use a star, and send batches", is a candidate if the nodes would then
+/// survive partitions and keep the latency limits, and if their messages can be predicted.
+/// `CostAdvisor` chooses among the candidates.
 extension PushDesign {
     /// The changes, the easiest first.
     private enum Change: CaseIterable {
-        case waitBeforeRetry, skipSender, antiEntropy, star, acknowledge, batches
+        /// Resend a value only after a second without an acknowledgement.
+        case waitBeforeRetry
+        /// Do not send a value back to the node that it came from.
+        case skipSender
+        /// Send the whole sets every `repairInterval`, and forward their new values.
+        case antiEntropy
+        /// Link one node to all others, and use no other links.
+        case star
+        /// Acknowledge values, and resend them until then.
+        case acknowledge
+        /// Send batches, at the longest interval that keeps the latency limits.
+        case batches
     }
 
     /// The interval of the recommended anti-entropy. Its values are forwarded, so one round in the
@@ -14,12 +29,17 @@ extension PushDesign {
     /// The sets of changes that would keep the latency limits and survive partitions, the easiest
     /// first.
     var candidates: [Recommendation] {
-        var sets: [Set<Change>] = [[]]
+        // Each possible change doubles the list: all sets so far, and the same with that change.
+        var subsets: [Set<Change>] = [[]]
         for change in Change.allCases where isPossible(change) {
-            sets += sets.map { $0.union([change]) }
+            subsets += subsets.map { $0.union([change]) }
         }
-        return sets.dropFirst().filter { isFaultTolerant(after: $0) && isPredictable(after: $0) }
-            .compactMap(recommendation)
+
+        return subsets.compactMap { changes in
+            guard !changes.isEmpty, isFaultTolerant(after: changes), isPredictable(after: changes)
+            else { return nil }
+            return recommendation(of: changes)
+        }
     }
 
     private func isPossible(_ change: Change) -> Bool {
@@ -33,31 +53,42 @@ extension PushDesign {
         }
     }
 
+    /// Returns the steps and their cost; nil if the nodes would be too slow, or if the changes may
+    /// affect many messages whose purpose is unknown.
     private func recommendation(of changes: Set<Change>) -> Recommendation? {
         guard let interval = interval(after: changes) else { return nil }
-        let count = pushCount(after: changes, every: interval) + wholeSetCount(after: changes)
+        let predictedCount =
+            pushCount(after: changes, every: interval) + wholeSetCount(after: changes)
 
         // Heartbeats or digests may grow or shrink with the links and the timers.
         let otherCount = Double(audit.otherMessageCount)
-        guard otherCount * 10 < count || changes.isDisjoint(with: [.star, .batches, .antiEntropy])
-        else { return nil }
+        let areOthersNegligible = otherCount * 10 < predictedCount
+        let keepsLinksAndTimers = changes.isDisjoint(with: [.star, .batches, .antiEntropy])
+        guard areOthersNegligible || keepsLinksAndTimers else { return nil }
 
-        let keepsBatches = interval > .zero && !changes.contains(.batches)
-        let steps: [(change: Change, step: Recommendation.Step)] = [
-            (
-                .star,
-                .star(
-                    hub: advisor.hubName, skipsSender: !echoesToSender, keepsBatches: keepsBatches)
-            ),
-            (.skipSender, .skipSender),
-            (.batches, .batches(every: interval, areAcknowledged: willAcknowledge)),
-            (.acknowledge, .acknowledge),
-            (.waitBeforeRetry, .waitBeforeRetry),
-            (.antiEntropy, .antiEntropy(every: Self.repairInterval)),
-        ]
         return Recommendation(
-            steps: steps.filter { changes.contains($0.change) }.map(\.step),
-            messageCount: count + otherCount, reliesOnRetries: !hasAntiEntropy)
+            steps: steps(for: changes, every: interval), messageCount: predictedCount + otherCount,
+            reliesOnRetries: !hasAntiEntropy)
+    }
+
+    /// Returns the changes in the order of the advice. `interval` is the time between batches.
+    private func steps(for changes: Set<Change>, every interval: TimeSpan) -> [Recommendation.Step]
+    {
+        var steps: [Recommendation.Step] = []
+        if changes.contains(.star) {
+            let keepsBatches = interval > .zero && !changes.contains(.batches)
+            steps.append(
+                .star(
+                    hub: advisor.hubName, skipsSender: !echoesToSender, keepsBatches: keepsBatches))
+        }
+        if changes.contains(.skipSender) { steps.append(.skipSender) }
+        if changes.contains(.batches) {
+            steps.append(.batches(every: interval, areAcknowledged: willAcknowledge))
+        }
+        if changes.contains(.acknowledge) { steps.append(.acknowledge) }
+        if changes.contains(.waitBeforeRetry) { steps.append(.waitBeforeRetry) }
+        if changes.contains(.antiEntropy) { steps.append(.antiEntropy(every: Self.repairInterval)) }
+        return steps
     }
 
     // MARK: Safety
@@ -65,12 +96,17 @@ extension PushDesign {
     /// True if the run shows nothing that would repair a lost message.
     private var lacksRepair: Bool { !hasAcknowledgements && !hasAntiEntropy }
 
+    /// True if pushes are acknowledged already, or must be because nothing else repairs losses.
     private var willAcknowledge: Bool { hasAcknowledgements || lacksRepair }
 
+    /// Returns true if the changed nodes would repair the losses of a partition in time.
     private func isFaultTolerant(after changes: Set<Change>) -> Bool {
         // The step for batches includes their acknowledgements.
         if lacksRepair { return changes.contains(.acknowledge) || changes.contains(.batches) }
-        guard hasAntiEntropy, !changes.contains(.antiEntropy) else { return true }
+
+        // Retries and the recommended anti-entropy are trusted. Other anti-entropy may be slow.
+        let keepsOwnAntiEntropy = hasAntiEntropy && !changes.contains(.antiEntropy)
+        guard keepsOwnAntiEntropy else { return true }
 
         // Anti-entropy with random peers stays as it is, unless a star takes those peers away.
         guard let antiEntropyInterval else {
@@ -83,9 +119,11 @@ extension PushDesign {
         return repairTime < 0.8 * Scenario().recovery.inSeconds
     }
 
+    /// Returns false if the messages or the latency after `changes` cannot be predicted.
     private func isPredictable(after changes: Set<Change>) -> Bool {
-        let setsRetries = changes.contains(.waitBeforeRetry) || changes.contains(.batches)
-        if retries == .needless && !setsRetries { return false }
+        // `pushCount` counts neither needless retries nor new acknowledgements of empty batches.
+        let replacesRetries = changes.contains(.waitBeforeRetry) || changes.contains(.batches)
+        if retries == .needless && !replacesRetries { return false }
         if changes.contains(.acknowledge) && keepsEmptyBatches(after: changes) { return false }
 
         // Maelstrom's inboxes release requests in bunches, so that short intervals may need only
@@ -99,8 +137,10 @@ extension PushDesign {
             changes.contains(.batches) || (changes.contains(.star) && batchInterval > .zero)
         if hasAntiEntropy && altersBatches && !changes.contains(.antiEntropy) { return false }
 
+        // The effect of other timers depends on the paths of the values.
         let altersTimers = changes.contains(.batches) || changes.contains(.antiEntropy)
-        return arePushesComplete || changes.contains(.star) || !altersTimers
+        let arePathsKnown = arePushesComplete || changes.contains(.star)
+        return arePathsKnown || !altersTimers
     }
 
     // MARK: Latency
@@ -116,10 +156,12 @@ extension PushDesign {
         }
 
         let isFastEnough =
-            changes.contains(.star)
-            ? advisor.explainsWaits(batchInterval)
-                && advisor.isFastEnough(along: .star, every: batchInterval)
-            : advisor.isFastEnough
+            if changes.contains(.star) {
+                advisor.explainsWaits(batchInterval)
+                    && advisor.isFastEnough(along: .star, every: batchInterval)
+            } else {
+                advisor.isFastEnough
+            }
         return isFastEnough ? batchInterval : nil
     }
 
@@ -129,48 +171,60 @@ extension PushDesign {
         sendsEmptyBatches && !changes.contains(.batches)
     }
 
+    /// Returns the load of each one-way link.
     private func loads(after changes: Set<Change>) -> [Int] {
         let skipsSender = changes.contains(.skipSender)
-        guard changes.contains(.star) else {
-            return links.map {
-                skipsSender
-                    ? $0.pushedValues.subtracting($0.learnedValues).count : $0.pushedValues.count
-            }
-        }
+        if changes.contains(.star) { return loadsOfStar(echoes: echoesToSender && !skipsSender) }
 
-        let all = advisor.traffic.broadcastCount
-        let own = all / advisor.plan.nodeNames.count
-        let loadsOfSpoke = echoesToSender && !skipsSender ? [all, all] : [own, all - own]
-        return Array(repeatElement(loadsOfSpoke, count: advisor.starLinkCount / 2).joined())
+        if skipsSender { return links.map { $0.pushedValues.subtracting($0.learnedValues).count } }
+        return links.map(\.pushedValues.count)
+    }
+
+    /// Returns the loads in a star. Each node sends its own values to the hub, and gets all others
+    /// from it. If values are echoed, all go both ways.
+    private func loadsOfStar(echoes: Bool) -> [Int] {
+        let valueCount = advisor.traffic.broadcastCount
+        let ownCount = valueCount / advisor.plan.nodeNames.count
+        let loadToHub = echoes ? valueCount : ownCount
+        let loadFromHub = echoes ? valueCount : valueCount - ownCount
+
+        let spokeCount = advisor.starLinkCount / 2
+        return Array(repeatElement([loadToHub, loadFromHub], count: spokeCount).joined())
     }
 
     /// Returns the number of pushes, with their retries and acknowledgements.
     private func pushCount(after changes: Set<Change>, every interval: TimeSpan) -> Double {
         var loads = loads(after: changes)
-        if case .inEachBatch(let copyCount) = retries,
-            changes.isDisjoint(with: [.waitBeforeRetry, .batches])
-        {
-            loads = loads.map { Int(Double($0) * copyCount) }
+        let keepsRetries = changes.isDisjoint(with: [.waitBeforeRetry, .batches])
+        if keepsRetries, case .inEachBatch(let copiesPerValue) = retries {
+            loads = loads.map { Int(Double($0) * copiesPerValue) }
         }
 
-        let areOwn = sendsDirectly && !changes.contains(.star)
-        let count = batchCount(of: loads, areOwnValues: areOwn, every: interval)
-        let emptyCount =
-            keepsEmptyBatches(after: changes)
-            ? Double(loads.count) * advisor.tickCount(every: interval) - count : 0
-        return count * (willAcknowledge ? 2 : audit.messagesPerExchange(of: .pushing))
-            + emptyCount * audit.messagesPerExchange(of: .sendingEmptyBatches)
+        let areOwnValues = sendsDirectly && !changes.contains(.star)
+        let filledCount = batchCount(of: loads, areOwnValues: areOwnValues, every: interval)
+
+        var emptyCount = 0.0
+        if keepsEmptyBatches(after: changes) {
+            emptyCount = Double(loads.count) * advisor.tickCount(every: interval) - filledCount
+        }
+
+        let messagesPerPush = willAcknowledge ? 2 : audit.messagesPerExchange(of: .pushing)
+        let messagesPerEmptyBatch = audit.messagesPerExchange(of: .sendingEmptyBatches)
+        return filledCount * messagesPerPush + emptyCount * messagesPerEmptyBatch
     }
 
     /// Returns the number of whole sets, with their acknowledgements.
     private func wholeSetCount(after changes: Set<Change>) -> Double {
         guard hasAntiEntropy else { return 0 }
-        let linkCount = Double(changes.contains(.star) ? advisor.starLinkCount : links.count)
-        let interval = changes.contains(.antiEntropy) ? Self.repairInterval : antiEntropyInterval
+        let messagesPerSet = audit.messagesPerExchange(of: .sendingWholeSets)
 
-        let count =
-            interval.map { linkCount * advisor.tickCount(every: $0) }
-            ?? Double(audit.directMessageCount(of: .sendingWholeSets))
-        return count * audit.messagesPerExchange(of: .sendingWholeSets)
+        let interval = changes.contains(.antiEntropy) ? Self.repairInterval : antiEntropyInterval
+        guard let interval else {
+            // Anti-entropy with random peers stays as it is.
+            return Double(audit.directMessageCount(of: .sendingWholeSets)) * messagesPerSet
+        }
+
+        let linkCount = Double(changes.contains(.star) ? advisor.starLinkCount : links.count)
+        return linkCount * advisor.tickCount(every: interval) * messagesPerSet
     }
 }

@@ -1,22 +1,26 @@
 import Engine
 
-/// Nodes that push each new value, alone or in a batch, and may repair losses by retries or by
-/// anti-entropy.
+/// Nodes that *push* each new value: they send it to their peers unasked, alone or in a batch. They
+/// may repair losses by retries, or by *anti-entropy*: sending their whole set of values again.
 ///
-/// This file infers their habits from a run. `PushDesign+Changes` predicts the effect of changes.
-/// The *load* of a one-way link is the number of different values that are pushed over it.
+/// This file infers their habits from a run, such as "a batch every 100 ms, acknowledged, without
+/// anti-entropy". `PushDesign+Changes` predicts the effect of changes. The *load* of a one-way link
+/// is the number of different values that are pushed over it.
 struct PushDesign {
+    /// The way in which a value is pushed over the same link again.
     enum Retries: Equatable {
-        /// No value was sent twice, as is right in a run without faults.
+        /// Hardly any value was sent twice, as is right in a run without faults.
         case noneObserved
         /// Each batch repeats the unacknowledged values, so that a value is in this many batches.
         case inEachBatch(Double)
+        /// Values were repeated in another way, for example after a time-out that is too short.
         case needless
     }
 
     let advisor: CostAdvisor
     /// The links over which values are pushed.
     let links: [LinkHistory]
+    /// True if values usually go back to the node that they came from.
     let echoesToSender: Bool
     let sendsEmptyBatches: Bool
     let hasAcknowledgements: Bool
@@ -29,23 +33,24 @@ struct PushDesign {
     /// Describes the nodes of a run; nil if they spread values in another way.
     init?(_ advisor: CostAdvisor) {
         let audit = advisor.audit
-        guard audit.deliveries.unpushedCount * 2 < audit.deliveries.count, !advisor.usesServices
-        else { return nil }
+        let deliveries = audit.deliveries
+        let areMostValuesPushed = deliveries.unpushedCount * 2 < deliveries.count
+        guard areMostValuesPushed, !advisor.usesServices else { return nil }
 
         self.advisor = advisor
         links = audit.links.values.filter { $0.firstPushCount > 0 }
         guard !links.isEmpty else { return nil }
 
+        // A push with its acknowledgement makes 2 messages.
         hasAcknowledgements = audit.messagesPerExchange(of: .pushing) > 1.9
-        sendsEmptyBatches =
-            audit.directMessageCount(of: .sendingEmptyBatches) * 10
-            > audit.directMessageCount(of: .pushing)
+
+        let emptyBatchCount = audit.directMessageCount(of: .sendingEmptyBatches)
+        sendsEmptyBatches = emptyBatchCount * 10 > audit.directMessageCount(of: .pushing)
 
         // A few values go back by accident, if two threads handle two copies at the same time.
-        let backCount = links.reduce(0) {
-            $0 + $1.learnedValues.intersection($1.pushedValues).count
-        }
-        echoesToSender = backCount * 2 > audit.deliveries.count
+        var echoCount = 0
+        for link in links { echoCount += link.learnedValues.intersection(link.pushedValues).count }
+        echoesToSender = echoCount * 2 > deliveries.count
 
         batchInterval = inferredInterval
         retries = inferredRetries
@@ -53,63 +58,75 @@ struct PushDesign {
         guard hasAcknowledgements || retries == .noneObserved else { return nil }
     }
 
+    /// Returns the sum of `count` over all `links`.
     private func total(_ count: (LinkHistory) -> Int) -> Double {
-        Double(links.reduce(0) { $0 + count($1) })
+        Double(links.map(count).reduce(0, +))
     }
 
     // MARK: Batches
 
-    /// True if values go straight from their origins to all nodes, apart from a few repairs.
+    /// True if values go straight from their origins to all nodes, apart from a few repairs: the
+    /// mean path is shorter than 1.1 hops.
     var sendsDirectly: Bool { audit.deliveries.totalHops * 10 < audit.deliveries.count * 11 }
 
-    /// Returns the expected number of batches that are not empty. `areOwn` is true if each link
-    /// carries only the values that clients gave to its sender.
-    func batchCount(of loads: [Int], areOwnValues areOwn: Bool, every interval: TimeSpan) -> Double
-    {
-        let total = Double(loads.reduce(0, +))
-        guard interval > .zero else { return total }
+    /// Returns the expected number of batches that are not empty, on links with these `loads`.
+    /// `areOwnValues` is true if each link carries only the values that clients gave to its sender.
+    func batchCount(of loads: [Int], areOwnValues: Bool, every interval: TimeSpan) -> Double {
+        let totalLoad = Double(loads.reduce(0, +))
+        guard interval > .zero else { return totalLoad }
 
         // Clients take turns, so a node's own values share a batch less often than random ones.
-        guard !areOwn else { return total * audit.batchesPerOwnValue(every: interval) }
+        if areOwnValues { return totalLoad * audit.batchesPerOwnValue(every: interval) }
 
         // The values of several origins come at random times. Timers are not aligned with the
         // clients' start, which adds one tick.
         let tickCount = advisor.operatingTime.inSeconds / interval.inSeconds + 1
-        return loads.sorted().reduce(0) { count, load in
-            let emptyShare = repeatElement(1 - 1 / tickCount, count: load).reduce(1, *)
-            return count + tickCount * (1 - emptyShare)
+        let chanceToMissTick = 1 - 1 / tickCount
+
+        // A tick has no batch if all values of the link miss it.
+        var count = 0.0
+        for load in loads.sorted() {
+            let shareOfEmptyTicks = repeatElement(chanceToMissTick, count: load).reduce(1, *)
+            count += tickCount * (1 - shareOfEmptyTicks)
         }
+        return count
     }
 
     /// The interval for which `batchCount` is the number of batches in the run.
     private var inferredInterval: TimeSpan {
         if sendsEmptyBatches {
-            let count =
+            // Each tick then sends a message over each link.
+            let messageCount =
                 audit.directMessageCount(of: .pushing)
                 + audit.directMessageCount(of: .sendingEmptyBatches)
-            return advisor.runDuration * Int64(links.count) / Int64(count)
+            return advisor.runDuration * Int64(links.count) / Int64(messageCount)
         }
 
         // Even a timer of 1 ms joins a few percent of the values.
-        let count = total(\.firstPushCount)
-        guard total(\.pushedValues.count) > 1.01 * count else { return .zero }
+        let observedBatchCount = total(\.firstPushCount)
+        let joinsValues = total(\.pushedValues.count) > 1.01 * observedBatchCount
+        guard joinsValues else { return .zero }
 
+        // A longer interval makes fewer batches, so a binary search finds the interval.
         let loads = links.map(\.pushedValues.count)
-        let milliseconds = (1..<10_000).partitioningIndex {
-            batchCount(of: loads, areOwnValues: sendsDirectly, every: .milliseconds(Int64($0)))
-                <= count
+        let milliseconds = (1..<10_000).partitioningIndex { milliseconds in
+            let interval = TimeSpan.milliseconds(Int64(milliseconds))
+            let expected = batchCount(of: loads, areOwnValues: sendsDirectly, every: interval)
+            return expected <= observedBatchCount
         }
         return .milliseconds(Int64(milliseconds))
     }
 
     private var inferredRetries: Retries {
-        let copyCount = total(\.pushedCopyCount) / total(\.pushedValues.count)
-        guard copyCount > 1.05 else { return .noneObserved }
+        let copiesPerValue = total(\.pushedCopyCount) / total(\.pushedValues.count)
+        guard copiesPerValue > 1.05 else { return .noneObserved }
 
-        let joinsRetries = total(\.mixedPushCount) * 5 > total(\.firstPushCount)
+        // If each batch repeats the unacknowledged values, batches often mix old and new values,
+        // and a value is repeated only for a round trip.
+        let oftenMixesValues = total(\.mixedPushCount) * 5 > total(\.firstPushCount)
         let ticksUntilReply = 2 * advisor.hopLatency.inSeconds / batchInterval.inSeconds + 1
-        return joinsRetries && copyCount < 1.2 * ticksUntilReply
-            ? .inEachBatch(copyCount) : .needless
+        let stopsAfterReply = copiesPerValue < 1.2 * ticksUntilReply
+        return oftenMixesValues && stopsAfterReply ? .inEachBatch(copiesPerValue) : .needless
     }
 
     // MARK: Repair
@@ -119,21 +136,23 @@ struct PushDesign {
 
     /// True if the anti-entropy goes on without new values, as it must after a late partition.
     var hasLastingAntiEntropy: Bool {
-        audit.latestWholeSetTime.sinceStart > advisor.operatingTime + advisor.plan.scenario.recovery
-            / 3
+        let thirdOfRecovery = advisor.plan.scenario.recovery / 3
+        return audit.latestWholeSetTime.sinceStart > advisor.operatingTime + thirdOfRecovery
     }
 
     /// The time between whole sets; nil unless each neighbour, and no other node, keeps getting
     /// them.
     var antiEntropyInterval: TimeSpan? {
-        let counts = links.map(\.wholeSetCount)
-        let count = audit.directMessageCount(of: .sendingWholeSets)
-        guard hasLastingAntiEntropy, counts.areUniform, counts.reduce(0, +) == count else {
+        let countsByLink = links.map(\.wholeSetCount)
+        let totalCount = audit.directMessageCount(of: .sendingWholeSets)
+        let goesOnlyToNeighbors = countsByLink.reduce(0, +) == totalCount
+        guard hasLastingAntiEntropy, countsByLink.areUniform, goesOnlyToNeighbors else {
             return nil
         }
-        return advisor.runDuration * Int64(links.count) / Int64(count)
+
+        return advisor.runDuration * Int64(links.count) / Int64(totalCount)
     }
 
-    /// True if the pushes alone deliver nearly all values, so that their paths are known.
+    /// True if the pushes alone make over 98 % of the deliveries, so that the paths are known.
     var arePushesComplete: Bool { audit.deliveries.unpushedCount * 50 < audit.deliveries.count }
 }

@@ -1,7 +1,11 @@
 import Engine
 import Text
 
-/// The changes with which real nodes would meet all limits of a challenge.
+/// The changes with which real nodes would meet all limits of a challenge, as a report shows them:
+///
+///     To pass 3d with about 23.5 msgs/op, make these 2 changes:
+///     1. Use a star: link n0 to every other node, and use no other links. Forward each new …
+///     2. Do not send a value back to the node that it came from.
 struct Recommendation {
     /// One change. Its words must fix all that the prediction assumes, because users follow them
     /// literally. Only a star defines "neighbours": a node may ignore its topology.
@@ -30,7 +34,7 @@ struct Recommendation {
         var lines = [
             "To pass \(limits.shortName) with about \(cost.fixed(1)) msgs/op, make \(changes):"
         ]
-        lines += steps.enumerated().map { "\($0 + 1). \($1.text)" }
+        for (index, step) in steps.enumerated() { lines.append("\(index + 1). \(step.text)") }
 
         if reliesOnRetries && !steps.contains(where: \.prescribesRetries) {
             // Exponential back-off can outlast the recovery period, and a star has no second path.
@@ -46,18 +50,19 @@ extension Recommendation.Step {
     /// A second is five round trips in the challenges, and a tenth of their recovery period.
     private static let retryRule = "if 1 s passes without an acknowledgement, as often as needed"
 
-    private static func links(around hub: String) -> String {
+    private static func starSentence(around hub: String) -> String {
         "Use a star: link \(hub) to every other node, and use no other links."
     }
 
+    /// The instruction for the user.
     fileprivate var text: String {
         switch self {
         case .star(let hub, let skipsSender, let keepsBatches):
-            "\(Self.links(around: hub)) Forward each new value to all neighbours in parallel"
+            "\(Self.starSentence(around: hub)) Forward each new value to all neighbours in parallel"
                 + (skipsSender ? ", except its sender." : ".")
                 + (keepsBatches ? " Keep sending in batches, as often as now." : "")
         case .starForRounds(let hub):
-            "\(Self.links(around: hub)) Gossip with all neighbours in parallel, also about the "
+            "\(Self.starSentence(around: hub)) Gossip with all neighbours in parallel, also about the "
                 + "values of other nodes."
         case .skipSender:
             "Do not send a value back to the node that it came from."
@@ -82,6 +87,7 @@ extension Recommendation.Step {
         }
     }
 
+    /// True if the step settles the retries, so that the advice needs no reminder of them.
     fileprivate var prescribesRetries: Bool {
         switch self {
         case .acknowledge, .waitBeforeRetry, .batches: true

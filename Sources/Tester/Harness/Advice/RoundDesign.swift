@@ -1,44 +1,51 @@
 import Engine
 
-/// Nodes that send each neighbour one message per round, even if nothing is new.
+/// Nodes that send each neighbour one message per round, even if nothing is new. For example,
+/// a node may send all its values to all its neighbours every 300 ms.
 ///
 /// The cost then depends only on the links and the interval, whether the messages push whole sets
-/// or pull differences. Neither change touches the way in which the nodes repair losses.
+/// or pull differences. So the advice is a star, another interval, or both. Neither change touches
+/// the way in which the nodes repair losses.
 struct RoundDesign {
     private let advisor: CostAdvisor
+    /// The number of one-way links that carry rounds.
     private let linkCount: Int
+    /// The time between rounds.
     private let interval: TimeSpan
     /// 2 if each message gets a reply, and otherwise 1.
-    private let exchangeSize: Double
+    private let messagesPerExchange: Double
 
     /// Describes the nodes of a run; nil if they do not gossip in rounds.
     init?(_ advisor: CostAdvisor) {
-        let counts = advisor.audit.links.values.map(\.requestCount).filter { $0 > 0 }
-        let idleCount = advisor.audit.idleRequestCount
-        guard counts.areUniform, idleCount > 0, !advisor.usesServices else { return nil }
+        // Rounds load all links alike, and continue after the clients have stopped.
+        let countsByLink = advisor.audit.links.values.map(\.requestCount).filter { $0 > 0 }
+        let countInRecovery = advisor.audit.idleRequestCount
+        guard countsByLink.areUniform, countInRecovery > 0, !advisor.usesServices else {
+            return nil
+        }
 
         self.advisor = advisor
-        linkCount = counts.count
-        // Under load, timers may be late.
-        interval = advisor.plan.scenario.recovery * Int64(linkCount) / Int64(idleCount)
+        linkCount = countsByLink.count
+
+        // Under load, timers may be late, so the interval is measured in the recovery period.
+        interval = advisor.plan.scenario.recovery * Int64(linkCount) / Int64(countInRecovery)
         guard interval > .zero else { return nil }
 
-        let requestCount = Double(counts.reduce(0, +))
-        let size = Double(advisor.traffic.serverSendCount) / requestCount
-        exchangeSize = size.rounded()
+        let requestCount = Double(countsByLink.reduce(0, +))
+        let messagesPerRequest = Double(advisor.traffic.serverSendCount) / requestCount
+        messagesPerExchange = messagesPerRequest.rounded()
 
         let hasOnlyRounds =
             requestCount < 1.1 * Double(linkCount) * advisor.tickCount(every: interval)
-        guard hasOnlyRounds, abs(size - exchangeSize) < 0.1, advisor.explainsWaits(interval) else {
-            return nil
-        }
+        let areExchangesAlike = abs(messagesPerRequest - messagesPerExchange) < 0.1
+        guard hasOnlyRounds, areExchangesAlike, advisor.explainsWaits(interval) else { return nil }
     }
 
     /// The changes that would keep the latency limits.
     var candidates: [Recommendation] {
         var candidates: [Recommendation] = []
         func add(_ steps: [Recommendation.Step], linkCount: Int, every interval: TimeSpan) {
-            let count = Double(linkCount) * advisor.tickCount(every: interval) * exchangeSize
+            let count = Double(linkCount) * advisor.tickCount(every: interval) * messagesPerExchange
             candidates.append(Recommendation(steps: steps, messageCount: count))
         }
 

@@ -7,13 +7,20 @@ import Maelstrom
 /// For example, a log lists no values for `{"seen": 3}`, so its receiver seems to learn 3 only when
 /// a client reads it. With the field `gossip.seen`, it learns 3 when that message arrives.
 struct FieldDecoder: Sendable {
+    /// A message with its decoded values. The network may have duplicated it.
+    private struct InFlight: Sendable {
+        let message: Message
+        var copyCount = 1
+    }
+
     private let fields: Set<String>
     private let finder: NumberFinder
     /// The values that each node holds. Services hold none.
     private var holdings: [ValueSet]
+    /// The number of values that clients have broadcast. Higher numbers are not values.
     private var valueCount = 0
-    /// The messages in flight, with their values, by their numbers.
-    private var inFlight: [Int: (message: Message, copyCount: Int)] = [:]
+    /// The messages in flight, by their numbers.
+    private var inFlight: [Int: InFlight] = [:]
 
     init(_ fields: [String], nodeNames names: [String]) {
         self.fields = Set(fields)
@@ -24,22 +31,28 @@ struct FieldDecoder: Sendable {
     /// Returns the notifications that take the place of `news`.
     mutating func decode(_ news: ProcessRun.Notification) -> [ProcessRun.Notification] {
         guard case .event(let entry, let text, let message) = news else { return [news] }
-        return decode(entry.event, text: text ?? []).map {
-            .event(TimedEvent(instant: entry.instant, event: $0), text: text, message)
+
+        return decode(entry.event, text: text ?? []).map { event in
+            .event(TimedEvent(instant: entry.instant, event: event), text: text, message)
         }
     }
 
+    /// Returns the event with the decoded values, and a `learned` event for each value that is new
+    /// to a node.
     private mutating func decode(_ event: RunEvent, text: [UInt8]) -> [RunEvent] {
         switch event {
         case .sent(let logged):
             let message = logged.carrying(values(in: text))
-            inFlight[message.number] = (message, 1)
-            return learn(message.content.values, at: message.source, from: nil) + [.sent(message)]
+            inFlight[message.number] = InFlight(message: message)
+            // A node holds the values that it sends.
+            let learned = learn(message.content.values, at: message.source, from: nil)
+            return learned + [.sent(message)]
 
         case .delivered(let logged):
             let message = takeCopy(of: logged)
-            return [.delivered(message)]
-                + learn(message.content.values, at: message.destination, from: message.source)
+            let values = message.content.values
+            let learned = learn(values, at: message.destination, from: message.source)
+            return [.delivered(message)] + learned
 
         case .dropped(let logged, let reason):
             return [.dropped(takeCopy(of: logged), reason)]
@@ -49,6 +62,7 @@ struct FieldDecoder: Sendable {
             return [.duplicated(inFlight[logged.number]?.message ?? logged)]
 
         case .learned(let node, let value, let source):
+            // The event is dropped if a decoded message has brought the value earlier.
             return learn([value], at: node, from: source)
 
         case .nodes(let nodes, .killed):
@@ -65,30 +79,45 @@ struct FieldDecoder: Sendable {
         }
     }
 
+    /// Returns the values in a body: the field `gossip.seen` has 3 in `{"type":"gossip","seen":3}`.
     private func values(in text: [UInt8]) -> [ValueID] {
         let body = (try? JSONValue(parsing: text[...]))?.object ?? [:]
-        let numbers = finder.places(in: body).filter { fields.contains($0.field) }.flatMap(
-            \.numbers)
-        return numbers.compactMap(\.self).filter((0..<valueCount).contains).map { ValueID($0) }
+
+        var values: [ValueID] = []
+        for place in finder.places(in: body) where fields.contains(place.field) {
+            for case .some(let number) in place.numbers where (0..<valueCount).contains(number) {
+                values.append(ValueID(number))
+            }
+        }
+        return values
     }
 
+    /// Removes one copy of a message from those in flight, and returns it with its decoded values.
     private mutating func takeCopy(of logged: Message) -> Message {
-        guard let (message, copyCount) = inFlight[logged.number] else { return logged }
-        inFlight[logged.number] = copyCount > 1 ? (message, copyCount - 1) : nil
-        return message
+        guard var entry = inFlight[logged.number] else { return logged }
+
+        entry.copyCount -= 1
+        inFlight[logged.number] = entry.copyCount > 0 ? entry : nil
+        return entry.message
     }
 
-    /// Returns an event for each of `values` that is new to `node`.
-    private mutating func learn(_ values: [ValueID], at node: NodeID, from source: NodeID?)
-        -> [RunEvent]
-    {
+    /// Gives `values` to `node`, and returns an event for each value that is new to it.
+    private mutating func learn(
+        _ values: [ValueID], at node: NodeID, from source: NodeID?
+    ) -> [RunEvent] {
         guard node.index < holdings.count else { return [] }
-        return values.filter { holdings[node.index].insert($0) }
-            .map { .learned(node, $0, from: source) }
+
+        var events: [RunEvent] = []
+        for value in values {
+            let isNew = holdings[node.index].insert(value)
+            if isNew { events.append(.learned(node, value, from: source)) }
+        }
+        return events
     }
 }
 
 extension Message {
+    /// Returns the same message with `values` as its payload.
     fileprivate func carrying(_ values: [ValueID]) -> Message {
         let payload: Payload = values.count == 1 ? .one(values[0]) : .batch(values)
         return Message(

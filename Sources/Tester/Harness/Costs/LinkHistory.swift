@@ -1,14 +1,19 @@
 import Engine
 
 /// The values that one node has exchanged with one peer, as that node sees them.
+///
+/// `TrafficAudit` asks it why a message may be redundant. If the node learned 7 from the peer and
+/// now sends 7 to it, that message is *sent back*, and another message with 7 is a *retry*. To
+/// *push* values is to send them unasked, other than in a whole set.
 struct LinkHistory: Sendable {
     /// A message from the peer that the node may answer.
     struct Request: Sendable {
+        /// The `msg_id`; nil if there is none.
         let id: Int?
         /// The index of its kind in the audit.
         let kindIndex: Int
         let arrivedAt: Instant
-        /// Nil for a control message.
+        /// Nil for a control message or an error.
         let habit: Habit?
     }
 
@@ -17,53 +22,67 @@ struct LinkHistory: Sendable {
     /// The time within which a message without `in_reply_to` may be the answer to a request.
     private static let reactionTime = TimeSpan.milliseconds(50)
 
-    /// The values that have come from the peer, and those among them that were new to the node.
+    /// The values that have come from the peer.
     var receivedValues = ValueSet()
+    /// The `receivedValues` that were new to the node.
     var learnedValues = ValueSet()
+
     /// The values that the node has sent to the peer, other than in whole sets and replies.
     private(set) var pushedValues = ValueSet()
     /// The number of times that those values were pushed.
     private(set) var pushedCopyCount = 0
-    /// The number of messages that have added to `pushed`, and of those that also had old values.
+    /// The number of messages that have added to `pushedValues`.
     private(set) var firstPushCount = 0
+    /// The number of those messages that also had old values.
     private(set) var mixedPushCount = 0
-    /// The number of the node's messages other than replies, and of the whole sets among them.
+
+    /// The number of the node's messages other than replies.
     var requestCount = 0
+    /// The number of whole sets among those messages.
     var wholeSetCount = 0
 
     /// The values that the node has sent to the peer in replies.
-    private var replied = ValueSet()
-    private var requests: ArraySlice<Request> = []
+    private var repliedValues = ValueSet()
+    /// The peer's latest requests, the oldest first.
+    private var peerRequests: ArraySlice<Request> = []
 
+    /// Records that a request from the peer has arrived.
     mutating func add(_ request: Request) {
-        requests.append(request)
-        if requests.count > Self.maxRequests { requests.removeFirst() }
+        peerRequests.append(request)
+        if peerRequests.count > Self.maxRequests { peerRequests.removeFirst() }
     }
 
-    /// Returns the request that a message names or, if it names none, the values or the batch that
-    /// it has just followed.
+    /// Returns the request that a message names in `in_reply_to`. If it names none, returns the
+    /// latest request with values or an empty batch that arrived within `reactionTime`.
     func request(answeredBy heading: MessageHeading, at now: Instant) -> Request? {
-        if let id = heading.inReplyTo { return requests.last { $0.id == id } }
-        let recent = requests.reversed().prefix { now - $0.arrivedAt <= Self.reactionTime }
-        return recent.first { $0.habit != nil }
+        if let id = heading.inReplyTo { return peerRequests.last { $0.id == id } }
+
+        for request in peerRequests.reversed() {
+            guard now - request.arrivedAt <= Self.reactionTime else { break }
+            if request.habit != nil { return request }
+        }
+        return nil
     }
 
-    /// Records that the node sends `values`. Returns the role that the message has unless it
+    /// Records that the node pushes `values`. Returns the role that the message has unless it
     /// proves useful.
     mutating func recordPush(_ values: [ValueID]) -> MessageRole {
         pushedCopyCount += values.count
-        let fresh = values.filter { pushedValues.insert($0) }
-        guard !fresh.isEmpty else { return .retry }
+        let newOnLink = values.filter { pushedValues.insert($0) }
+        guard !newOnLink.isEmpty else { return .retry }
 
         firstPushCount += 1
-        if fresh.count < values.count { mixedPushCount += 1 }
-        return role(of: fresh)
+        if newOnLink.count < values.count { mixedPushCount += 1 }
+        return role(of: newOnLink)
     }
 
-    /// Does the same as `push` for the values in a reply.
+    /// Does the same as `recordPush` for the values in a reply.
     mutating func recordReply(_ values: [ValueID]) -> MessageRole {
-        let fresh = values.filter { replied.insert($0) && !pushedValues.contains($0) }
-        return fresh.isEmpty ? .retry : role(of: fresh)
+        let newOnLink = values.filter { value in
+            let isFirstReply = repliedValues.insert(value)
+            return isFirstReply && !pushedValues.contains(value)
+        }
+        return newOnLink.isEmpty ? .retry : role(of: newOnLink)
     }
 
     /// Returns the reason why the peer may already have `values`, which are new on this link.

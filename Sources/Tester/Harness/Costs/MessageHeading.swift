@@ -2,18 +2,23 @@ import Checkers
 import Maelstrom
 
 /// The top-level members of a message's body, as far as they show what the message is for.
+///
+/// `{"type":"gossip","msg_id":4,"messages":[1,2]}` has the kind `gossip` and the `id` 4.
 struct MessageHeading: Sendable {
     /// The messages that a program presumably sends for one purpose.
     struct Kind: Hashable, Sendable {
+        /// The `type` or, if the body has one, the verb under `says`.
         let name: String
+        /// True if the messages have `in_reply_to`.
         let hasReplyID: Bool
         /// True for a member such as `"ack": true` or `"acks": [7]`.
         let hasAcknowledgementKey: Bool
     }
 
     let kind: Kind
-    /// The message's `msg_id`, and its `in_reply_to`; nil if it has none.
+    /// The message's `msg_id`; nil if it has none.
     let id: Int?
+    /// The message's `in_reply_to`; nil if it has none.
     let inReplyTo: Int?
     let keys: [String]
     /// True if the message has a place for a list of values, even if that list is empty.
@@ -21,7 +26,8 @@ struct MessageHeading: Sendable {
     /// True if our own node has marked the message as not being part of dissemination.
     let isRepair: Bool
 
-    /// Reads the JSON text of a body, and skips what is nested in it.
+    /// Reads the JSON text of a body, and skips what is nested in it:
+    /// `{"type":"gossip","messages":[1,2]}` is read as `{"type":"gossip","messages":[]}`.
     init(_ text: [UInt8], valueKeys: Set<String>) {
         var outline = JSONOutline(depth: 1)
         outline.append(text[...])
@@ -29,19 +35,26 @@ struct MessageHeading: Sendable {
 
         id = body["msg_id"]?.integer
         inReplyTo = body["in_reply_to"]?.integer
-        let hasAcknowledgementKey = body.members.contains {
-            ["ack", "acks", "acked", "is_ack"].contains($0.key) && $0.value != .bool(false)
-                && $0.value != .null
+        keys = body.members.map(\.key)
+        isRepair = body["repair"] == .bool(true)
+
+        // In the outline, every list is empty.
+        hasValueList = body.members.contains { member in
+            valueKeys.contains(member.key) && (member.value == .array([]) || member.value == .null)
+        }
+
+        let hasAcknowledgementKey = body.members.contains { member in
+            Self.isAcknowledgementKey(member.key) && member.value != .bool(false)
+                && member.value != .null
         }
         // All messages of our own node have one type, and differ in their verbs.
+        let name = body["says"]?.string ?? body.type.displayedTypeName
         kind = Kind(
-            name: body["says"]?.string ?? body.type.displayedTypeName, hasReplyID: inReplyTo != nil,
-            hasAcknowledgementKey: hasAcknowledgementKey)
-        isRepair = body["repair"] == true
-        keys = body.members.map(\.key)
-        hasValueList = body.members.contains {
-            valueKeys.contains($0.key) && ($0.value == .array([]) || $0.value == .null)
-        }
+            name: name, hasReplyID: inReplyTo != nil, hasAcknowledgementKey: hasAcknowledgementKey)
+    }
+
+    private static func isAcknowledgementKey(_ key: String) -> Bool {
+        key == "ack" || key == "acks" || key == "acked" || key == "is_ack"
     }
 }
 
@@ -52,6 +65,7 @@ extension String {
 
     /// True for a type such as `ack`, `gossip_ack` or `GossipAck`.
     var isAcknowledgementType: Bool {
-        lowercased().split { !$0.isLetter }.contains("ack") || hasSuffix("Ack")
+        let words = lowercased().split { !$0.isLetter }
+        return words.contains("ack") || hasSuffix("Ack")
     }
 }

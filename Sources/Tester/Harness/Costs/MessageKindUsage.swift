@@ -1,6 +1,8 @@
 /// The use that a program has made of one kind of message.
 ///
 /// Programs name their messages as they like, so the purpose of a kind is inferred from its use.
+/// For example, `got_it` is an acknowledgement if it nearly always follows a message with values. A
+/// *control message* is one that spreads no values, and is neither an empty batch nor an error.
 struct MessageKindUsage: Sendable {
     let name: String
     /// True if the messages have `in_reply_to`, or the name of a reply.
@@ -8,13 +10,16 @@ struct MessageKindUsage: Sendable {
 
     /// The keys of the messages that have carried a value which their receiver had not sent.
     var spreadingKeys: Set<String> = []
-    /// The number of control messages that were sent, of those that answered values or a batch,
-    /// and of those that arrived.
+
+    /// The number of control messages that were sent.
     var controlCount = 0
-    var answerCount = 0
+    /// The number of those control messages that have arrived.
     var deliveredControlCount = 0
-    /// The number of control messages that have replied to those control messages.
+    /// The number of control messages, of any kind, that have replied to those control messages.
     var replyCount = 0
+
+    /// The number of *answers*: control messages that were a reaction to values or an empty batch.
+    var answerCount = 0
     /// The number of answers, by the habits of the messages that they answered.
     var answerCountsByHabit: [Habit: Int] = [:]
 
@@ -31,13 +36,17 @@ struct MessageKindUsage: Sendable {
     /// True if the control messages of this kind are acknowledgements. A heartbeat may follow a
     /// value by chance, but not nine times out of ten.
     var isAcknowledgement: Bool {
-        (isReply && !spreadsValues) || answerCount * 10 >= controlCount * 9
+        if isReply && !spreadsValues { return true }
+        return answerCount * 10 >= controlCount * 9
     }
 
-    /// Returns true if a message without values looks like those with values. Some JSON libraries
-    /// leave an empty list out.
-    func isBatch(_ heading: MessageHeading) -> Bool {
+    /// Returns true if a message without values looks like those with values, as
+    /// `{"type":"gossip","messages":[]}` does.
+    func isEmptyBatch(_ heading: MessageHeading) -> Bool {
         guard !isReply, !heading.isRepair, !heading.kind.hasAcknowledgementKey else { return false }
-        return heading.hasValueList || (spreadsValues && spreadingKeys.isSuperset(of: heading.keys))
+        if heading.hasValueList { return true }
+
+        // Some JSON libraries leave an empty list out.
+        return spreadsValues && spreadingKeys.isSuperset(of: heading.keys)
     }
 }

@@ -2,33 +2,38 @@ package import Engine
 import Maelstrom
 import Workloads
 
-/// Finds the values and the outcome of each message between real nodes.
+/// Finds the values and the outcome of each message between real nodes, such as "useful" or
+/// "redundant".
 ///
 /// The report, `explain` and the dashboard all read a run through this type, so that they agree. A
 /// run in progress knows only the values under the plan's `valueKeys`. A finished run may also know
 /// the fields that `ValueFlow` has inferred.
+///
+/// A value is *hidden* if a node shows it although no client or message seemed to give it to that
+/// node, for example because messages carry it under an unknown key.
 package struct MessageReader: Sendable {
     /// A notification. If it is about the delivery of a message, it comes with the outcome.
     package typealias Reading = (news: ProcessRun.Notification, outcome: MessageOutcome?)
 
     private(set) var audit: TrafficAudit
-    /// The values that a node has shown although no client or message seemed to give them to it.
+    /// The values that are hidden at some node.
     package private(set) var hiddenValues = ValueSet()
 
-    private let names: [String]
+    private let nodeNames: [String]
     /// Empty if the workload spreads no values.
     private let valueKeys: Set<String>
+    /// Nil unless the values are in inferred fields.
     private var decoder: FieldDecoder?
     /// The values that each node was given, even before a crash.
-    private var given: [ValueSet]
+    private var givenValues: [ValueSet]
 
     /// Creates the reader of a run whose values are in `fields` or, without any, in its events.
     init(_ plan: TestPlan, fields: [String] = []) {
         audit = TrafficAudit(plan)
-        names = plan.nodeNames
+        nodeNames = plan.nodeNames
         valueKeys = plan.workload.valueKeys.isEmpty ? [] : plan.valueKeys
         decoder = fields.isEmpty ? nil : FieldDecoder(fields, nodeNames: plan.nodeNames)
-        given = Array(repeating: ValueSet(), count: plan.addresses.count)
+        givenValues = Array(repeating: ValueSet(), count: plan.addresses.count)
     }
 
     /// True if the messages hide their values. A single value does not count, because some JSON
@@ -49,36 +54,57 @@ package struct MessageReader: Sendable {
     @discardableResult
     package mutating func read(_ news: ProcessRun.Notification) -> [Reading] {
         guard !valueKeys.isEmpty else { return [(news, nil)] }
+
         let decoded = decoder?.decode(news) ?? [news]
-        return decoded.map { ($0, record($0)) }
+        return decoded.map { notification in (news: notification, outcome: record(notification)) }
     }
 
+    /// Returns the outcome of a message if `news` reports its delivery.
     private mutating func record(_ news: ProcessRun.Notification) -> MessageOutcome? {
-        if case .forwarded(let request) = news, let value = request.body.addedValue,
-            let node = names.firstIndex(of: request.receiver)
-        {
-            _ = given[node].insert(value)
+        switch news {
+        case .forwarded(let request):
+            if let value = request.body.addedValue,
+                let nodeIndex = nodeNames.firstIndex(of: request.receiver)
+            {
+                _ = givenValues[nodeIndex].insert(value)
+            }
+            return nil
+        case .event(let entry, let text, _):
+            return areValuesOpaque ? nil : record(entry, text: text)
+        default:
+            return nil
         }
-        guard case .event(let entry, let text, _) = news, !areValuesOpaque else { return nil }
+    }
 
+    private mutating func record(_ entry: TimedEvent, text: [UInt8]?) -> MessageOutcome? {
         switch entry.event {
+        // Messages between nodes.
         case .sent(let message):
             let transfer = TrafficAudit.Transfer(
                 link: TrafficAudit.Link(source: message.source, destination: message.destination),
                 heading: MessageHeading(text ?? [], valueKeys: valueKeys),
                 values: message.content.values, sentAt: entry.instant)
             audit.recordSend(transfer, number: message.number)
-        case .delivered(let message): return audit.recordDelivery(message.number, at: entry.instant)
-        case .duplicated(let message): audit.recordDuplicate(message.number)
-        case .dropped(let message, _): audit.recordDrop(message.number)
-        case .nodes(let nodes, .killed): for node in nodes { audit.recordCrash(node) }
+        case .delivered(let message):
+            return audit.recordDelivery(message.number, at: entry.instant)
+        case .duplicated(let message):
+            audit.recordDuplicate(message.number)
+        case .dropped(let message, _):
+            audit.recordDrop(message.number)
+
+        // The values that nodes get and lose.
         case .invoked(let operation):
-            guard case .broadcast(let value) = operation.action else { break }
-            _ = given[operation.node.index].insert(value)
-        case .learned(let node, let value, from: _?): _ = given[node.index].insert(value)
+            if case .broadcast(let value) = operation.action {
+                _ = givenValues[operation.node.index].insert(value)
+            }
+        case .learned(let node, let value, from: .some):
+            _ = givenValues[node.index].insert(value)
         case .learned(let node, let value, from: nil):
-            if !given[node.index].contains(value) { _ = hiddenValues.insert(value) }
+            if !givenValues[node.index].contains(value) { _ = hiddenValues.insert(value) }
             audit.recordLocalValue(value, to: node, at: entry.instant)
+        case .nodes(let nodes, .killed):
+            for node in nodes { audit.recordCrash(node) }
+
         default: break
         }
         return nil

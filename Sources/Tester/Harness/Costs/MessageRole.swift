@@ -2,8 +2,10 @@ import Engine
 
 /// A finer division of `MessageOutcome`, which says why a real node's message was not useful.
 ///
-/// The raw values are stored in logs.
+/// A report counts the roles per value, as in `24 useful, 24 sent back, 32 by a second path, 80
+/// acknowledgements`. The raw values are stored in logs.
 enum MessageRole: String, CaseIterable, Sendable {
+    /// The message brought its receiver a new value.
     case useful
     /// The values go back to the node from which their sender first got them.
     case sentBack = "sent-back"
@@ -13,10 +15,15 @@ enum MessageRole: String, CaseIterable, Sendable {
     case wholeSet = "whole-set"
     /// The values were new on the link, but had already arrived by another path.
     case secondPath = "second-path"
+    /// A batch without values.
     case empty
+    /// The message only confirms another message, even if it lists values.
     case acknowledgement
+    /// The message has the type `error`.
     case error
+    /// Any other message that spreads no values, such as a heartbeat.
     case control
+    /// The message was dropped, or is still in flight.
     case undelivered
 
     var outcome: MessageOutcome {

@@ -2,6 +2,11 @@ import Engine
 
 /// The roles of all messages between real nodes, and the habits that they are due to.
 ///
+/// A *role* says what a message achieved, such as "useful" or "retry". A *habit* says what its
+/// sender was doing, such as pushing values. A message gets its habit and an expected role when it
+/// is sent, and counts as undelivered. On arrival it takes the expected role, unless it brings a
+/// new value and so is useful.
+///
 /// A simulated message declares its purpose. Here, the purpose follows from what the two nodes have
 /// exchanged before. The audit keeps only the messages in flight, so it suits runs of any length.
 /// It runs during the test, because the costliest nodes send more messages than the diagnosis can
@@ -39,43 +44,49 @@ struct TrafficAudit: Sendable {
     private struct InFlight: Sendable {
         let transfer: Transfer
         /// The index in `kinds`.
-        let kind: Int
+        let kindIndex: Int
         /// The role on arrival, unless the message proves useful.
         let expectedRole: MessageRole
         let habit: Habit?
+        /// The role under which the message is counted now.
         var role = MessageRole.undelivered
+        /// The number of copies that are still in flight. The network may duplicate a message.
         var copyCount = 1
     }
 
     /// The way by which a node has got a value.
     private struct Arrival: Sendable {
         var hopCount = 0
-        /// The times at which the value's origin and this node got it.
-        var start = Instant.zero
-        var end = Instant.zero
+        /// The time at which the value's origin got it.
+        var originTime = Instant.zero
+        /// The time at which this node got it.
+        var time = Instant.zero
     }
 
+    /// The values of one node or service, since its latest crash.
     private struct Holder: Sendable {
         var values = ValueSet()
+        /// Indexed by value.
         private var arrivals: [Arrival] = []
         /// The first value that the node has sent, and the time.
         var firstSent: (value: ValueID, at: Instant)?
         /// The times at which clients gave the node its own values.
         var requestTimes: [Instant] = []
 
-        subscript(value: ValueID) -> Arrival {
+        subscript(arrivalOf value: ValueID) -> Arrival {
             get { value.index < arrivals.count ? arrivals[value.index] : Arrival() }
             set {
-                arrivals += repeatElement(
-                    Arrival(), count: max(0, value.index + 1 - arrivals.count))
+                let missingCount = max(0, value.index + 1 - arrivals.count)
+                arrivals += repeatElement(Arrival(), count: missingCount)
                 arrivals[value.index] = newValue
             }
         }
     }
 
     /// The time in which a node prints the messages of one round to all its peers.
-    private static let burst = TimeSpan.milliseconds(20)
+    private static let burstDuration = TimeSpan.milliseconds(20)
 
+    /// The history of each link, as its `source` sees it.
     private(set) var links: [Link: LinkHistory] = [:]
     private(set) var kinds: [MessageKindUsage] = []
     private(set) var deliveries = Deliveries()
@@ -87,6 +98,7 @@ struct TrafficAudit: Sendable {
     private let endOfOperations: Instant
     private var kindIndices: [MessageHeading.Kind: Int] = [:]
     private var holders: [Holder]
+    /// The messages in flight, by their numbers.
     private var inFlight: [Int: InFlight] = [:]
     /// The counts in which acknowledgements are still control messages without habits.
     private var roleCounts: [MessageRole: Int] = [:]
@@ -101,6 +113,7 @@ struct TrafficAudit: Sendable {
 
     /// The number of messages with each role.
     var countsByRole: [MessageRole: Int] {
+        // Only the use of a kind over time shows that its control messages are acknowledgements.
         var counts = roleCounts
         for kind in kinds where kind.isAcknowledgement {
             counts[.control, default: 0] -= kind.deliveredControlCount
@@ -114,8 +127,9 @@ struct TrafficAudit: Sendable {
 
     /// Returns the messages that `habit` causes each time: 2 if all are acknowledged, 1 if none is.
     func messagesPerExchange(of habit: Habit) -> Double {
-        let answerCount = kinds.filter(\.isAcknowledgement).reduce(0) {
-            $0 + ($1.answerCountsByHabit[habit] ?? 0)
+        var answerCount = 0
+        for kind in kinds where kind.isAcknowledgement {
+            answerCount += kind.answerCountsByHabit[habit] ?? 0
         }
         return 1 + Double(answerCount) / Double(max(1, directMessageCount(of: habit)))
     }
@@ -123,22 +137,29 @@ struct TrafficAudit: Sendable {
     /// The number of messages other than pushes, empty batches, whole sets and their
     /// acknowledgements.
     var otherMessageCount: Int {
-        let controlCount = kinds.filter { !$0.isAcknowledgement }.reduce(0) {
-            $0 + $1.controlCount + $1.replyCount
+        var count = directMessageCount(of: .replyingWithValues) + (roleCounts[.error] ?? 0)
+        for kind in kinds where !kind.isAcknowledgement {
+            count += kind.controlCount + kind.replyCount
         }
-        return controlCount + directMessageCount(of: .replyingWithValues)
-            + (roleCounts[.error] ?? 0)
+        return count
     }
 
     /// Returns the expected number of batches per value, if each node sent only its own values.
     func batchesPerOwnValue(every interval: TimeSpan) -> Double {
-        // A value starts a new batch if the timer has fired since the previous value.
-        let chances: [Double] = holders.map(\.requestTimes).filter { !$0.isEmpty }.flatMap {
-            times in
-            let gaps = zip(times.dropFirst(), times).map { ($0 - $1).inSeconds }
-            return [1] + gaps.map { min(1, $0 / interval.inSeconds) }
+        var expectedBatchCount = 0.0
+        var valueCount = 0
+        for holder in holders where !holder.requestTimes.isEmpty {
+            let times = holder.requestTimes
+            valueCount += times.count
+
+            // The first value starts a batch. A later value does if the timer has fired since the
+            // previous value.
+            expectedBatchCount += 1
+            for (previous, time) in zip(times, times.dropFirst()) {
+                expectedBatchCount += min(1, (time - previous).inSeconds / interval.inSeconds)
+            }
         }
-        return chances.reduce(0, +) / Double(max(1, chances.count))
+        return expectedBatchCount / Double(max(1, valueCount))
     }
 
     // MARK: Nodes
@@ -146,7 +167,7 @@ struct TrafficAudit: Sendable {
     /// Records that a node holds a value that came from a client, or from its disk.
     mutating func recordLocalValue(_ value: ValueID, to node: NodeID, at now: Instant) {
         guard holders[node.index].values.insert(value) else { return }
-        holders[node.index][value] = Arrival(start: now, end: now)
+        holders[node.index][arrivalOf: value] = Arrival(originTime: now, time: now)
         holders[node.index].requestTimes.append(now)
     }
 
@@ -154,51 +175,75 @@ struct TrafficAudit: Sendable {
 
     // MARK: Sending
 
+    /// Records a message that is sent. Later events refer to it by its `number`.
     mutating func recordSend(_ transfer: Transfer, number: Int) {
-        let kind = index(of: transfer.heading.kind)
+        let kindIndex = index(of: transfer.heading.kind)
         // Outside the dictionary, the history changes without being copied.
         var history = links.removeValue(forKey: transfer.link) ?? LinkHistory()
         defer { links[transfer.link] = history }
 
-        if !transfer.values.allSatisfy(history.receivedValues.contains) {
-            kinds[kind].spreadingKeys.formUnion(transfer.heading.keys)
+        let listsOnlyReceivedValues = transfer.values.allSatisfy(history.receivedValues.contains)
+        if !listsOnlyReceivedValues {
+            kinds[kindIndex].spreadingKeys.formUnion(transfer.heading.keys)
         }
-        if !kinds[kind].isReply {
+        if !kinds[kindIndex].isReply {
             history.requestCount += 1
             if transfer.sentAt > endOfOperations { idleRequestCount += 1 }
         }
 
-        let (role, habit) = classify(transfer, of: kinds[kind], after: &history)
+        let (role, habit) = classify(transfer, of: kinds[kindIndex], after: &history)
         inFlight[number] = InFlight(
-            transfer: transfer, kind: kind, expectedRole: role, habit: habit)
+            transfer: transfer, kindIndex: kindIndex, expectedRole: role, habit: habit)
         roleCounts[.undelivered, default: 0] += 1
         if let habit { habitCounts[habit, default: 0] += 1 }
 
-        guard role == .control else { return }
-        kinds[kind].controlCount += 1
-        guard let request = history.request(answeredBy: transfer.heading, at: transfer.sentAt)
-        else { return }
-        if let habit = request.habit {
-            kinds[kind].answerCount += 1
-            kinds[kind].answerCountsByHabit[habit, default: 0] += 1
-        } else {
-            kinds[request.kindIndex].replyCount += 1
+        if role == .control {
+            let request = history.request(answeredBy: transfer.heading, at: transfer.sentAt)
+            countControlMessage(ofKindAt: kindIndex, answering: request)
         }
     }
 
+    /// Returns the index in `kinds`, and adds the kind if it is new.
     private mutating func index(of kind: MessageHeading.Kind) -> Int {
         if let index = kindIndices[kind] { return index }
+
         kindIndices[kind] = kinds.count
         kinds.append(MessageKindUsage(kind))
         return kinds.count - 1
     }
 
+    /// Collects the evidence on whether the control messages of a kind are acknowledgements.
+    private mutating func countControlMessage(
+        ofKindAt kindIndex: Int, answering request: LinkHistory.Request?
+    ) {
+        kinds[kindIndex].controlCount += 1
+        guard let request else { return }
+
+        if let habit = request.habit {
+            kinds[kindIndex].answerCount += 1
+            kinds[kindIndex].answerCountsByHabit[habit, default: 0] += 1
+        } else {
+            kinds[request.kindIndex].replyCount += 1
+        }
+    }
+
+    /// Returns the expected role and the habit of a message, and adds its values to `history`. The
+    /// first rule that applies decides:
+    ///
+    /// 1. An error.
+    /// 2. No values: an empty batch, or a control message.
+    /// 3. Values that are only acknowledged: a control message.
+    /// 4. A reply with values.
+    /// 5. A whole set.
+    /// 6. A push.
     private mutating func classify(
         _ transfer: Transfer, of kind: MessageKindUsage, after history: inout LinkHistory
     ) -> (role: MessageRole, habit: Habit?) {
-        guard !kind.isError else { return (.error, nil) }
-        guard let first = transfer.values.first else {
-            return kind.isBatch(transfer.heading) ? (.empty, .sendingEmptyBatches) : (.control, nil)
+        if kind.isError { return (.error, nil) }
+
+        guard let firstValue = transfer.values.first else {
+            if kind.isEmptyBatch(transfer.heading) { return (.empty, .sendingEmptyBatches) }
+            return (.control, nil)
         }
 
         // An acknowledgement may list the values that it confirms, or all values of its sender.
@@ -208,26 +253,31 @@ struct TrafficAudit: Sendable {
         guard kind.spreadsValues, !answersPush else { return (.control, nil) }
 
         let sender = transfer.link.source.index
-        if holders[sender].firstSent == nil { holders[sender].firstSent = (first, transfer.sentAt) }
-        let isWholeSet = isWholeSet(transfer)
-        if kind.isReply {
-            return (
-                isWholeSet ? .wholeSet : history.recordReply(transfer.values), .replyingWithValues
-            )
+        if holders[sender].firstSent == nil {
+            holders[sender].firstSent = (value: firstValue, at: transfer.sentAt)
         }
-        guard isWholeSet else { return (history.recordPush(transfer.values), .pushing) }
+        let isWholeSet = isWholeSet(transfer)
 
-        latestWholeSetTime = transfer.sentAt
-        history.wholeSetCount += 1
-        return (.wholeSet, .sendingWholeSets)
+        if kind.isReply {
+            let role = isWholeSet ? .wholeSet : history.recordReply(transfer.values)
+            return (role, .replyingWithValues)
+        }
+        if isWholeSet {
+            latestWholeSetTime = transfer.sentAt
+            history.wholeSetCount += 1
+            return (.wholeSet, .sendingWholeSets)
+        }
+        return (history.recordPush(transfer.values), .pushing)
     }
 
+    /// Returns true if a message repeats the first value that its sender has sent, and has at least
+    /// three quarters as many values as the sender holds.
     private func isWholeSet(_ transfer: Transfer) -> Bool {
         guard transfer.values.count > 1 else { return false }
         let sender = holders[transfer.link.source.index]
 
         // A node's first batch has all its values too, but only a whole set repeats them.
-        guard let first = sender.firstSent, transfer.sentAt - first.at > Self.burst,
+        guard let first = sender.firstSent, transfer.sentAt - first.at > Self.burstDuration,
             transfer.values.contains(first.value)
         else { return false }
 
@@ -249,17 +299,17 @@ struct TrafficAudit: Sendable {
     @discardableResult
     mutating func recordDelivery(_ number: Int, at now: Instant) -> MessageOutcome? {
         guard var message = inFlight.removeValue(forKey: number) else { return nil }
-        let kind = message.kind
-        let newCount = receive(message, at: now)
-        if kinds[kind].isReply || message.expectedRole == .wholeSet {
-            deliveries.unpushedCount += newCount
+
+        let newValueCount = receive(message, at: now)
+        if kinds[message.kindIndex].isReply || message.expectedRole == .wholeSet {
+            deliveries.unpushedCount += newValueCount
         }
 
-        let role = newCount > 0 || message.role == .useful ? .useful : message.expectedRole
-        for (role, change) in [(message.role, -1), (role, 1)] {
-            roleCounts[role, default: 0] += change
-            if role == .control { kinds[kind].deliveredControlCount += change }
-        }
+        // A message counts once, however many copies arrive, and is useful if any copy was.
+        let isUseful = newValueCount > 0 || message.role == .useful
+        let role = isUseful ? .useful : message.expectedRole
+        addToCount(-1, of: message.role, kindIndex: message.kindIndex)
+        addToCount(1, of: role, kindIndex: message.kindIndex)
 
         message.role = role
         message.copyCount -= 1
@@ -267,36 +317,51 @@ struct TrafficAudit: Sendable {
         return role.outcome
     }
 
+    private mutating func addToCount(_ change: Int, of role: MessageRole, kindIndex: Int) {
+        roleCounts[role, default: 0] += change
+        if role == .control { kinds[kindIndex].deliveredControlCount += change }
+    }
+
     /// Gives a message's values to its receiver, and returns the number of new values.
     private mutating func receive(_ message: InFlight, at now: Instant) -> Int {
         let link = message.transfer.link
+        // The reversed link has the history as the receiver sees it.
         var history = links.removeValue(forKey: link.reversed) ?? LinkHistory()
         defer { links[link.reversed] = history }
 
-        if !kinds[message.kind].isReply {
-            let id = message.transfer.heading.id
-            history.add(
-                LinkHistory.Request(
-                    id: id, kindIndex: message.kind, arrivedAt: now, habit: message.habit))
+        if !kinds[message.kindIndex].isReply {
+            let request = LinkHistory.Request(
+                id: message.transfer.heading.id, kindIndex: message.kindIndex, arrivedAt: now,
+                habit: message.habit)
+            history.add(request)
         }
 
-        let earlierCount = deliveries.count
+        var newValueCount = 0
         for value in message.transfer.values {
             _ = history.receivedValues.insert(value)
-            guard holders[link.destination.index].values.insert(value) else { continue }
+            let isNew = holders[link.destination.index].values.insert(value)
+            guard isNew else { continue }
+
             _ = history.learnedValues.insert(value)
-
-            let previous = holders[link.source.index][value]
-            let hopCount = previous.hopCount + 1
-            holders[link.destination.index][value] = Arrival(
-                hopCount: hopCount, start: previous.start, end: now)
-
-            deliveries.count += 1
-            deliveries.totalHops += hopCount
-            deliveries.maxHops = max(deliveries.maxHops, hopCount)
-            deliveries.totalWait = deliveries.totalWait + (message.transfer.sentAt - previous.end)
-            deliveries.maxLatency = max(deliveries.maxLatency, now - previous.start)
+            recordFirstArrival(of: value, over: link, sentAt: message.transfer.sentAt, at: now)
+            newValueCount += 1
         }
-        return deliveries.count - earlierCount
+        return newValueCount
+    }
+
+    /// Extends the path of a value by one hop, and adds that path to `deliveries`.
+    private mutating func recordFirstArrival(
+        of value: ValueID, over link: Link, sentAt: Instant, at now: Instant
+    ) {
+        let atSender = holders[link.source.index][arrivalOf: value]
+        let hopCount = atSender.hopCount + 1
+        holders[link.destination.index][arrivalOf: value] = Arrival(
+            hopCount: hopCount, originTime: atSender.originTime, time: now)
+
+        deliveries.count += 1
+        deliveries.totalHops += hopCount
+        deliveries.maxHops = max(deliveries.maxHops, hopCount)
+        deliveries.totalWait = deliveries.totalWait + (sentAt - atSender.time)
+        deliveries.maxLatency = max(deliveries.maxLatency, now - atSender.originTime)
     }
 }

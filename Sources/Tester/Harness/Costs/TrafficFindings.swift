@@ -3,7 +3,8 @@ package import Engine
 import Maelstrom
 import Text
 
-/// The result of a `TrafficAudit`, as reports show it and the log stores it.
+/// The result of a `TrafficAudit`, as reports show it and the log stores it: how many messages were
+/// useful, retries, acknowledgements and so on, and the advice on how to send fewer.
 package struct TrafficFindings: Hashable, Sendable {
     /// The number of messages with each role; empty if the values could not be found.
     var countsByRole: [MessageRole: Int] = [:]
@@ -20,49 +21,65 @@ package struct TrafficFindings: Hashable, Sendable {
     /// The messages by outcome; nil if the values could not be found.
     package var outcomes: OutcomeCounts? {
         guard !countsByRole.isEmpty else { return nil }
-        return countsByRole.reduce(into: OutcomeCounts()) { $0.add($1.value, to: $1.key.outcome) }
+
+        var outcomes = OutcomeCounts()
+        for (role, count) in countsByRole { outcomes.add(count, to: role.outcome) }
+        return outcomes
     }
 
     /// The parts of the redundant messages, the acknowledgements and the errors.
     package var details: [(label: String, count: Int)] {
-        MessageRole.allCases.filter {
-            $0.outcome == .redundant || $0 == .acknowledgement || $0 == .error
+        MessageRole.allCases.compactMap { role in
+            let isDetail = role.outcome == .redundant || role == .acknowledgement || role == .error
+            guard isDetail, let count = countsByRole[role] else { return nil }
+            return (label: role.label, count: count)
         }
-        .compactMap { role in countsByRole[role].map { (role.label, $0) } }
     }
 
     /// Returns the roles that matter as a list, such as `24 useful, 24 acknowledgements`.
     func breakdownText(per valueCount: Int) -> String {
-        MessageRole.allCases.compactMap { role in
+        var parts: [String] = []
+        for role in MessageRole.allCases {
             let amount = countsByRole[role, default: 0].textPerValue(valueCount)
-            return amount == "0" ? nil : "\(amount) \(role.label)"
-        }.joined(separator: ", ")
+            if amount != "0" { parts.append("\(amount) \(role.label)") }
+        }
+        return parts.joined(separator: ", ")
     }
 }
 
+/// The findings as the member `traffic` in the last line of a log.
 extension TrafficFindings {
     var json: JSONValue {
-        let roles = MessageRole.allCases.compactMap { role in
-            countsByRole[role].map { (role.rawValue, JSONValue($0)) }
+        var counts: [(String, JSONValue)] = []
+        for role in MessageRole.allCases {
+            if let count = countsByRole[role] { counts.append((role.rawValue, JSONValue(count))) }
         }
+
         return [
-            "counts": JSONValue(members: roles), "hidden-values": .bool(hasHiddenValues),
+            "counts": JSONValue(members: counts),
+            "hidden-values": .bool(hasHiddenValues),
             "advice": .array(advice.map { .string($0) }),
             "predicted-msgs-per-op": JSONValue(predictedCost),
             "value-fields": .array(valueFields.map { .string($0) }),
         ]
     }
 
-    /// Reads the findings; nil if the log has none.
+    /// Reads the findings; nil if the log has none. Any member may be missing.
+    ///
+    ///     {"counts":{"useful":20},"hidden-values":true,"advice":[]}
     init?(_ json: JSONValue?) {
         guard let json, json.object != nil else { return nil }
+
+        let plausibleCounts = 1..<(1 << 40)
         for role in MessageRole.allCases {
-            guard let count = json.value(at: "counts", role.rawValue)?.integer,
-                (1..<1 << 40).contains(count)
-            else { continue }
-            countsByRole[role] = count
+            if let count = json.value(at: "counts", role.rawValue)?.integer,
+                plausibleCounts.contains(count)
+            {
+                countsByRole[role] = count
+            }
         }
-        hasHiddenValues = json.value(at: "hidden-values") == true
+
+        hasHiddenValues = json.value(at: "hidden-values") == .bool(true)
         advice = json.value(at: "advice")?.arrayOrEmpty.compactMap(\.string) ?? []
         valueFields = json.value(at: "value-fields")?.arrayOrEmpty.compactMap(\.string) ?? []
         if case .number(let cost) = json.value(at: "predicted-msgs-per-op") {
@@ -74,6 +91,7 @@ extension TrafficFindings {
 extension Int {
     /// Returns this number of messages per value, with at most one decimal: `24`, `7.5`.
     func textPerValue(_ valueCount: Int) -> String {
-        ((10 * Double(self) / Double(Swift.max(1, valueCount))).rounded() / 10).compactText
+        let tenths = 10 * Double(self) / Double(Swift.max(1, valueCount))
+        return (tenths.rounded() / 10).compactText
     }
 }

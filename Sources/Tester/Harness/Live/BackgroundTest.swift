@@ -6,6 +6,10 @@ import Synchronization
 
 /// A run of real nodes in its own thread, so that the caller cannot delay their messages.
 ///
+/// The caller is the dashboard. It steers the run with `apply`, `setSpeed` and `begin`, and polls
+/// `takeUpdates`. These calls only touch the shared state. In each turn of its event loop, the
+/// run's thread takes the commands and the speed from that state, and publishes a new `Status`.
+///
 /// The nodes are killed when this object is deinitialized.
 package final class BackgroundTest: Sendable {
     /// A snapshot of the run.
@@ -60,7 +64,9 @@ package final class BackgroundTest: Sendable {
             until limit: Instant, rest: TimeSpan = .zero,
             isEnd: @escaping @Sendable (RunEvent) -> Bool = { _ in false }
         ) {
-            (self.limit, self.rest, self.isEnd) = (limit, rest, isEnd)
+            self.limit = limit
+            self.rest = rest
+            self.isEnd = isEnd
         }
     }
 
@@ -85,180 +91,219 @@ package final class BackgroundTest: Sendable {
         /// Returns the pace after `events`, the latest of which took place by `now`.
         func following(_ events: [RunEvent], at now: Instant) -> Pace {
             guard case .step(let step, let isReached) = self else { return self }
+
             if !isReached, events.contains(where: step.isEnd) {
-                let rest = Step(until: min(step.limit, now + step.rest))
-                return Pace.step(rest, isReached: true).following([], at: now)
+                let end = min(step.limit, now + step.rest)
+                if now >= end { return .pausedAfterStep(isReached: true) }
+                return .step(Step(until: end), isReached: true)
             }
             return now >= step.limit ? .pausedAfterStep(isReached: isReached) : self
         }
     }
 
-    /// The state that the caller shares with the thread.
-    private final class SharedState: Sendable {
-        struct Entries: Sendable {
-            var isWanted = true
-            var commands: [LiveCommand] = []
-            var pace = Pace.speed(1_000)
-            /// True if the user wants to pause at a mistake, and true until that pause has
-            /// happened.
-            var (wantsStop, isBreakpointArmed) = (false, false)
-            var news = Status()
-
-            /// The speed in thousandths of the wall clock's; nil for as fast as possible.
-            var speed: Int? { news.hasPausedAtMistake ? 0 : pace.speed }
-
-            /// Pauses the run if the breakpoint is armed.
-            mutating func noteMistake() {
-                if isBreakpointArmed {
-                    (isBreakpointArmed, news.hasPausedAtMistake) = (false, true)
-                }
-            }
-        }
-
-        let entries = Mutex(Entries())
-
+    /// The caller's wishes and the run's status.
+    private struct Mailbox: Sendable {
         /// False if the caller has ended the run.
-        var isWanted: Bool { entries.withLock { $0.isWanted } }
+        var isWanted = true
+        /// The commands that the run has not applied yet.
+        var commands: [LiveCommand] = []
+        var pace = Pace.speed(1_000)
+        /// True if the user wants to pause at a mistake.
+        var wantsPauseAtMistake = false
+        /// True until that pause has happened.
+        var isBreakpointArmed = false
+        var status = Status()
 
-        func publish(
-            _ news: [ProcessRun.Notification], of run: TestRun, _ transcript: inout EventTranscriber
-        ) {
-            let events = news.flatMap { transcript.transcribe($0) }
-            let nodes = run.processRun
-            let (now, obstacle) = (nodes.timeOfRun, nodes.machine.virtualTimeObstacle)
-            let (faults, isHealable) = (
-                nodes.simulation?.faults ?? [], nodes.simulation?.isHealable ?? false
-            )
-            entries.withLock { entries in
-                for item in news {
-                    switch item {
-                    case .counterexample(let counterexample):
-                        entries.news.counterexample = counterexample
-                        entries.noteMistake()
-                    case .mistake where run.state == .running: entries.noteMistake()
-                    default: break
-                    }
-                }
-                entries.news.events += events
-                entries.news.mistakes = run.record.mistakes
-                // The diagnosis after the last event is no part of the run.
-                entries.news.now = max(entries.news.now, run.state == .over ? run.record.end : now)
-                (entries.news.faults, entries.news.isHealable) = (faults, isHealable)
-                entries.news.runFolder = run.store.path
-                entries.news.realTimeReason = obstacle
-                entries.pace = entries.pace.following(events.map(\.event), at: now)
-                entries.news.failure = run.store.failure.map { "the log is cut off: \($0)" }
-            }
+        /// The speed in thousandths of the wall clock's; nil for as fast as possible.
+        var speed: Int? { status.hasPausedAtMistake ? 0 : pace.speed }
+
+        /// Pauses the run if the breakpoint is armed.
+        mutating func noteMistake() {
+            guard isBreakpointArmed else { return }
+            isBreakpointArmed = false
+            status.hasPausedAtMistake = true
         }
     }
 
-    /// Returns the maximum time between two checks for commands.
-    private static func maxTurnDuration(at speed: Int?) -> TimeSpan {
-        .milliseconds(speed.map { $0 <= 5_000 } ?? false ? 10 : 50)
+    /// The state that the caller shares with the thread. The thread holds only this object, so it
+    /// does not keep the `BackgroundTest` alive.
+    private final class SharedState: Sendable {
+        let mailbox = Mutex(Mailbox())
+
+        /// False if the caller has ended the run.
+        var isWanted: Bool { mailbox.withLock { $0.isWanted } }
+
+        /// Updates the status and the pace after a turn of `run` that has returned `news`.
+        func publish(
+            _ news: [ProcessRun.Notification], of run: TestRun,
+            using transcriber: inout EventTranscriber
+        ) {
+            let events = news.flatMap { transcriber.transcribe($0) }
+            let processRun = run.processRun
+            let now = processRun.timeOfRun
+            let realTimeReason = processRun.machine.virtualTimeObstacle
+            let faults = processRun.simulation?.faults ?? []
+            let isHealable = processRun.simulation?.isHealable ?? false
+            // The diagnosis after the last event is no part of the run.
+            let knownUntil = run.state == .over ? run.record.end : now
+
+            mailbox.withLock { mailbox in
+                for notification in news {
+                    switch notification {
+                    case .counterexample(let counterexample):
+                        mailbox.status.counterexample = counterexample
+                        mailbox.noteMistake()
+                    case .mistake where run.state == .running: mailbox.noteMistake()
+                    default: break
+                    }
+                }
+
+                mailbox.status.events += events
+                mailbox.status.mistakes = run.record.mistakes
+                mailbox.status.now = max(mailbox.status.now, knownUntil)
+                mailbox.status.faults = faults
+                mailbox.status.isHealable = isHealable
+                mailbox.status.runFolder = run.store.path
+                mailbox.status.realTimeReason = realTimeReason
+                mailbox.status.failure = run.store.failure.map { "the log is cut off: \($0)" }
+
+                mailbox.pace = mailbox.pace.following(events.map(\.event), at: now)
+            }
+        }
     }
 
     private let shared = SharedState()
     private let work = DispatchGroup()
 
+    // MARK: The caller's side
+
     /// Starts the nodes of `plan`. Their results go to a folder inside `root`.
     package init(_ plan: TestPlan, storingIn root: String) {
         // A separate queue keeps the run on one thread. The nodes die when that thread exits.
-        DispatchQueue(label: "nodes", qos: .userInteractive).asyncWithSignalStack(group: work) {
-            [shared] in
+        let queue = DispatchQueue(label: "nodes", qos: .userInteractive)
+        queue.asyncWithSignalStack(group: work) { [shared] in
             do {
                 try plan.build?.run(for: plan.program) { shared.isWanted }
                 Self.awaitProgram(at: plan.program, shared)
                 Self.perform(try TestRun(plan, storingIn: root), shared)
             } catch let failure as Build.Failure {
-                shared.entries.withLock { $0.news.failure = "\(failure)" }
+                shared.mailbox.withLock { $0.status.failure = "\(failure)" }
             } catch {
                 let reason = TestRun.startFailureReason(for: error, plan, storingIn: root)
-                shared.entries.withLock { $0.news.failure = reason }
+                shared.mailbox.withLock { $0.status.failure = reason }
             }
         }
     }
 
     deinit { stop() }
 
-    /// Waits up to 10 s for a program that is still being built.
-    private static func awaitProgram(at path: String, _ shared: SharedState) {
-        if case .executable = ProgramFile(path: path) { return }
-        var previous: FileVersion?
-        for _ in 0..<100 where shared.isWanted {
-            usleep(100_000)
-            let version = FileVersion(path: path)
-            // The file is complete once it stops changing.
-            if case .executable = ProgramFile(path: path), version == previous { return }
-            previous = version
-        }
-    }
-
     /// Ends the nodes if they still run, and returns when the results are written.
     package func stop() {
-        shared.entries.withLock { $0.isWanted = false }
+        shared.mailbox.withLock { $0.isWanted = false }
         work.wait()
     }
 
     /// Queues a command, which the run applies on its next turn.
     package func apply(_ command: LiveCommand) {
-        shared.entries.withLock { $0.commands.append(command) }
+        shared.mailbox.withLock { $0.commands.append(command) }
     }
 
     /// Sets the speed of virtual time while all nodes sleep, in thousandths of real time; 0 pauses.
     /// Cancels any step.
     package func setSpeed(thousandths: Int) {
-        shared.entries.withLock { $0.pace = .speed(thousandths) }
+        shared.mailbox.withLock { $0.pace = .speed(thousandths) }
     }
 
     /// Pauses at the next mistake if `isWanted` is true. The breakpoint fires once, and is armed
     /// again by switching it off and on.
     package func setPausesAtMistake(_ isWanted: Bool) {
-        shared.entries.withLock { entries in
-            if isWanted != entries.wantsStop { entries.isBreakpointArmed = isWanted }
-            entries.wantsStop = isWanted
+        shared.mailbox.withLock { mailbox in
+            guard isWanted != mailbox.wantsPauseAtMistake else { return }
+            mailbox.wantsPauseAtMistake = isWanted
+            mailbox.isBreakpointArmed = isWanted
         }
     }
 
     /// Runs as fast as possible until the end of `step`, and then pauses.
     package func begin(_ step: Step) {
-        shared.entries.withLock { $0.pace = .step(step, isReached: false) }
+        shared.mailbox.withLock { $0.pace = .step(step, isReached: false) }
     }
 
     /// Returns the events since the last call, with the current state. Never waits for the run.
     package func takeUpdates() -> Status {
-        shared.entries.withLock { entries in
-            defer {
-                entries.news.events = []
-                // The caller now knows about the pause, and decides when to resume.
-                if entries.news.hasPausedAtMistake { entries.pace = .speed(0) }
-                entries.news.hasPausedAtMistake = false
+        shared.mailbox.withLock { mailbox in
+            var snapshot = mailbox.status
+            if case .pausedAfterStep(let isReached) = mailbox.pace {
+                snapshot.hasReachedStepEvent = isReached
             }
-            entries.news.hasReachedStepEvent =
-                if case .pausedAfterStep(let isReached) = entries.pace { isReached } else { nil }
-            return entries.news
+            mailbox.status.events = []
+
+            // The caller now knows about the pause, and decides when to resume.
+            if mailbox.status.hasPausedAtMistake {
+                mailbox.status.hasPausedAtMistake = false
+                mailbox.pace = .speed(0)
+            }
+            return snapshot
         }
     }
 
+    // MARK: The run's thread
+
+    /// Waits up to 10 s for a program that is still being built.
+    private static func awaitProgram(at path: String, _ shared: SharedState) {
+        if case .executable = ProgramFile(path: path) { return }
+
+        let maxAttempts = 100
+        let pauseMicroseconds: UInt32 = 100_000
+        var previous: FileVersion?
+        for _ in 0..<maxAttempts {
+            guard shared.isWanted else { return }
+            usleep(pauseMicroseconds)
+
+            // The file is complete once it stops changing.
+            let version = FileVersion(path: path)
+            if case .executable = ProgramFile(path: path), version == previous { return }
+            previous = version
+        }
+    }
+
+    /// Runs turns until the run is over or no longer wanted, and then publishes its verdict.
     private static func perform(_ run: TestRun, _ shared: SharedState) {
-        var transcript = EventTranscriber(run.record.plan)
+        var transcriber = EventTranscriber(run.record.plan)
         run.reportFirstAnomaly(checkInterval: .milliseconds(5), reportsCause: true)
+
         var speed: Int?
         while run.state.isActive {
-            let (commands, wantedSpeed, isWanted) = shared.entries.withLock { entries in
-                defer { entries.commands = [] }
-                return (entries.commands, entries.speed, entries.isWanted)
+            let (commands, wantedSpeed, isWanted) = shared.mailbox.withLock { mailbox in
+                defer { mailbox.commands = [] }
+                return (mailbox.commands, mailbox.speed, mailbox.isWanted)
             }
             guard isWanted else { break }
+
             // Startup runs at full speed, so that the first frame appears quickly.
             if run.state == .running && wantedSpeed != speed {
                 speed = wantedSpeed
                 run.processRun.machine.setSpeed(thousandths: speed)
             }
             for command in commands { run.processRun.apply(command) }
-            shared.publish(run.runTurn(atMost: maxTurnDuration(at: speed)), of: run, &transcript)
+
+            let news = run.runTurn(atMost: maxTurnDuration(at: speed))
+            shared.publish(news, of: run, using: &transcriber)
         }
-        shared.publish(run.endAndWriteResults(), of: run, &transcript)
-        let (judgement, rerun) = (run.record.judgement, run.rerun)
-        shared.entries.withLock { ($0.news.judgement, $0.news.rerun) = (judgement, rerun) }
+
+        shared.publish(run.endAndWriteResults(), of: run, using: &transcriber)
+        let judgement = run.record.judgement
+        let rerun = run.rerun
+        shared.mailbox.withLock { mailbox in
+            mailbox.status.judgement = judgement
+            mailbox.status.rerun = rerun
+        }
+    }
+
+    /// Returns the maximum time between two checks for commands, at a speed in thousandths.
+    private static func maxTurnDuration(at speed: Int?) -> TimeSpan {
+        let fiveTimesRealTime = 5_000
+        if let speed, speed <= fiveTimesRealTime { return .milliseconds(10) }
+        return .milliseconds(50)
     }
 }

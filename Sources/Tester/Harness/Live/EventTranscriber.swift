@@ -3,61 +3,68 @@ package import Engine
 import Maelstrom
 import Workloads
 
-/// Converts the notifications from a run of real nodes into the events of a recording.
+/// Converts the notifications from a run of real nodes into the events of a recording, which the
+/// dashboard shows.
+///
+/// It adds each message's body and outcome, and turns a node's exit into a `killed` event. A reply
+/// to a client becomes an *answer* with only its new content: if a node's reads return `[0, 1]` and
+/// then `[0, 1, 2]`, the second answer is `[2]`.
 package struct EventTranscriber: Sendable {
     private let workload: any MaelstromWorkload
-    private let names: [String]
+    private let nodeNames: [String]
     /// The number of values that clients have broadcast.
     private var valueCount = 0
     /// The values that replies of each node have shown.
     private var shownValues: [ValueSet]
     /// The pending requests by operation number; only for workloads with keys.
-    private var requests: [Int: JSONObject] = [:]
+    private var pendingRequests: [Int: JSONObject] = [:]
     /// The highest offsets that clients have polled from each node, by key.
-    private var polledEnds: [[Int: Int]]
+    private var highestPolledOffsets: [[Int: Int]]
     /// The nodes that exited on their own and were not restarted.
-    private var endedNodes = NodeSet()
+    private var exitedNodes = NodeSet()
     private var reader: MessageReader
 
     /// Creates the transcript of a new run, or of the finished run in the log at `path`.
     package init(_ plan: TestPlan, loggedAt path: String? = nil) {
         workload = plan.workload
-        names = plan.nodeNames
+        nodeNames = plan.nodeNames
         reader = path.map { MessageReader(plan, loggedAt: $0) } ?? MessageReader(plan)
         shownValues = Array(repeating: ValueSet(), count: plan.nodeNames.count)
-        polledEnds = Array(repeating: [:], count: plan.nodeNames.count)
+        highestPolledOffsets = Array(repeating: [:], count: plan.nodeNames.count)
     }
 
     /// Returns the events to record; none if the notification does not affect the recording.
     package mutating func transcribe(_ news: ProcessRun.Notification) -> [RecordedEvent] {
-        reader.read(news).compactMap { event($0.news, outcome: $0.outcome) }
+        reader.read(news).compactMap { recordedEvent(for: $0) }
     }
 
-    private mutating func event(_ news: ProcessRun.Notification, outcome: MessageOutcome?)
-        -> RecordedEvent?
-    {
-        switch news {
+    // MARK: Events
+
+    private mutating func recordedEvent(for reading: MessageReader.Reading) -> RecordedEvent? {
+        switch reading.news {
         case .event(let entry, let text, let message):
-            var event = event(entry, message)
-            event?.shortDescription = words(for: entry.event, text, message)
-            event?.body = MessageBody(entry.event, text: text, message)
-            event?.outcome = outcome
-            event?.hasHiddenValues = !reader.hiddenValues.isEmpty
-            event?.areOutcomesKnown = !reader.areValuesOpaque
+            guard var event = convert(entry, message) else { return nil }
+            event.shortDescription = summary(of: entry.event, text: text, message)
+            event.body = MessageBody(entry.event, text: text, message)
+            event.outcome = reading.outcome
+            event.hasHiddenValues = !reader.hiddenValues.isEmpty
+            event.areOutcomesKnown = !reader.areValuesOpaque
             return event
-        case .mistake(let mistake): return ending(mistake)
-        case .counterexample, .withdrawn, .forwarded, .clientMessage: return nil
+        case .mistake(let mistake):
+            return exitEvent(for: mistake)
+        case .counterexample, .withdrawn, .forwarded, .clientMessage:
+            return nil
         }
     }
 
-    /// Returns a summary of an event's message; nil for workloads whose messages are shown as
-    /// values.
-    private func words(
-        for event: RunEvent, _ text: [UInt8]?, _ message: ClientMessage?
-    ) -> String? {
+    /// Returns a summary of an event's message, such as `write "n" 3` or `error 20`; nil for
+    /// workloads whose messages are shown as values.
+    private func summary(of event: RunEvent, text: [UInt8]?, _ message: ClientMessage?) -> String? {
         guard workload.valueKeys.isEmpty else { return nil }
+
         switch (event, message) {
-        case (.invoked, .request(let body, _)?): return body.bodySummary
+        case (.invoked, .request(let body, _)?):
+            return body.bodySummary
         case (.completed, .reply(let body, _)?) where !workload.hasKeys:
             return body.replySummary
         case (.sent, _):
@@ -65,98 +72,136 @@ package struct EventTranscriber: Sendable {
                 return nil
             }
             return body["in_reply_to"] == nil ? body.bodySummary : body.replySummary
-        default: return nil
+        default:
+            return nil
         }
     }
 
-    private mutating func event(
-        _ entry: TimedEvent, _ message: ClientMessage?
-    ) -> RecordedEvent? {
-        var event = entry.event
-        var answer: Recording.Answer?
-        switch event {
+    /// Updates the state, and returns the event with its answer; nil if the event concerns only
+    /// nodes that have exited.
+    private mutating func convert(_ entry: TimedEvent, _ message: ClientMessage?) -> RecordedEvent?
+    {
+        switch entry.event {
         case .invoked(let operation):
             if case .broadcast = operation.action { valueCount += 1 }
             if workload.hasKeys, case .request(let body, _)? = message {
-                requests[operation.number] = body
+                pendingRequests[operation.number] = body
             }
         case .timedOut(let operation), .failed(let operation, _):
-            requests[operation.number] = nil
-        // The simulated network does not know that the node has exited.
-        case .learned(let node, _, _) where endedNodes.contains(node): return nil
+            pendingRequests[operation.number] = nil
         case .completed(let operation):
-            if let request = requests.removeValue(forKey: operation.number) {
-                let answer = message?.reply.flatMap {
-                    news(in: $0, to: request, of: operation.node)
-                }
-                return RecordedEvent(event, at: entry.instant, keyedAnswer: answer)
-            }
-            if case .values(let values, _, _)? = message {
-                answer = .values(news(in: values, of: operation.node.index))
-            } else {
-                answer = message?.reply.flatMap { self.answer($0, to: operation) }
-            }
+            return completion(entry, of: operation, message)
+        case .learned(let node, _, _) where exitedNodes.contains(node):
+            // The simulated network does not know that the node has exited.
+            return nil
         case .nodes(let nodes, let change):
-            let changed = nodes.intersection(endedNodes.complement(nodeCount: names.count))
-            if change == .killed || change == .restarted {
-                for node in nodes { endedNodes.remove(node) }
-            }
-            if change == .killed { for node in nodes { shownValues[node.index] = ValueSet() } }
-            // A node that has exited is already down, and cannot be paused.
-            guard change != .restarted else { break }
-            if changed.isEmpty { return nil }
-            event = .nodes(changed, change)
+            return faultEvent(change, of: nodes, at: entry.instant)
         default: break
         }
-        return RecordedEvent(event, at: entry.instant, answer: answer)
+        return RecordedEvent(entry.event, at: entry.instant)
+    }
+
+    // MARK: Faults and exits
+
+    /// Returns the event for a fault, without the nodes that it cannot affect; nil if none is left.
+    private mutating func faultEvent(
+        _ change: NodeChange, of nodes: NodeSet, at instant: Instant
+    ) -> RecordedEvent? {
+        // A node that has exited is already down, and cannot be paused.
+        let notExited = nodes.intersection(exitedNodes.complement(nodeCount: nodeNames.count))
+
+        if change == .killed || change == .restarted {
+            for node in nodes { exitedNodes.remove(node) }
+        }
+        if change == .killed {
+            for node in nodes { shownValues[node.index] = ValueSet() }
+        }
+
+        if change == .restarted {
+            return RecordedEvent(.nodes(nodes, change), at: instant)
+        }
+        if notExited.isEmpty { return nil }
+        return RecordedEvent(.nodes(notExited, change), at: instant)
     }
 
     /// Returns the event for a node's exit; nil for other mistakes.
-    private mutating func ending(_ mistake: Mistake) -> RecordedEvent? {
-        guard mistake.kind == .ended, let nodeIndex = names.firstIndex(of: mistake.node) else {
+    private mutating func exitEvent(for mistake: Mistake) -> RecordedEvent? {
+        guard mistake.kind == .ended, let nodeIndex = nodeNames.firstIndex(of: mistake.node) else {
             return nil
         }
         let node = NodeID(nodeIndex)
-        if endedNodes.contains(node) { return nil }
-        endedNodes.insert(node)
+        if exitedNodes.contains(node) { return nil }
+
+        exitedNodes.insert(node)
         return RecordedEvent(.nodes(NodeSet([node]), .killed), at: mistake.at)
     }
 
-    private mutating func answer(
-        _ reply: JSONObject, to operation: ClientOperation
-    ) -> Recording.Answer? {
-        if workload.hasKeys { return nil }
-        guard !workload.valueKeys.isEmpty else {
-            return reply["value"]?.integer.map { .number($0) }
+    // MARK: Answers
+
+    /// Returns the event for a completed operation, with the new content of its reply.
+    private mutating func completion(
+        _ entry: TimedEvent, of operation: ClientOperation, _ message: ClientMessage?
+    ) -> RecordedEvent {
+        if let request = pendingRequests.removeValue(forKey: operation.number) {
+            let answer = message?.reply.flatMap { reply in
+                keyedAnswer(in: reply, to: request, from: operation.node)
+            }
+            return RecordedEvent(entry.event, at: entry.instant, keyedAnswer: answer)
         }
-        let node = operation.node.index
-        let values = workload.values(shownBy: reply, to: operation.action).valueIDs(
-            below: valueCount)
-        return .values(values.filter { shownValues[node].insert($0) })
+
+        var answer: Recording.Answer?
+        if case .values(let values, _, _)? = message {
+            answer = .values(newlyShown(values, byNodeAt: operation.node.index))
+        } else if let reply = message?.reply {
+            answer = self.answer(in: reply, to: operation)
+        }
+        return RecordedEvent(entry.event, at: entry.instant, answer: answer)
     }
 
-    /// Returns the broadcast values in `values` that the node has not shown before.
-    private mutating func news(in values: ValueSet, of node: Int) -> [ValueID] {
-        values.subtracting(shownValues[node]).filter {
-            $0.index < valueCount && shownValues[node].insert($0)
+    /// Returns the new values in `{"type":"read_ok","messages":[0,1]}` or, if the workload spreads
+    /// no values, the number in `{"type":"read_ok","value":7}`.
+    private mutating func answer(
+        in reply: JSONObject, to operation: ClientOperation
+    ) -> Recording.Answer? {
+        if workload.hasKeys { return nil }
+        if workload.valueKeys.isEmpty { return reply["value"]?.integer.map { .number($0) } }
+
+        let listed = workload.values(shownBy: reply, to: operation.action)
+        let nodeIndex = operation.node.index
+        let newValues = listed.valueIDs(below: valueCount).filter {
+            shownValues[nodeIndex].insert($0)
         }
+        return .values(newValues)
+    }
+
+    /// Returns the broadcast values in `values` that the node has not shown before, and marks them
+    /// as shown.
+    private mutating func newlyShown(_ values: ValueSet, byNodeAt nodeIndex: Int) -> [ValueID] {
+        var newValues: [ValueID] = []
+        for value in values.subtracting(shownValues[nodeIndex]) where value.index < valueCount {
+            _ = shownValues[nodeIndex].insert(value)
+            newValues.append(value)
+        }
+        return newValues
     }
 
     /// Returns the new content of a reply about keys. Messages that earlier polls of `node`
     /// returned are omitted, because a restarted client polls them all again.
-    private mutating func news(
-        in reply: JSONObject, to request: JSONObject, of node: NodeID
+    private mutating func keyedAnswer(
+        in reply: JSONObject, to request: JSONObject, from node: NodeID
     ) -> KeyedAnswer? {
-        let answer = workload.keyedAnswer(
-            workload.historyValue(of: reply, to: request), to: request.type)
+        let result = workload.historyValue(of: reply, to: request)
+        let answer = workload.keyedAnswer(result, to: request.type)
         guard case .messages(let sightings)? = answer else { return answer }
-        let news = sightings.filter { sighting in
+
+        let newSightings = sightings.filter { sighting in
             if sighting.isNew { return true }
-            let end = polledEnds[node.index][sighting.key] ?? -1
-            polledEnds[node.index][sighting.key] = max(end, sighting.offset)
-            return sighting.offset > end
+
+            let highestOffset = highestPolledOffsets[node.index][sighting.key] ?? -1
+            highestPolledOffsets[node.index][sighting.key] = max(highestOffset, sighting.offset)
+            return sighting.offset > highestOffset
         }
-        return news.isEmpty ? nil : .messages(news)
+        return newSightings.isEmpty ? nil : .messages(newSightings)
     }
 }
 
