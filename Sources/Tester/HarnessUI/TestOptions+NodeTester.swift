@@ -4,6 +4,9 @@ package import Harness
 /// Runs the program `gossip-tui`, with the tester.
 package func runGossipTUIWithTester() { runGossipTUI(tester: TestOptions.self) }
 
+/// Lets the dashboard test real nodes with the options of `gossip-lab test`, and replay such tests.
+///
+/// A *paced* run follows the dashboard's playback speed, for which it needs virtual time.
 extension TestOptions: NodeTester {
     package func check() throws { _ = try plan() }
 

@@ -13,20 +13,32 @@ import Workloads
 /// A running test is a growing recording of the same events as a simulation. `RecordedCluster`
 /// plays it, so rewinding, stepping and slow motion work for both. The screen controls the nodes'
 /// virtual time, and the nodes wait while it shows their past.
+///
+/// A live test runs on the thread of a `BackgroundTest`. `takeUpdates()` polls its `status`, and
+/// appends the new events to `recording`. A recorded test fills both once, from its log.
 struct WatchedTest: RealRun {
     /// A run that can be changed and repeated.
     private struct Live: Sendable {
         /// The folder for the results of all runs.
         let root: String
         let run: BackgroundTest
-        let program: FileVersion?
+        /// The version of the program's file at the start; nil if the run builds its program.
+        let programVersion: FileVersion?
     }
 
+    /// The contents of a log.
+    private struct LoggedRun {
+        let plan: TestPlan
+        let recording: Recording
+        let record: TestRecord
+    }
+
+    /// The running or finished nodes; nil for a recorded test.
     private let live: Live?
     private let plan: TestPlan
     private(set) var recording: Recording
     /// The state of the nodes at the latest poll.
-    private var news = BackgroundTest.Status()
+    private var status = BackgroundTest.Status()
     /// True if the run was ended early.
     private var isPartial = false
     /// True if the run replaces an attempt in virtual time.
@@ -38,7 +50,7 @@ struct WatchedTest: RealRun {
         recording = plan.initialRecording
         live = Live(
             root: root, run: BackgroundTest(plan, storingIn: root),
-            program: plan.build == nil ? FileVersion(path: plan.program) : nil)
+            programVersion: plan.build == nil ? FileVersion(path: plan.program) : nil)
     }
 
     /// Reads the recorded run in the folder or the log at `path`.
@@ -47,59 +59,75 @@ struct WatchedTest: RealRun {
     /// it goes.
     init(recordedIn path: String) throws {
         let log = RunStore.logPath(in: path)
-        var number = 0
+        var lineNumber = 0
+        let logged: LoggedRun
         do {
-            var lines = try LineReader(path: log)
-            func next() throws -> JSONValue? {
-                let line = try lines.next()
-                number = lines.lineNumber
-                return try line?.json
-            }
-            guard let first = try next(), TestRecord.Reader.canRead(first) else {
-                throw ValidationError(
-                    "it is not a log of 'gossip-lab test'; '--scenario' opens other files")
-            }
-            var reader = try TestRecord.Reader(first)
-            plan = reader.record.plan
-            var recording = plan.initialRecording
-            var transcript = EventTranscriber(plan, loggedAt: log)
-            var events: [RecordedEvent] = []
-            var status = StatusLine()
-            defer { status.clear() }
-            while let line = try next() {
-                status.show { "reading line \(number) of \(log)" }
-                if let news = try reader.read(line) { events += transcript.transcribe(news) }
-            }
-            let record = reader.record
-            recording.add(events, until: record.end)
-            recording.close()
-            self.recording = recording
-            (news.mistakes, news.judgement) = (record.mistakes, record.judgement)
-            isPartial = record.isPartial
+            logged = try Self.readLog(at: log, lineNumber: &lineNumber)
         } catch {
-            let location = number > 0 ? ", line \(number)" : ""
+            let location = lineNumber > 0 ? ", line \(lineNumber)" : ""
             throw ValidationError(
-                "'--replay \(path)'\(location) cannot be shown: \(error). Give the folder of a run, such "
-                    + "as store/latest.")
+                "'--replay \(path)'\(location) cannot be shown: \(error). Give the folder of a "
+                    + "run, such as store/latest.")
         }
+
         live = nil
-        news.runFolder =
-            log.hasSuffix("/log.ndjson") ? String(log.dropLast("/log.ndjson".count)) : nil
+        plan = logged.plan
+        recording = logged.recording
+        isPartial = logged.record.isPartial
+        status.mistakes = logged.record.mistakes
+        status.judgement = logged.record.judgement
+
+        let logName = "/log.ndjson"
+        status.runFolder = log.hasSuffix(logName) ? String(log.dropLast(logName.count)) : nil
     }
 
-    var store: String? { news.runFolder }
+    /// Reads a whole log, and shows the progress. Keeps `lineNumber` at the latest line, so that
+    /// the caller can locate an error.
+    private static func readLog(at log: String, lineNumber: inout Int) throws -> LoggedRun {
+        var lines = try LineReader(path: log)
+        let firstLine = try lines.next()
+        lineNumber = lines.lineNumber
+        guard let head = try firstLine?.json, TestRecord.Reader.canRead(head) else {
+            throw ValidationError(
+                "it is not a log of 'gossip-lab test'; '--scenario' opens other files")
+        }
 
-    var hasStopped: Bool { news.hasPausedAtMistake }
+        var reader = try TestRecord.Reader(head)
+        let plan = reader.record.plan
+        var recording = plan.initialRecording
+        var transcriber = EventTranscriber(plan, loggedAt: log)
+        var events: [RecordedEvent] = []
+        var progress = StatusLine()
+        defer { progress.clear() }
+        while true {
+            let line = try lines.next()
+            lineNumber = lines.lineNumber
+            guard let json = try line?.json else { break }
 
-    var hasReachedStep: Bool? { news.hasReachedStepEvent }
+            progress.show { [lineNumber] in "reading line \(lineNumber) of \(log)" }
+            if let update = try reader.read(json) { events += transcriber.transcribe(update) }
+        }
+
+        let record = reader.record
+        recording.add(events, until: record.end)
+        recording.close()
+        return LoggedRun(plan: plan, recording: recording, record: record)
+    }
+
+    // MARK: The state of the run
+
+    var store: String? { status.runFolder }
+
+    var hasStopped: Bool { status.hasPausedAtMistake }
+
+    var hasReachedStep: Bool? { status.hasReachedStepEvent }
 
     /// The reason why the nodes need real time; nil if their speed can be chosen.
     private var realTimeReason: String? {
-        plan.isPaced ? news.realTimeReason : plan.reasonForRealTime ?? ownReason
+        if plan.isPaced { return status.realTimeReason }
+        if let tracingProblem = plan.reasonForRealTime { return tracingProblem }
+        return isRerun ? "the machine was busy" : "--real-time asks for it"
     }
-
-    /// The reason for real time if tracing is not to blame.
-    private var ownReason: String { isRerun ? "the machine was busy" : "--real-time asks for it" }
 
     var isRunning: Bool { live != nil && !recording.isClosed }
 
@@ -107,24 +135,54 @@ struct WatchedTest: RealRun {
 
     var canBeRebuilt: Bool { live != nil }
 
-    mutating func takeUpdates() -> [String]? {
-        news.hasPausedAtMistake = false
-        guard isRunning, let live else { return nil }
-        let known = news.mistakes
-        news = live.run.takeUpdates()
-        recording.add(
-            news.events, until: news.now, faults: news.faults, isHealable: news.isHealable)
-        if verdict != nil { recording.close() }
-        if news.mistakes == known { return [] }
-        let changes = Set(known).symmetricDifference(news.mistakes)
-        let texts = news.mistakes.filter(changes.contains).map { mistake in
-            [mistake.sentence, mistake.evidenceLine, mistake.adviceLine].filter { !$0.isEmpty }
-                .joined(separator: " · ")
+    var mistakeTimes: [Instant] {
+        var times = status.mistakes.map(\.at)
+        if let counterexample = status.judgement?.counterexample ?? status.counterexample {
+            times.append(counterexample.at)
         }
-        return texts + known.filter(changes.contains).map(\.withdrawalSentence)
+        return times
+    }
+
+    var stableLatencies: LatencyHistogram? { status.judgement?.stableLatencies }
+
+    /// The final verdict, or the failure of a run that could not start; nil before either.
+    private var verdict: Judgement? {
+        if let judgement = status.judgement { return judgement }
+        guard store == nil, let startFailure = status.failure else { return nil }
+        return Judgement.failure(startFailure)
+    }
+
+    // MARK: Reading events
+
+    mutating func takeUpdates() -> [String]? {
+        status.hasPausedAtMistake = false
+        guard isRunning, let live else { return nil }
+
+        let knownMistakes = status.mistakes
+        status = live.run.takeUpdates()
+        recording.add(
+            status.events, until: status.now, faults: status.faults, isHealable: status.isHealable)
+        if verdict != nil { recording.close() }
+
+        return Self.notices(forChangeFrom: knownMistakes, to: status.mistakes)
+    }
+
+    /// Returns a line for each new mistake, and then for each mistake that was withdrawn.
+    private static func notices(forChangeFrom old: [Mistake], to new: [Mistake]) -> [String] {
+        if new == old { return [] }
+
+        let changed = Set(old).symmetricDifference(new)
+        let announcements = new.filter(changed.contains).map { mistake in
+            let parts = [mistake.sentence, mistake.evidenceLine, mistake.adviceLine]
+            return parts.filter { !$0.isEmpty }.joined(separator: " · ")
+        }
+        let withdrawals = old.filter(changed.contains).map(\.withdrawalSentence)
+        return announcements + withdrawals
     }
 
     mutating func forget(before eventCount: Int) { recording.forget(before: eventCount) }
+
+    // MARK: Controlling the nodes
 
     func apply(_ command: LiveCommand) { live?.run.apply(command) }
 
@@ -136,53 +194,54 @@ struct WatchedTest: RealRun {
     mutating func beginStep(
         until limit: Instant, rest: TimeSpan, isEnd: @escaping @Sendable (RunEvent) -> Bool
     ) {
-        news.hasReachedStepEvent = nil
+        status.hasReachedStepEvent = nil
         live?.run.begin(BackgroundTest.Step(until: limit, rest: rest, isEnd: isEnd))
     }
 
     func stop() { live?.run.stop() }
 
+    // MARK: Further runs
+
     func restarted(as scenario: Scenario) -> any RealRun {
         guard let live else { return self }
         // Two runs at a time would slow each other down.
         stop()
+
         var plan = plan.changed(to: scenario)
         // The program may have changed, so that it can be traced now.
-        if plan.reasonForRealTime.take() != nil || isRerun {
-            (plan.usesVirtualTime, plan.isPaced) = (true, true)
+        let wasForcedIntoRealTime = plan.reasonForRealTime != nil || isRerun
+        if wasForcedIntoRealTime {
+            plan.reasonForRealTime = nil
+            plan.usesVirtualTime = true
+            plan.isPaced = true
         }
         return WatchedTest(plan, storingIn: live.root)
     }
 
     func repeated() -> (run: any RealRun, notice: String)? {
-        guard let live, let rerun = news.rerun else { return nil }
+        guard let live, let rerun = status.rerun else { return nil }
         stop()
         var run = WatchedTest(rerun.plan, storingIn: live.root)
         run.isRerun = true
         return (run, rerun.announcement)
     }
 
-    var mistakeTimes: [Instant] {
-        news.mistakes.map(\.at)
-            + [(news.judgement?.counterexample ?? news.counterexample)?.at].compactMap(\.self)
-    }
-
-    var stableLatencies: LatencyHistogram? { news.judgement?.stableLatencies }
-
     func shrunk(while shouldContinue: @escaping @Sendable (_ runCount: Int?) -> Bool)
         throws(NoMinimalRun) -> (nodes: any RealRun, run: MinimalRun)
     {
         guard let store else { throw NoMinimalRun("the run has no folder") }
         do {
-            guard
-                let search = try TestShrinker(
-                    likeRunIn: store, storingIn: "\(live?.root ?? "store")/shrink",
-                    while: { shouldContinue(nil) })
-            else { throw NoMinimalRun("the log in \(store) does not name its program") }
-            let run = try search.shrink { shouldContinue(search.runCount) }
-            if let obstacle = search.obstacle { throw NoMinimalRun(obstacle) }
+            let shrinker = try TestShrinker(
+                likeRunIn: store, storingIn: "\(live?.root ?? "store")/shrink",
+                while: { shouldContinue(nil) })
+            guard let shrinker else {
+                throw NoMinimalRun("the log in \(store) does not name its program")
+            }
+
+            let run = try shrinker.shrink { shouldContinue(shrinker.runCount) }
+            if let obstacle = shrinker.obstacle { throw NoMinimalRun(obstacle) }
             guard let run, let path = run.path else {
-                throw NoMinimalRun("\(search.reasonForNoMinimalRun), so there is none to show")
+                throw NoMinimalRun("\(shrinker.reasonForNoMinimalRun), so there is none to show")
             }
             return (try WatchedTest(recordedIn: path), run)
         } catch {
@@ -190,7 +249,56 @@ struct WatchedTest: RealRun {
         }
     }
 
-    // MARK: Words
+    // MARK: The screen
+
+    func facts(
+        at now: Instant, isLatest: Bool, node: NodeID?, errorRows: Int?
+    ) -> RealNodes {
+        let programName = plan.command.first?.split(separator: "/").last.map { String($0) } ?? ""
+        let testName = plan.challengeName.map { "challenge \($0)" } ?? plan.workload.name
+        var facts = RealNodes(
+            title: [testName, programName], hasTopology: recording.hasTopology,
+            isRecording: live == nil)
+        facts.names = plan.nodeNames
+
+        facts.mistakes = shownMistakes(at: now, isLatest: isLatest)
+        facts.counterexample = shownCounterexample(at: now, isLatest: isLatest)
+        if isLatest, let verdict {
+            facts.verdict = verdict.outcome
+            facts.challenges = verdict.challengeOutcomes
+        }
+        facts.hasFailed = hasFailed
+
+        facts.isPaced = isPaced
+        facts.isStarting = isRunning && recording.end == .zero
+        // Until the nodes are ready, tracing is only a suspect.
+        let isRerunStarting = isRerun && facts.isStarting
+        facts.realTimeReason = isRunning && !isRerunStarting ? realTimeReason : nil
+        // Without a folder, the run could not start, and its failure is already the verdict.
+        facts.flaw = store == nil ? nil : status.failure
+
+        if let node, let store {
+            facts.errors = NodeLogs.errorOrLastLines(
+                errorRows ?? 3, of: plan.nodeNames[node.index], in: store,
+                prefersError: errorRows == nil)
+        }
+        if hasProgramChanged { facts.changedProgram = programName }
+        return facts
+    }
+
+    /// Returns the mistakes up to `now`. At the latest moment, returns all of them.
+    private func shownMistakes(at now: Instant, isLatest: Bool) -> [RealNodes.Mistake] {
+        // The screen has room for only one mistake, so the cause comes first.
+        let cause = isLatest ? status.judgement?.cause : nil
+        var mistakes = status.mistakes.filter { ($0.at <= now || isLatest) && $0 != cause }
+        if let cause { mistakes.insert(cause, at: 0) }
+
+        return mistakes.map { mistake in
+            RealNodes.Mistake(
+                node: mistake.node, brief: mistake.sentence, evidenceLine: mistake.evidenceLine,
+                adviceLine: advice(on: mistake))
+        }
+    }
 
     /// Returns the advice in one line, or the command that prints a recommendation. A pane may cut
     /// a text at any clause, and a part of a recommendation can make a node lose values.
@@ -199,56 +307,29 @@ struct WatchedTest: RealRun {
         return "Run 'gossip-lab report \(store ?? "FILE")' to read the advice."
     }
 
-    func facts(
-        at now: Instant, isLatest: Bool, node: NodeID?, errorRows: Int?
-    ) -> RealNodes {
-        let program = plan.command.first?.split(separator: "/").last.map { String($0) } ?? ""
-        let title =
-            [plan.challengeName.map { "challenge \($0)" } ?? plan.workload.name, program]
-        var facts = RealNodes(
-            title: title, hasTopology: recording.hasTopology, isRecording: live == nil)
-        facts.names = plan.nodeNames
-        // The screen has room for only one mistake, so the cause comes first.
-        let cause = isLatest ? news.judgement?.cause : nil
-        let others = news.mistakes.filter { ($0.at <= now || isLatest) && $0 != cause }
-        facts.mistakes = ([cause].compactMap(\.self) + others).map {
-            RealNodes.Mistake(
-                node: $0.node, brief: $0.sentence, evidenceLine: $0.evidenceLine,
-                adviceLine: advice(on: $0))
-        }
-        if isLatest, let verdict {
-            (facts.verdict, facts.challenges) = (verdict.outcome, verdict.challengeOutcomes)
-        }
-        facts.hasFailed = news.judgement.map { $0.isValid != true && !isPartial } ?? false
-        let counterexample =
-            news.judgement == nil ? news.counterexample : news.judgement?.counterexample
-        if let counterexample, isLatest || counterexample.at <= now {
-            facts.counterexample = RealNodes.Counterexample(
-                summary: counterexample.summary, lines: counterexample.lines,
-                advice: counterexample.advice, nodes: counterexample.nodes
-            )
-        }
-        facts.isPaced = isPaced
-        facts.isStarting = isRunning && recording.end == .zero
-        // Until the nodes are ready, tracing is only a suspect.
-        facts.realTimeReason = isRunning && !(isRerun && facts.isStarting) ? realTimeReason : nil
-        facts.flaw = store == nil ? nil : news.failure
-        if let node, let store {
-            facts.errors = NodeLogs.errorOrLastLines(
-                errorRows ?? 3, of: plan.nodeNames[node.index], in: store,
-                prefersError: errorRows == nil)
-        }
-        // A program that was still being built at the start has no version to compare.
-        if let live, recording.isClosed, let version = live.program,
-            FileVersion(path: plan.program) != version
-        {
-            facts.changedProgram = program
-        }
-        return facts
+    /// Returns the counterexample of the judgement or, before the end, of the first anomaly; nil if
+    /// there is none, or if the user has rewound to a moment before it.
+    private func shownCounterexample(at now: Instant, isLatest: Bool) -> RealNodes.Counterexample? {
+        var counterexample = status.counterexample
+        if let judgement = status.judgement { counterexample = judgement.counterexample }
+        guard let counterexample, isLatest || counterexample.at <= now else { return nil }
+
+        return RealNodes.Counterexample(
+            summary: counterexample.summary, lines: counterexample.lines,
+            advice: counterexample.advice, nodes: counterexample.nodes)
     }
 
-    /// The final verdict, or the failure of a run that could not start; nil before either.
-    private var verdict: Judgement? {
-        news.judgement ?? (store == nil ? news.failure.map(Judgement.failure) : nil)
+    /// True if the run has been judged, was not ended early, and is invalid or has no verdict.
+    private var hasFailed: Bool {
+        guard let judgement = status.judgement, !isPartial else { return false }
+        let isValid = judgement.isValid ?? false
+        return !isValid
+    }
+
+    /// True if the run is over, and the program's file has changed since its start.
+    private var hasProgramChanged: Bool {
+        // A program that was still being built at the start has no version to compare.
+        guard recording.isClosed, let version = live?.programVersion else { return false }
+        return FileVersion(path: plan.program) != version
     }
 }

@@ -7,30 +7,38 @@ package import Search
 import Text
 import Workloads
 
+/// Minimal runs of real nodes: the description of a run that `TestShrinker` has found, and its
+/// repetition after the user has changed the program.
+///
+/// Real programs are not deterministic, so a minimal run stands for several runs with the same
+/// options and seed, of which perhaps only some failed: an *intermittent* failure.
 extension MinimalRun {
+    /// The `--test-count` with which the printed command repeats an intermittent failure until it
+    /// occurs.
+    private static let intermittentTestCount = 20
+    /// The number of valid runs after which an intermittent failure counts as fixed.
+    private static let validRunsForFix = 3
+
     /// Describes the first of the `failed` runs, out of `count` with the same options and seed; nil
     /// if none failed. The run is to be repeated with the full `recovery` period.
     init?(_ failed: [TestPool.Outcome], of count: Int, recovery: TimeSpan) throws {
         guard let shown = failed.first else { return nil }
-        var log = try LineReader(path: RunStore.logPath(in: shown.path))
-        var lines: [JSONValue] = []
-        while let line = try log.next()?.json { lines.append(line) }
-        let (record, timeline) = try RunTimeline.read(lines)
+        let (record, timeline) = try RunTimeline.read(Self.logLines(ofRunIn: shown.path))
         let judgement = record.judgement
         var plan = record.plan
         plan.scenario.recovery = recovery
-        // The command repeats an intermittent failure until it occurs.
+
         let usesVirtualTime = !record.isStressedInRealTime
         let arguments = (usesVirtualTime ? [] : ["--real-time"]) + plan.commandLine
         let mustPass = record.exitStatus == 0
-        let words =
-            (failed.count < count ? ["--test-count", "20"] : []) + (mustPass ? ["--must-pass"] : [])
-            + arguments
+        let command = Self.testCommand(
+            arguments, isIntermittent: failed.count < count, mustPass: mustPass)
+
         self.init(
             scenario: plan.scenario,
             operationTime: plan.scenario.workload.timeLimit ?? record.end.sinceStart,
             timelineEntries: timeline.abridgedEntries, verdictReason: "\(judgement.reason).",
-            command: "gossip-lab test " + words.shellCommand)
+            command: command)
         isTimelineUseful = timeline.fitsUnabridged || plan.workload.canRepeatFinalReads
         requestCount = timeline.requestCount
         verdictWord = judgement.verdictWord
@@ -41,12 +49,40 @@ extension MinimalRun {
         failureCount = failed.count
         self.mustPass = mustPass
         self.usesVirtualTime = usesVirtualTime
-        if let proof = judgement.counterexample {
-            evidence = record.verdict.findings.firstLost == nil ? proof.lines : []
-            advice = proof.advice.isEmpty ? nil : proof.advice
+        setEvidenceAndAdvice(from: judgement, of: record)
+    }
+
+    private static func logLines(ofRunIn folder: String) throws -> [JSONValue] {
+        var log = try LineReader(path: RunStore.logPath(in: folder))
+        var lines: [JSONValue] = []
+        while let line = try log.next()?.json { lines.append(line) }
+        return lines
+    }
+
+    /// Returns a command such as `gossip-lab test --test-count 20 --must-pass …`.
+    private static func testCommand(
+        _ arguments: [String], isIntermittent: Bool, mustPass: Bool
+    ) -> String {
+        var words: [String] = []
+        if isIntermittent { words += ["--test-count", "\(intermittentTestCount)"] }
+        if mustPass { words.append("--must-pass") }
+        words += arguments
+        return "gossip-lab test " + words.shellCommand
+    }
+
+    /// Takes the evidence and the advice from the checker's counterexample, or else from the
+    /// diagnosed cause. If there is neither evidence nor a cause, observations are the evidence.
+    private mutating func setEvidenceAndAdvice(from judgement: Judgement, of record: TestRecord) {
+        if let counterexample = judgement.counterexample {
+            // The timeline already shows how a lost value spread.
+            let hasLostValue = record.verdict.findings.firstLost != nil
+            evidence = hasLostValue ? [] : counterexample.lines
+            advice = counterexample.advice.isEmpty ? nil : counterexample.advice
         } else if let cause = judgement.cause {
-            (evidence, advice) = (cause.shownEvidence, cause.adviceLine)
+            evidence = cause.shownEvidence
+            advice = cause.adviceLine
         }
+
         if evidence.isEmpty && judgement.cause == nil {
             evidence = record.observations.prefix(2).map { "Observed: \($0.text)." }
         }
@@ -58,21 +94,30 @@ extension MinimalRun {
         _ plan: TestPlan, storingIn store: String,
         while shouldContinue: @escaping @Sendable () -> Bool
     ) throws -> (run: MinimalRun, isProof: Bool)? {
+        // `changed(to:)` adapts the node names, but takes only a part of the scenario's workload.
         var plan = plan.changed(to: scenario)
-        (plan.scenario, plan.usesVirtualTime) = (scenario, usesVirtualTime)
-        plan.allowedHypotheses = hypotheses.map { Set($0.compactMap(Mistake.Kind.init)) }
-        // An intermittent failure counts as fixed after three valid runs.
-        let plans = Array(repeating: plan, count: failureCount < runCount ? 3 : 1)
-        let runs = TestPool(storingIn: store, mustPass: mustPass)
-        let outcomes = runs.run(plans, while: shouldContinue).outcomes.compactMap(\.self)
-        if let obstacle = runs.obstacle { throw InputFailure("\(obstacle).") }
+        plan.scenario = scenario
+        plan.usesVirtualTime = usesVirtualTime
+        plan.allowedHypotheses = hypotheses.map { names in Set(names.compactMap(Mistake.Kind.init))
+        }
+
+        let isIntermittent = failureCount < runCount
+        let plans = Array(repeating: plan, count: isIntermittent ? Self.validRunsForFix : 1)
+        let pool = TestPool(storingIn: store, mustPass: mustPass)
+        let outcomes = pool.run(plans, while: shouldContinue).outcomes.compactMap(\.self)
+        if let obstacle = pool.obstacle { throw InputFailure("\(obstacle).") }
+
         let failed = outcomes.filter { $0.failure != nil }
-        guard var new = try MinimalRun(failed, of: outcomes.count, recovery: scenario.recovery)
+        guard var newRun = try MinimalRun(failed, of: outcomes.count, recovery: scenario.recovery)
         else { return nil }
-        new.wasShrunk = wasShrunk
-        new.wasCutShort = wasCutShort
-        new.hypotheses = hypotheses
-        if isReproducible { (new.runCount, new.failureCount) = (runCount, failureCount) }
-        return (new, failed[0].hasConclusiveAnomaly)
+        newRun.wasShrunk = wasShrunk
+        newRun.wasCutShort = wasCutShort
+        newRun.hypotheses = hypotheses
+        // A reproducible failure was repeated only once, so it keeps the counts of its many runs.
+        if isReproducible {
+            newRun.runCount = runCount
+            newRun.failureCount = failureCount
+        }
+        return (newRun, isProof: failed[0].hasConclusiveAnomaly)
     }
 }

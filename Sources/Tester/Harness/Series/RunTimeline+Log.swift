@@ -4,63 +4,84 @@ import Maelstrom
 import Search
 import Workloads
 
+/// The timeline of a run of real nodes, which a minimal run shows as one event per line.
+///
+/// It is built from the run's log, and leaves out reads that would only distract.
 extension RunTimeline {
     /// Reads the record and the timeline of a run of real nodes from the lines of its log.
     static func read(_ lines: [JSONValue]) throws -> (record: TestRecord, timeline: RunTimeline) {
         var reader = try TestRecord.Reader(lines.first ?? .null)
-        var (steps, ends, forwards) = ([Step](), [TimelineEntry](), [TimelineEntry]())
+        var steps: [Step] = []
+        var exits: [TimelineEntry] = []
+        var forwards: [TimelineEntry] = []
         for line in lines.dropFirst() {
             switch try reader.read(line) {
             case .event(let entry, _, let message)?:
                 let body = message?.reply ?? line.value(at: "body")?.object
                 steps.append(Step(entry: entry, body: body.map(Body.init)))
             case .mistake(let mistake)? where mistake.kind == .ended:
-                ends.append(TimelineEntry(mistake.at, mistake.clause))
+                exits.append(TimelineEntry(mistake.at, mistake.clause))
             case .forwarded(let message)? where message.body.type != "read":
-                let words =
-                    "\(message.node) passes it on to \(message.receiver): \(message.body.bodySummary)"
-                forwards.append(TimelineEntry(message.at, words))
+                // For example: n1 passes it on to n0: write "n" 3
+                let request = message.body.bodySummary
+                let text = "\(message.node) passes it on to \(message.receiver): \(request)"
+                forwards.append(TimelineEntry(message.at, text))
             default: break
             }
         }
         let record = reader.record
-        let lost = record.verdict.findings.firstLost.flatMap { $0 >= 0 ? ValueID($0) : nil }
+
         // If reads are the only requests, they are what the nodes have failed at.
         let hidesReads =
             record.plan.workload.canRepeatFinalReads
-            && steps.contains {
-                if case .invoked(let call) = $0.entry.event { call.action != .read } else { false }
-            }
+            && steps.contains(where: isRequestOtherThanRead)
+
+        let lostValue = record.verdict.findings.firstLost.flatMap { $0 >= 0 ? ValueID($0) : nil }
         let timeline = RunTimeline(
-            hidesReads ? withoutEarlyReads(steps) : steps, about: lost,
+            hidesReads ? withoutEarlyReads(steps) : steps, about: lostValue,
             names: (record.plan.nodeNames, Services.addresses),
-            extraEntries: lost == nil ? forwards + ends : ends,
+            extraEntries: lostValue == nil ? forwards + exits : exits,
             mistake: record.likelyCause.map { ($0.node, $0.at) })
         return (record, timeline)
     }
 
-    /// Returns the steps without non-final reads, and without the messages of nodes that are
-    /// serving only such reads.
+    private static func isRequestOtherThanRead(_ step: Step) -> Bool {
+        guard case .invoked(let operation) = step.entry.event else { return false }
+        return operation.action != .read
+    }
+
+    /// Returns the steps without *early* reads, which begin before the recovery period, and without
+    /// the messages of nodes that are serving only such reads.
     private static func withoutEarlyReads(_ steps: [Step]) -> [Step] {
-        var isEarly = true
-        /// The open requests of each node; true for reads.
-        var open: [NodeID: [Int: Bool]] = [:]
-        return steps.filter { step in
+        var isBeforeRecovery = true
+        /// The open requests of each node, by the operation's number; true for early reads.
+        var openRequests: [NodeID: [Int: Bool]] = [:]
+        var shown: [Step] = []
+
+        for step in steps {
+            var isHidden = false
             switch step.entry.event {
-            case .entered(.recovering): isEarly = false
+            case .entered(.recovering):
+                isBeforeRecovery = false
             case .invoked(let operation):
-                let isRead = isEarly && operation.action == .read
-                open[operation.node, default: [:]][operation.number] = isRead
-                return !isRead
+                let isEarlyRead = isBeforeRecovery && operation.action == .read
+                openRequests[operation.node, default: [:]][operation.number] = isEarlyRead
+                isHidden = isEarlyRead
             case .completed(let operation), .failed(let operation, _), .timedOut(let operation):
-                return open[operation.node]?.removeValue(forKey: operation.number) != true
+                let wasEarlyRead = openRequests[operation.node]?.removeValue(
+                    forKey: operation.number)
+                isHidden = wasEarlyRead ?? false
             case .sent(let message):
-                let requests = open[message.source] ?? open[message.destination] ?? [:]
-                return requests.isEmpty || requests.values.contains(false)
+                // If the sender has had no requests, like a service, the receiver decides.
+                let requests =
+                    openRequests[message.source] ?? openRequests[message.destination] ?? [:]
+                let servesOnlyEarlyReads = !requests.isEmpty && requests.values.allSatisfy(\.self)
+                isHidden = servesOnlyEarlyReads
             default: break
             }
-            return true
+            if !isHidden { shown.append(step) }
         }
+        return shown
     }
 }
 

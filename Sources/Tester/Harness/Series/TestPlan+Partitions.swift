@@ -1,10 +1,15 @@
 import Engine
 import Workloads
 
+/// Variants of a test for challenges that require network partitions.
+///
+/// The seed decides when random partitions begin and end, and a run with too little separation
+/// proves nothing. These properties therefore search for a suitable seed.
 extension TestPlan {
-    /// The number of seeds among which one with a partition is sought. At least one in about 50
-    /// has it.
-    private static let seedCount: UInt64 = 1_000
+    /// The number of seeds that `seedThatCanBeJudged` tries. Seven seeds in eight will do.
+    private static let seedCountForLongSeparation: UInt64 = 20
+    /// The number of seeds that `partitioned` tries. At least one in about 50 will do.
+    private static let seedCountForFinalSeparation: UInt64 = 1_000
 
     /// The same test without scheduled or random faults.
     package var withoutFaults: TestPlan {
@@ -21,13 +26,16 @@ extension TestPlan {
             let limit = scenario.workload.timeLimit, limit > ChallengeRules.minSeparation
         else { return nil }
 
-        // Seven seeds in eight will do. A longer run has the partitions of its first minute, too.
+        // A longer run has the partitions of its first minute, too.
         var probe = scenario
         probe.workload.timeLimit = min(limit, .seconds(60))
-        return (0..<20).map { scenario.seed &+ $0 }.first {
-            Disturbances(reconstructing: probe.seeded($0)).longestSeparation
-                >= ChallengeRules.minSeparation
+
+        for offset in 0..<Self.seedCountForLongSeparation {
+            let seed = scenario.seed &+ offset
+            let disturbances = Disturbances(reconstructing: probe.seeded(seed))
+            if disturbances.longestSeparation >= ChallengeRules.minSeparation { return seed }
         }
+        return nil
     }
 
     /// The same test with partitions as its only faults, and a seed with which they separate nodes
@@ -36,12 +44,14 @@ extension TestPlan {
         guard requiresPartitions else { return nil }
         var plan = withoutFaults
         plan.scenario.nemesis.families = [.partition]
+
         // Faults do not depend on requests, so a few requests suffice.
         var probe = plan
         probe.scenario.workload.rate = 1
-        for offset in 0..<Self.seedCount {
+
+        for offset in 0..<Self.seedCountForFinalSeparation {
             probe.scenario.seed = scenario.seed &+ offset
-            guard probe.referenceRecord?.lacksPartitions == false else { continue }
+            guard let record = probe.referenceRecord, !record.lacksPartitions else { continue }
             plan.scenario.seed = probe.scenario.seed
             return plan
         }

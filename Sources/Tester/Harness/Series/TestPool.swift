@@ -8,6 +8,9 @@ import Synchronization
 ///
 /// In virtual time a run is CPU-bound, so there is one run per CPU. In real time, runs mostly
 /// sleep, so all run at once.
+///
+/// The pool learns from its runs. For example, once the nodes have got ready only without tracing,
+/// on which virtual time relies, later runs start untraced.
 package final class TestPool: Sendable {
     /// A proven mistake or an exceeded limit, which Maelstrom's verdict need not show.
     package struct Objection: Hashable, Sendable {
@@ -19,7 +22,7 @@ package final class TestPool: Sendable {
         /// The finding of one run, as a clause.
         package let text: String
 
-        /// The kind of failure of a valid run that must pass.
+        /// The kind of failure of a valid run that must pass, such as `not passed (deadlock)`.
         package var failure: String { "not passed (\(kind))" }
     }
 
@@ -83,8 +86,37 @@ package final class TestPool: Sendable {
         var reasonForRealTime: String?
         /// The reason why the program cannot be run, or the store cannot be used.
         var obstacle: String?
+        /// True if a low-priority run was discarded, because the machine was busy.
         var wasBusy = false
     }
+
+    /// The plans of one call to `run`, which its threads work through.
+    private final class Batch: Sendable {
+        let plans: [TestPlan]
+        let shouldContinue: @Sendable () -> Bool
+        /// The outcome of each plan; nil until its run has finished.
+        let outcomes: Mutex<[Outcome?]>
+        /// All threads of the batch.
+        let threads = DispatchGroup()
+        private let remainingIndices: Mutex<Range<Int>>
+
+        init(_ plans: [TestPlan], while shouldContinue: @escaping @Sendable () -> Bool) {
+            self.plans = plans
+            self.shouldContinue = shouldContinue
+            outcomes = Mutex(Array(repeating: nil, count: plans.count))
+            remainingIndices = Mutex(plans.indices)
+        }
+
+        /// Returns the index of the first plan that no thread has taken; nil if there is none.
+        func takeNextIndex() -> Int? { remainingIndices.withLock { $0.popFirst() } }
+
+        func startThread(named label: String, _ body: @escaping @Sendable () -> Void) {
+            // Each queue gets its own thread.
+            DispatchQueue(label: label).asyncWithSignalStack(group: threads, body)
+        }
+    }
+
+    private static let processorCount = max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN)))
 
     private let store: String
     private let mustPass: Bool
@@ -93,7 +125,8 @@ package final class TestPool: Sendable {
     /// Creates a pool whose results go into the folder `store`. If `mustPass` is true, a valid run
     /// with an objection fails.
     package init(storingIn store: String, mustPass: Bool = false) {
-        (self.store, self.mustPass) = (store, mustPass)
+        self.store = store
+        self.mustPass = mustPass
     }
 
     /// The numbers of finished and failed runs.
@@ -123,63 +156,82 @@ package final class TestPool: Sendable {
     package func run(
         _ plans: [TestPlan], while shouldContinue: @escaping @Sendable () -> Bool
     ) -> (outcomes: [Outcome?], lateness: Duration) {
-        let work = DispatchGroup()
-        let outcomes = Mutex([Outcome?](repeating: nil, count: plans.count))
-        let indices = Mutex(plans.indices.makeIterator())
-        /// Runs a plan. A rerun in real time mostly sleeps, so it gets its own queue. Low-priority
-        /// runs are not repeated for load.
-        @Sendable func perform(_ plan: TestPlan, at index: Int) {
-            let plan = reasonForRealTime.map(plan.untraced) ?? plan
-            guard let run = finishedRun(of: plan, while: shouldContinue) else { return }
-            guard let rerun = run.rerun else {
-                let outcome = outcome(of: run)
-                return outcomes.withLock { $0[index] = outcome }
-            }
-            if plan.isLowPriority && rerun.plan.reasonForRealTime == nil {
-                return shared.withLock { $0.wasBusy = true }
-            }
-            DispatchQueue(label: "run \(index) again").asyncWithSignalStack(group: work) {
-                perform(rerun.plan, at: index)
-            }
-        }
+        let batch = Batch(plans, while: shouldContinue)
         let isVirtualTime = plans.contains { usesVirtualTime(in: $0) }
+
         // Low-priority runs leave one CPU for the user.
         let isLowPriority = plans.first?.isLowPriority ?? false
-        let processorCount = max(1, Self.processorCount - (isLowPriority ? 1 : 0))
-        for worker in 0..<(isVirtualTime ? min(processorCount, plans.count) : plans.count) {
-            // Each queue gets its own thread.
-            DispatchQueue(label: "run \(worker)").asyncWithSignalStack(group: work) {
-                while shouldContinue(), self.obstacle == nil,
-                    let index = indices.withLock({ $0.next() })
-                {
-                    guard isVirtualTime && !plans[index].usesVirtualTime else {
-                        perform(plans[index], at: index)
-                        continue
-                    }
-                    // A real-time run mostly sleeps. The next starts only after another
-                    // virtual-time run, which limits the load.
-                    DispatchQueue(label: "run \(index) in real time").asyncWithSignalStack(
-                        group: work
-                    ) {
-                        perform(plans[index], at: index)
-                    }
-                }
+        let usableProcessorCount = max(1, Self.processorCount - (isLowPriority ? 1 : 0))
+        let workerCount = isVirtualTime ? min(usableProcessorCount, plans.count) : plans.count
+        for worker in 0..<workerCount {
+            batch.startThread(named: "run \(worker)") {
+                self.work(through: batch, isVirtualTime: isVirtualTime)
             }
         }
-        var lateness: [Duration] = []
-        let pause = Duration.milliseconds(10)
-        while true {
-            let start = ContinuousClock.now
-            if work.wait(timeout: .now() + .milliseconds(10)) == .success { break }
-            lateness.append(.now - start - pause)
-        }
-        lateness.sort()
-        let worst = lateness.isEmpty ? .zero : max(.zero, lateness[lateness.count * 99 / 100])
+
+        let lateness = Self.waitMeasuringLateness(for: batch.threads)
         // In virtual time all CPUs are busy, and each run measures its own lateness.
-        return (outcomes.withLock(\.self), isVirtualTime ? .zero : worst)
+        return (batch.outcomes.withLock(\.self), isVirtualTime ? .zero : lateness)
     }
 
-    private static let processorCount = max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN)))
+    /// Takes plans from the batch and runs them, until none is left or the pool must stop.
+    private func work(through batch: Batch, isVirtualTime: Bool) {
+        while batch.shouldContinue(), obstacle == nil, let index = batch.takeNextIndex() {
+            let plan = batch.plans[index]
+            if isVirtualTime && !plan.usesVirtualTime {
+                // A real-time run mostly sleeps. The next starts only after another virtual-time
+                // run, which limits the load.
+                batch.startThread(named: "run \(index) in real time") {
+                    self.perform(plan, at: index, of: batch)
+                }
+            } else {
+                perform(plan, at: index, of: batch)
+            }
+        }
+    }
+
+    /// Runs a plan, and stores its outcome in the batch. If the result cannot be trusted, starts a
+    /// rerun in its place.
+    private func perform(_ plan: TestPlan, at index: Int, of batch: Batch) {
+        var plan = plan
+        if let reason = reasonForRealTime { plan = plan.untraced(because: reason) }
+        guard let run = finishedRun(of: plan, while: batch.shouldContinue) else { return }
+
+        guard let rerun = run.rerun else {
+            let outcome = countOutcome(of: run)
+            batch.outcomes.withLock { $0[index] = outcome }
+            return
+        }
+
+        // Low-priority runs are not repeated for load.
+        let isRerunForLoad = rerun.plan.reasonForRealTime == nil
+        if plan.isLowPriority && isRerunForLoad {
+            shared.withLock { $0.wasBusy = true }
+            return
+        }
+
+        // A rerun in real time mostly sleeps, so it gets its own thread.
+        batch.startThread(named: "run \(index) again") {
+            self.perform(rerun.plan, at: index, of: batch)
+        }
+    }
+
+    /// Waits in short pauses until `threads` have finished. Returns the p99 of the time by which
+    /// the pauses overran.
+    private static func waitMeasuringLateness(for threads: DispatchGroup) -> Duration {
+        let pauseMilliseconds = 10
+        var overruns: [Duration] = []
+        while true {
+            let start = ContinuousClock.now
+            let result = threads.wait(timeout: .now() + .milliseconds(pauseMilliseconds))
+            if result == .success { break }
+            overruns.append(ContinuousClock.now - start - Duration.milliseconds(pauseMilliseconds))
+        }
+
+        guard !overruns.isEmpty else { return .zero }
+        overruns.sort()
+        return max(.zero, overruns[overruns.count * 99 / 100])
+    }
 
     /// Runs `plan` to its end; nil if the run could not start, or was stopped.
     private func finishedRun(of plan: TestPlan, while shouldContinue: () -> Bool) -> TestRun? {
@@ -187,10 +239,12 @@ package final class TestPool: Sendable {
             let run = try TestRun(plan, storingIn: store)
             repeat { _ = run.runTurn() } while shouldContinue() && run.state.isActive
             _ = run.endAndWriteResults()
+
             if let obstacle = run.store.failureMessage {
                 shared.withLock { $0.obstacle = obstacle }
             }
             if run.record.isPartial || run.store.failure != nil { return nil }
+
             if run.record.virtualTimeObstacle != nil { shared.withLock { $0.needsRealTime = true } }
             // The nodes get ready untraced, so later runs skip the traced attempt.
             if let reason = plan.reasonForRealTime, run.record.failure == nil {
@@ -206,7 +260,7 @@ package final class TestPool: Sendable {
     }
 
     /// Counts a run, and returns its result.
-    private func outcome(of run: TestRun) -> Outcome {
+    private func countOutcome(of run: TestRun) -> Outcome {
         let outcome = Outcome(run, mustPass: mustPass)
         shared.withLock {
             $0.finishedCount += 1
@@ -220,24 +274,43 @@ extension TestPool.Outcome {
     /// Creates the result of a run that has ended. If `mustPass` is true, a valid run with an
     /// objection fails.
     package init(_ run: TestRun, mustPass: Bool) {
-        let (record, path) = (run.record, run.store.path)
-        let isUnready = record.failure != nil && record.eventCount == 0
-        let errors = (isUnready ? record.plan.nodeNames : []).lazy.compactMap {
-            NodeLogs.errorOrLastLines(1, of: $0, in: path).first
-        }
+        let record = run.record
+        let path = run.store.path
+        let errorLine = Self.startupErrorLine(of: record, in: path) ?? record.failure
         let objection = record.objection
         let judgement = record.judgement
-        let rejection = mustPass && record.exitStatus == 0 ? objection?.failure : nil
+
+        let exitStatus: Int32
+        let failures: [String]
+        if mustPass, record.exitStatus == 0, let objection {
+            exitStatus = 1
+            failures = [objection.failure]
+        } else {
+            exitStatus = record.exitStatus
+            failures = record.failureKinds
+        }
+
         self.init(
-            seed: record.plan.scenario.seed, exitStatus: rejection == nil ? record.exitStatus : 1,
-            failures: rejection.map { [$0] } ?? record.failureKinds,
+            seed: record.plan.scenario.seed, exitStatus: exitStatus, failures: failures,
             path: path, skippedTime: record.skippedTime,
             virtualTimeObstacle: record.virtualTimeObstacle,
             isStressedInRealTime: record.isStressedInRealTime,
-            errorLine: errors.first ?? record.failure, objection: objection,
+            errorLine: errorLine, objection: objection,
             faultFamilies: record.plan.scenario.nemesis.families,
             lacksPartitions: record.lacksPartitions, challengeResult: judgement.ownChallengeResult,
             reasonsNotJudged: judgement.reasonsNotJudged,
             hasConclusiveAnomaly: record.hasConclusiveAnomaly)
+    }
+
+    /// Returns a line from the standard error of the first node that has one, if the nodes never
+    /// got ready; nil otherwise.
+    private static func startupErrorLine(of record: TestRecord, in folder: String) -> String? {
+        let neverGotReady = record.failure != nil && record.eventCount == 0
+        guard neverGotReady else { return nil }
+
+        for node in record.plan.nodeNames {
+            if let line = NodeLogs.errorOrLastLines(1, of: node, in: folder).first { return line }
+        }
+        return nil
     }
 }

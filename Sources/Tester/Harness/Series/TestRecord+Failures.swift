@@ -4,64 +4,86 @@ import Formats
 import Workloads
 
 /// The ways in which runs fail, by which they are counted and shrunk.
+///
+/// A *kind* of failure is a few words without the details of one run, such as `a wrong sum` or
+/// `no answer to any read`. Two runs fail in the same way if they share a kind.
 extension TestRecord {
     /// The kind of failure of a program that does not even start.
     static let neverReadyKind = "nodes did not get ready"
 
-    /// The kinds of failure in a few words, the most important first; empty for a valid run. They
-    /// are equal for runs that fail in the same way.
+    /// The kinds of failure, the most important first; empty for a valid run.
     var failureKinds: [String] {
         if exitStatus == 0 { return [] }
+
         // Only a storm aborts a run midway and leaves a complete log.
         if failure != nil { return [eventCount > 0 ? "a message storm" : Self.neverReadyKind] }
         if !nodeExits.isEmpty { return ["a node ended by itself"] }
+
         let verdict = verdict
-        var kinds =
-            verdict.findings.failureKind == nil
-            ? verdict.findings.anomalies.filter(\.isForbidden).map(\.type) : []
-        if let fault = verdict.findings.failureKind {
-            switch likelyCause?.kind {
-            case .overwriting?: kinds.append("\(fault) (a change was written over)")
-            case .okAfterFailure?: kinds.append("\(fault) (ok was said after a failure)")
-            default: break
-            }
-            kinds.append(fault)
-        }
+        var kinds = failureKinds(foundByChecker: verdict.findings)
         kinds += verdict.typesWithoutSuccess.map { "no answer to any \($0)" }
         if !verdict.isAvailable { kinds.append("too many failed requests") }
+
         if verdict.validity == .invalid { return kinds }
         return kinds.isEmpty ? ["no clear verdict"] : kinds.map { "\($0), no clear verdict" }
     }
 
-    /// The reason why the run does not pass, whatever Maelstrom's verdict is; nil if there is none.
-    var objection: TestPool.Objection? {
-        if let defect {
-            let kind =
-                mistakesToReport.first { $0.clause == defect }?.kind.rawValue
-                ?? observations.first { $0.text == defect }?.kind.rawValue
-            return .init(kind: kind?.replacing("-", with: " ") ?? "proven mistake", text: defect)
+    /// Returns the checker's own kind of failure, preceded by a variant with the likely cause if
+    /// there is one. If the checker names no kind, returns the types of the forbidden anomalies.
+    private func failureKinds(foundByChecker findings: Findings) -> [String] {
+        guard let kind = findings.failureKind else {
+            return findings.anomalies.filter(\.isForbidden).map(\.type)
         }
+        switch likelyCause?.kind {
+        case .overwriting?: return ["\(kind) (a change was written over)", kind]
+        case .okAfterFailure?: return ["\(kind) (ok was said after a failure)", kind]
+        default: return [kind]
+        }
+    }
+
+    /// The reason why the run does not pass, whatever Maelstrom's verdict is; nil if there is none.
+    /// It is a proven defect or else, in a valid run, an exceeded limit of a challenge.
+    var objection: TestPool.Objection? {
+        if let defect { return TestPool.Objection(kind: kind(ofDefect: defect), text: defect) }
+
         guard exitStatus == 0, !judgement.exceededLimits.isEmpty else { return nil }
-        let names = judgement.decisiveResults.map(\.name).joined(separator: " and ")
-        return .init(
-            kind: TestPool.Objection.exceededLimitsKind, text: "the run exceeds limits of \(names)")
+        let challengeNames = judgement.decisiveResults.map(\.name).joined(separator: " and ")
+        return TestPool.Objection(
+            kind: TestPool.Objection.exceededLimitsKind,
+            text: "the run exceeds limits of \(challengeNames)")
+    }
+
+    /// Returns the kind of the mistake or observation whose text is `defect`, such as `deadlock`.
+    private func kind(ofDefect defect: String) -> String {
+        if let mistake = mistakesToReport.first(where: { $0.clause == defect }) {
+            return mistake.kind.rawValue.replacing("-", with: " ")
+        }
+        if let observation = observations.first(where: { $0.text == defect }) {
+            return observation.kind.rawValue.replacing("-", with: " ")
+        }
+        return "proven mistake"
     }
 
     /// True if the replies have an anomaly that neither a short run nor a small cluster excuses.
     /// A crash or a time-out is no proof: a node may rely on the size of its challenge's cluster.
     var hasConclusiveAnomaly: Bool {
-        let isSmooth =
-            measurements.traffic.timeOutCount == 0 && mistakes.allSatisfy(\.kind.isHypothesis)
-        return isJudged
-            && verdict.findings.anomalies.contains { $0.isForbidden && ($0.isCertain || isSmooth) }
+        guard isJudged else { return false }
+
+        let hasNoTimeOuts = measurements.traffic.timeOutCount == 0
+        let ranSmoothly = hasNoTimeOuts && mistakes.allSatisfy(\.kind.isHypothesis)
+        return verdict.findings.anomalies.contains { anomaly in
+            anomaly.isForbidden && (anomaly.isCertain || ranSmoothly)
+        }
     }
 
     /// True if the nodes fail by doing nothing, which a correct node may do early in a run: it may
     /// wait for an election, or for its first batch. Final reads would come late enough.
     var mayFailForLackOfTime: Bool {
-        plan.workload.kind == .register && isJudged && verdict.findings.worstForbiddenAnomaly == nil
-            && (!verdict.typesWithoutSuccess.isEmpty
-                || mistakesToReport.first?.kind == .noReplication)
+        guard plan.workload.kind == .register, isJudged else { return false }
+        guard verdict.findings.worstForbiddenAnomaly == nil else { return false }
+
+        let hasUnansweredType = !verdict.typesWithoutSuccess.isEmpty
+        return hasUnansweredType || mistakesToReport.first?.kind == .noReplication
     }
 
     /// True if the run was under stress in real time, although its program does not need that. It

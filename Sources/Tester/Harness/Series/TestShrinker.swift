@@ -8,42 +8,58 @@ import Workloads
 
 /// Shrinks a recorded run of real nodes to a minimal run that fails in the same way.
 ///
+/// `Scenario.shrunk` proposes smaller *candidates*, with fewer nodes, requests or faults, and the
+/// shrinker runs the user's program in them. A run fails *in the same way* if it has the recorded
+/// run's kind of failure, such as `a wrong sum`. Real programs are not deterministic, so each
+/// candidate is run with several seeds.
+///
 /// Only runs that a correct node passes are tried, so that a minimal run can confirm a fix.
 package struct TestShrinker: Sendable {
-    /// Returns the number of seeds to try for a candidate scenario. Short runs get more seeds.
-    private static func seedCount(for scenario: Scenario) -> Int {
-        let length = (scenario.workload.timeLimit ?? .zero) + scenario.recovery
-        return scenario.workload.hasFinalReads || length > .seconds(12) ? 3 : 9
+    /// A scenario with its seed, and a run of it that failed in the same way.
+    private struct Reproduction {
+        let scenario: Scenario
+        let outcome: TestPool.Outcome
     }
 
+    /// The maximum number of rounds of the search. Each round uses different seeds.
+    private static let maxRounds: UInt64 = 4
+    /// The distance between the first seeds of two rounds.
+    private static let seedsPerRound: UInt64 = 100
     /// The number of runs that confirm a single failure, since real programs are not deterministic.
-    private static let confirmationCount = 3
-    private static let finalCount = 10
+    private static let confirmationRunCount = 3
+    /// The maximum number of such confirmations for one list of candidates.
+    private static let maxConfirmations = 2
+    /// The maximum number of seeds with which the final runs are tried.
+    private static let finalSeedCount = 3
+    /// The number of final runs for each of these seeds.
+    private static let finalRunCount = 10
     /// The maximum number of concurrent programs. More would overload most machines.
     private static let maxPrograms = 40
     /// The shortened recovery period that is used while shrinking.
     private static let quickRecovery = TimeSpan.seconds(4)
     private static let timeout = Duration.seconds(80)
 
+    /// The plan of the recorded run, with the options for all new runs.
     private var plan: TestPlan
-    private let kind: String
+    /// The kind of failure to reproduce.
+    private let failureKind: String
+    /// True if the time limit must not shrink, because a correct node might then fail, too.
     private let keepsTimeLimit: Bool
-    private let runs: TestPool
+    private let pool: TestPool
 
     /// The number of runs that the search has made so far.
-    package var runCount: Int { runs.counts.finished }
+    package var runCount: Int { pool.counts.finished }
 
     /// The reason why nothing can be run; nil if it can.
-    package var obstacle: String? { runs.obstacle }
+    package var obstacle: String? { pool.obstacle }
 
     /// The reason why the nodes are no longer traced; nil while they are.
-    package var reasonForRealTime: String? { runs.reasonForRealTime }
+    package var reasonForRealTime: String? { pool.reasonForRealTime }
 
     /// The reason why a search that was not stopped has found no minimal run, as a clause.
     package var reasonForNoMinimalRun: String {
-        obstacle
-            ?? (runs.wasBusy
-                ? "the machine was too busy" : "no new run failed in the same way")
+        if let obstacle { return obstacle }
+        return pool.wasBusy ? "the machine was too busy" : "no new run failed in the same way"
     }
 
     /// Creates a shrinker for `record`; nil if that run is valid and has no defect, or if its
@@ -51,16 +67,20 @@ package struct TestShrinker: Sendable {
     package init?(_ record: TestRecord, storingIn store: String, isLowPriority: Bool = false) {
         // Only defects are shrunk, because a challenge's limits do not apply to smaller runs.
         let mustPass = record.exitStatus == 0 && record.defect != nil
-        guard let kind = mustPass ? record.objection?.failure : record.failureKinds.first,
-            !record.plan.command.isEmpty
-        else { return nil }
-        (self.plan, self.kind, keepsTimeLimit) = (record.plan, kind, record.mayFailForLackOfTime)
+        let failureKind = mustPass ? record.objection?.failure : record.failureKinds.first
+        guard let failureKind, !record.plan.command.isEmpty else { return nil }
+
+        var plan = record.plan
         plan.allowedHypotheses = Set(record.mistakes.map(\.kind))
-        (plan.usesVirtualTime, plan.isLowPriority) = (!record.isStressedInRealTime, isLowPriority)
+        plan.usesVirtualTime = !record.isStressedInRealTime
+        plan.isLowPriority = isLowPriority
         // Some anomalies show only in the final reads.
-        let first = record.verdict.findings.worstForbiddenAnomaly
-        plan.failsFast = first?.isCertain ?? true
-        runs = TestPool(storingIn: store, mustPass: mustPass)
+        plan.failsFast = record.verdict.findings.worstForbiddenAnomaly?.isCertain ?? true
+
+        self.plan = plan
+        self.failureKind = failureKind
+        keepsTimeLimit = record.mayFailForLackOfTime
+        pool = TestPool(storingIn: store, mustPass: mustPass)
     }
 
     /// Puts all new runs under stress, even if the recorded run was not.
@@ -72,133 +92,207 @@ package struct TestShrinker: Sendable {
         -> MinimalRun?
     {
         let start = ContinuousClock.now
-        var smallest = plan.scenario
-        smallest.recovery = min(smallest.recovery, Self.quickRecovery)
-        var latest: TestPool.Outcome?
         let isInTime = { ContinuousClock.now - start < Self.timeout && shouldContinue() }
-        // Failures that are rare need more seeds.
-        for round in 0..<Self.maxRounds where isInTime() && (round == 0 || isLong(smallest)) {
-            smallest = smallest.shrunk(while: isInTime) { scenarios in
-                let found = firstFailing(of: scenarios, round: round, while: shouldContinue)
-                latest = found?.outcome ?? latest
-                return found?.scenario
-            }
-        }
+
+        // 1. Search for the smallest scenario that fails.
+        let (smallest, latestFailure) = search(isInTime: isInTime, while: shouldContinue)
         let wasCutShort = !isInTime()
 
-        // A node that repairs slowly needs the full recovery period.
-        smallest.recovery = plan.scenario.recovery
-        var outcomes: [TestPool.Outcome] = []
-        // The search may have picked a seed that seldom fails.
-        for candidate in passable(smallest, count: 3) where shouldContinue() {
-            let new = finalRuns(of: candidate, while: shouldContinue)
-            if outcomes.isEmpty || new.count(where: isSame) > outcomes.count(where: isSame) {
-                (smallest, outcomes) = (candidate, new)
-            }
-            let isFrequent = outcomes.count(where: isSame) * 2 >= outcomes.count
-            if isFrequent || !isInTime() { break }
-        }
-        if !outcomes.contains(where: isSame) && shouldContinue() {
+        // 2. Measure how often it fails.
+        var outcomes = finalRunsOfBestSeed(for: smallest, isInTime: isInTime, while: shouldContinue)
+
+        // 3. If it no longer fails, try the recorded scenario, provided that correct nodes pass it.
+        if !outcomes.contains(where: failsAlike) && shouldContinue() {
             if let reason = plan.reasonWhyCorrectNodesFail {
-                guard latest != nil else {
-                    throw InputFailure(
-                        "a correct node may not pass this run either: \(reason). Test again with "
-                            + "more requests.")
-                }
+                if latestFailure == nil { throw Self.unpassableRun(because: reason) }
             } else {
                 outcomes = finalRuns(of: plan.scenario, while: shouldContinue)
             }
         }
-        if !outcomes.contains(where: isSame) { outcomes = [latest].compactMap(\.self) }
-        let (failed, recovery) = (outcomes.filter(isSame), plan.scenario.recovery)
-        guard var run = try MinimalRun(failed, of: outcomes.count, recovery: recovery) else {
-            return nil
+
+        // 4. As a last resort, show the latest failed run of the search.
+        if !outcomes.contains(where: failsAlike) {
+            guard let latestFailure else { return nil }
+            outcomes = [latestFailure]
         }
-        run.hypotheses = plan.allowedHypotheses.map { Set($0.map(\.rawValue)) }
+        return try minimalRun(from: outcomes, wasCutShort: wasCutShort)
+    }
+
+    private static func unpassableRun(because reason: String) -> InputFailure {
+        InputFailure(
+            "a correct node may not pass this run either: \(reason). Test again with more requests."
+        )
+    }
+
+    private func minimalRun(
+        from outcomes: [TestPool.Outcome], wasCutShort: Bool
+    ) throws -> MinimalRun? {
+        let failed = outcomes.filter(failsAlike)
+        guard var run = try MinimalRun(failed, of: outcomes.count, recovery: plan.scenario.recovery)
+        else { return nil }
+
+        run.hypotheses = plan.allowedHypotheses.map { kinds in Set(kinds.map(\.rawValue)) }
         run.wasShrunk = run.scenario.isShorter(than: plan.scenario)
         run.wasCutShort = wasCutShort
         return run
     }
 
-    private static let maxRounds: UInt64 = 4
+    // MARK: The search
+
+    /// Returns the smallest failing scenario that it finds, with its failed run. If no candidate
+    /// fails, returns the recorded scenario without a run. The recovery period may be shortened.
+    private func search(
+        isInTime: () -> Bool, while shouldContinue: @escaping @Sendable () -> Bool
+    ) -> (smallest: Scenario, latestFailure: TestPool.Outcome?) {
+        var smallest = plan.scenario
+        smallest.recovery = min(smallest.recovery, Self.quickRecovery)
+        var latestFailure: TestPool.Outcome?
+
+        // Failures that are rare need more seeds.
+        for round in 0..<Self.maxRounds where isInTime() && (round == 0 || isLong(smallest)) {
+            smallest = smallest.shrunk(while: isInTime) { candidates in
+                guard let found = firstFailing(of: candidates, round: round, while: shouldContinue)
+                else { return nil }
+                latestFailure = found.outcome
+                return found.scenario
+            }
+        }
+        return (smallest, latestFailure)
+    }
 
     /// True if the run has too many requests to read quickly.
     private func isLong(_ scenario: Scenario) -> Bool { scenario.requestCount > 6 }
 
-    /// Returns `scenario` with up to `count` seeds, from its own seed on, with which correct nodes
-    /// pass it.
-    private func passable(_ scenario: Scenario, count: Int) -> [Scenario] {
-        if keepsTimeLimit && scenario.workload.timeLimit != plan.scenario.workload.timeLimit {
-            return []
-        }
-        var found: [Scenario] = []
-        for offset in 0..<UInt64(4 * count) where found.count < count {
-            let seeded = scenario.seeded(scenario.seed &+ offset)
-            if plan.changed(to: seeded).reasonWhyCorrectNodesFail == nil { found.append(seeded) }
-        }
-        return found
-    }
-
-    private func isSame(_ outcome: TestPool.Outcome?) -> Bool {
-        outcome?.failures.contains(kind) ?? false
-    }
-
-    /// Returns the first of `scenarios` that fails in the same way with most seeds, or repeatedly
-    /// with one seed, together with a failed run; nil if none does. Each round uses different
-    /// seeds.
+    /// Returns the first of `candidates` that fails in the same way with most seeds, or repeatedly
+    /// with one seed; nil if none does.
     private func firstFailing(
-        of scenarios: [Scenario], round: UInt64,
+        of candidates: [Scenario], round: UInt64,
         while shouldContinue: @escaping @Sendable () -> Bool
-    ) -> (scenario: Scenario, outcome: TestPool.Outcome)? {
-        let count = (scenarios.map(Self.seedCount).min() ?? 1) * (round == 0 ? 1 : 2)
-        // In virtual time, runs are CPU-bound, so try one scenario at a time.
-        let groups = runs.usesVirtualTime(in: plan) ? scenarios.map { [$0] } : [scenarios]
+    ) -> Reproduction? {
+        let seedCountOfFirstRound = candidates.map(Self.seedCount).min() ?? 1
+        let seedCount = round == 0 ? seedCountOfFirstRound : 2 * seedCountOfFirstRound
+        // In virtual time, runs are CPU-bound, so try one candidate at a time.
+        let groups = pool.usesVirtualTime(in: plan) ? candidates.map { [$0] } : [candidates]
+
         var confirmationCount = 0
         for group in groups {
-            let all = group.map { passable($0.seeded($0.seed &+ round * 100), count: count) }
-                .filter { $0.count == count }.flatMap(\.self)
-            let outcomes = run(all, while: shouldContinue)
-            for start in stride(from: 0, to: outcomes.count, by: count) {
-                let failing = (start..<min(start + count, outcomes.count)).filter {
-                    isSame(outcomes[$0])
-                }
+            // Each candidate contributes `seedCount` consecutive trials, or none.
+            let trials = group.flatMap { makeTrials(of: $0, round: round, seedCount: seedCount) }
+            let outcomes = run(trials, while: shouldContinue)
+
+            for start in stride(from: 0, to: outcomes.count, by: seedCount) {
+                let indices = start..<min(start + seedCount, outcomes.count)
+                let failing = indices.filter { failsAlike(outcomes[$0]) }
                 guard let first = failing.first, let outcome = outcomes[first] else { continue }
-                if failing.count * 2 > count { return (all[first], outcome) }
-                guard confirmationCount < 2 else { continue }
+                let found = Reproduction(scenario: trials[first], outcome: outcome)
+
+                let failsWithMostSeeds = failing.count * 2 > seedCount
+                if failsWithMostSeeds { return found }
+
+                guard confirmationCount < Self.maxConfirmations else { continue }
                 confirmationCount += 1
-                let again = run(
-                    Array(repeating: all[first], count: Self.confirmationCount),
-                    while: shouldContinue)
-                if again.count(where: isSame) * 2 > Self.confirmationCount {
-                    return (all[first], outcome)
-                }
+                if failsRepeatedly(found.scenario, while: shouldContinue) { return found }
             }
         }
         return nil
+    }
+
+    /// Returns the number of seeds to try for a candidate. Short runs get more seeds.
+    private static func seedCount(for scenario: Scenario) -> Int {
+        let length = (scenario.workload.timeLimit ?? .zero) + scenario.recovery
+        let isShort = !scenario.workload.hasFinalReads && length <= .seconds(12)
+        return isShort ? 9 : 3
+    }
+
+    /// Returns the *trials* of `candidate`: its copies with `seedCount` seeds of this round. There
+    /// are none if correct nodes pass it with too few seeds.
+    private func makeTrials(of candidate: Scenario, round: UInt64, seedCount: Int) -> [Scenario] {
+        let firstSeed = candidate.seed &+ round * Self.seedsPerRound
+        let trials = passable(candidate.seeded(firstSeed), count: seedCount)
+        return trials.count == seedCount ? trials : []
+    }
+
+    /// Returns true if most of several new runs of `scenario` fail in the same way.
+    private func failsRepeatedly(
+        _ scenario: Scenario, while shouldContinue: @escaping @Sendable () -> Bool
+    ) -> Bool {
+        let repetitions = Array(repeating: scenario, count: Self.confirmationRunCount)
+        let failureCount = run(repetitions, while: shouldContinue).count(where: failsAlike)
+        return failureCount * 2 > Self.confirmationRunCount
+    }
+
+    // MARK: The final runs
+
+    /// Performs the final runs of `smallest` with one seed after another, until at least half of
+    /// them fail. Returns the runs of the seed that failed most often.
+    private func finalRunsOfBestSeed(
+        for smallest: Scenario, isInTime: () -> Bool,
+        while shouldContinue: @escaping @Sendable () -> Bool
+    ) -> [TestPool.Outcome] {
+        // A node that repairs slowly needs the full recovery period.
+        var scenario = smallest
+        scenario.recovery = plan.scenario.recovery
+
+        // The search may have picked a seed that seldom fails.
+        var best: [TestPool.Outcome] = []
+        for seeded in passable(scenario, count: Self.finalSeedCount) where shouldContinue() {
+            let outcomes = finalRuns(of: seeded, while: shouldContinue)
+            let failsMoreOften = outcomes.count(where: failsAlike) > best.count(where: failsAlike)
+            if best.isEmpty || failsMoreOften { best = outcomes }
+
+            let isFrequent = best.count(where: failsAlike) * 2 >= best.count
+            if isFrequent || !isInTime() { break }
+        }
+        return best
     }
 
     /// Performs the final runs, which measure the failure rate and supply the run to show.
     private func finalRuns(
         of scenario: Scenario, while shouldContinue: @escaping @Sendable () -> Bool
     ) -> [TestPool.Outcome] {
-        run(Array(repeating: scenario, count: Self.finalCount), while: shouldContinue).compactMap(
-            \.self)
+        let repetitions = Array(repeating: scenario, count: Self.finalRunCount)
+        return run(repetitions, while: shouldContinue).compactMap(\.self)
     }
 
-    /// Runs real nodes in each scenario, as many at a time as the machine can handle.
+    // MARK: Runs
+
+    /// Returns `scenario` with up to `count` seeds, from its own seed on, with which correct nodes
+    /// pass it.
+    private func passable(_ scenario: Scenario, count: Int) -> [Scenario] {
+        let hasOtherTimeLimit = scenario.workload.timeLimit != plan.scenario.workload.timeLimit
+        if keepsTimeLimit && hasOtherTimeLimit { return [] }
+
+        let maxAttempts = UInt64(4 * count)
+        var found: [Scenario] = []
+        for offset in 0..<maxAttempts where found.count < count {
+            let seeded = scenario.seeded(scenario.seed &+ offset)
+            if plan.changed(to: seeded).reasonWhyCorrectNodesFail == nil { found.append(seeded) }
+        }
+        return found
+    }
+
+    /// Returns true if the run has finished, and fails in the same way as the recorded run.
+    private func failsAlike(_ outcome: TestPool.Outcome?) -> Bool {
+        outcome?.failures.contains(failureKind) ?? false
+    }
+
+    /// Runs real nodes in each scenario, as many at a time as the machine can handle. Returns fewer
+    /// outcomes than scenarios if it stops early.
     private func run(
         _ scenarios: [Scenario], while shouldContinue: @escaping @Sendable () -> Bool
     ) -> [TestPool.Outcome?] {
-        var rest = scenarios.map { plan.changed(to: $0) }[...]
+        var remaining = scenarios.map { plan.changed(to: $0) }[...]
         var outcomes: [TestPool.Outcome?] = []
-        while let first = rest.first, shouldContinue(), runs.obstacle == nil {
-            let count = max(1, Self.maxPrograms / first.nodeNames.count)
-            outcomes += runs.run(Array(rest.prefix(count)), while: shouldContinue).outcomes
-            rest = rest.dropFirst(count)
+        while let first = remaining.first, shouldContinue(), pool.obstacle == nil {
+            let batchSize = max(1, Self.maxPrograms / first.nodeNames.count)
+            outcomes += pool.run(Array(remaining.prefix(batchSize)), while: shouldContinue).outcomes
+            remaining = remaining.dropFirst(batchSize)
         }
         return outcomes
     }
 }
+
+// MARK: Reading the recorded run
 
 extension TestShrinker {
     /// Creates a shrinker for the run in the folder `path`. Also returns nil if `shouldContinue`
@@ -209,12 +303,14 @@ extension TestShrinker {
     ) throws {
         var lines = try LineReader(path: RunStore.logPath(in: path))
         guard let head = try lines.next()?.json else { throw Self.cutOffLog(in: path) }
+
         var reader = try TestRecord.Reader(head)
         while let line = try lines.next()?.json {
             guard shouldContinue() else { return nil }
             _ = try reader.read(line)
         }
         if reader.record.isCutOff { throw Self.cutOffLog(in: path) }
+
         self.init(reader.record, storingIn: store, isLowPriority: isLowPriority)
     }
 
@@ -228,6 +324,7 @@ extension TestShrinker {
 }
 
 extension Scenario {
+    /// Returns true if shrinking `other` to this scenario has changed its size or its conditions.
     fileprivate func isShorter(than other: Scenario) -> Bool {
         nodeCount < other.nodeCount || workload.rate < other.workload.rate
             || workload.timeLimit != other.workload.timeLimit || faults != other.faults

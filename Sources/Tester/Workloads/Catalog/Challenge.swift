@@ -1,6 +1,10 @@
 package import Engine
 
 /// One of the Gossip Glomers challenges, with the options of its command.
+///
+/// Gossip Glomers is a series of exercises in distributed systems, each of which prescribes a
+/// `maelstrom test` command. Challenge 4, for example, runs a grow-only counter on 3 nodes for 20
+/// seconds, at 100 operations per second and with partitions.
 package struct Challenge: Sendable {
     /// The name on the challenge's page, such as `3d`.
     package let name: String
@@ -46,14 +50,14 @@ package struct Challenge: Sendable {
         Challenge(name: "5a", workload: KafkaWorkload(), nodeCount: 1, clientsPerNode: 2),
         Challenge(name: "5b", workload: KafkaWorkload(), nodeCount: 2, clientsPerNode: 2),
         Challenge(name: "5c", workload: KafkaWorkload(), nodeCount: 2, clientsPerNode: 2),
-        transactions("6a", nodeCount: 1, "read-uncommitted"),
+        transactions("6a", nodeCount: 1, model: "read-uncommitted"),
         // The page has two commands. This is the second, which adds requirements to the first.
-        transactions("6b", nodeCount: 2, "read-uncommitted", hasPartitions: true),
-        transactions("6c", nodeCount: 2, "read-committed", hasPartitions: true),
+        transactions("6b", nodeCount: 2, model: "read-uncommitted", hasPartitions: true),
+        transactions("6c", nodeCount: 2, model: "read-committed", hasPartitions: true),
     ]
 
     private static func transactions(
-        _ name: String, nodeCount: Int, _ model: String, hasPartitions: Bool = false
+        _ name: String, nodeCount: Int, model: String, hasPartitions: Bool = false
     ) -> Challenge {
         Challenge(
             name: name, workload: TransactionWorkload.registers, nodeCount: nodeCount,
@@ -65,8 +69,12 @@ package struct Challenge: Sendable {
     package static func named(_ name: String) -> Challenge? { all.first { $0.name == name } }
 
     /// True if nodes must pass a run with partitions.
-    package var requiresPartitions: Bool { hasPartitions || limits?.needsSecondRun == true }
+    package var requiresPartitions: Bool {
+        let needsSecondRunWithPartitions = limits?.needsSecondRun ?? false
+        return hasPartitions || needsSecondRunWithPartitions
+    }
 
+    /// The conditions and limits by which a run is judged in this challenge.
     package var rules: ChallengeRules {
         var required = scenario
         required.workload.clientCount = clientsPerNode * nodeCount

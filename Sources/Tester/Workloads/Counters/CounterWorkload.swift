@@ -3,6 +3,9 @@ package import Engine
 import Maelstrom
 
 /// Clients add numbers to a counter, and every node must end up with the sum.
+///
+///     {"type": "add", "delta": 3}   →   {"type": "add_ok"}
+///     {"type": "read"}              →   {"type": "read_ok", "value": 3}
 package struct CounterWorkload: MaelstromWorkload {
     package let name: String
     package let replyFieldsByType: [String: [ReplyField]] = [
@@ -24,11 +27,14 @@ package struct CounterWorkload: MaelstromWorkload {
         name: "g-counter", requestKinds: [.read, .read, .call(0...4)])
 
     package func recognizes(_ operation: HistoryOperation) -> Bool {
+        guard hasRequest(of: operation) else { return false }
+
         // Sets have the same requests, but reads return lists.
-        let isOfSet = if case .array = operation.result { true } else { false }
+        if case .array = operation.result { return false }
+
         let isGrowOnly = name == Self.growOnly.name
-        return hasRequest(of: operation) && !isOfSet
-            && (!isGrowOnly || operation.request.integer ?? 0 >= 0)
+        let isNegativeAddition = (operation.request.integer ?? 0) < 0
+        return !(isGrowOnly && isNegativeAddition)
     }
 
     package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
@@ -39,90 +45,118 @@ package struct CounterWorkload: MaelstromWorkload {
     }
 
     package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker {
-        CounterChecker(workload: name)
+        CounterChecker(workloadName: name)
     }
 }
 
 /// Maelstrom's counter checker. Only final reads count: each must be the sum of all successful
 /// additions, plus any subset of the indeterminate additions.
+///
+/// An addition is *indeterminate* if the client did not learn its outcome. After a successful +3
+/// and an indeterminate +2, a final read may return 3 or 5.
 private struct CounterChecker: HistoryChecker {
+    /// The magnitude above which a delta counts as large.
+    private static let maxSmallDelta: UInt = 100
     /// The limit on large indeterminate additions, beyond which too many sums are possible.
     private static let maxLargeDeltas = 16
 
-    /// The name of the workload.
-    let workload: String
-    var sum = 0
-    /// The deltas of the indeterminate additions.
-    var open: [Int] = []
+    let workloadName: String
+    /// The sum of the successful additions.
+    var certainSum = 0
+    var indeterminateDeltas: [Int] = []
     /// The final reads, whose values may be too large for an `Int`.
     var finalReads: [HistoryOperation] = []
 
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
-        let delta = operation.function == "add" ? operation.request.integer ?? 0 : 0
+        let delta = operation.function == "add" ? (operation.request.integer ?? 0) : 0
         switch operation.outcome {
         case .ok:
-            sum += delta
+            certainSum += delta
             if operation.function == "read", operation.isFinal { finalReads.append(operation) }
-        case .indeterminate, .open: if delta != 0 { open.append(delta) }
-        case .failed: break
+        case .indeterminate, .open:
+            if delta != 0 { indeterminateDeltas.append(delta) }
+        case .failed:
+            break
         }
         return nil
     }
 
-    /// The sums that a final read may have, as ranges. Deltas are small, so there are few ranges.
-    private var acceptable: [ClosedRange<Int>] {
-        open.reduce([sum...sum]) { ranges, delta in
-            let moved = ranges.map { $0.lowerBound + delta...$0.upperBound + delta }
-            return (ranges + moved).sorted { $0.lowerBound < $1.lowerBound }.reduce(into: []) {
-                merged, range in
-                guard let last = merged.last, range.lowerBound <= last.upperBound + 1 else {
-                    return merged.append(range)
-                }
-                merged[merged.count - 1] = last.lowerBound...max(last.upperBound, range.upperBound)
-            }
-        }
-    }
-
     func findings() -> Findings {
         // Each large delta may double the number of possible sums.
-        let largeCount = open.count { $0.magnitude > 100 }
+        let largeCount = indeterminateDeltas.count { $0.magnitude > Self.maxSmallDelta }
         guard largeCount <= Self.maxLargeDeltas else {
             return Findings(
                 .unknown,
                 reason: "\(largeCount) large additions have an unknown outcome, so too "
                     + "many sums are possible")
         }
-        let acceptable = acceptable
-        let wrong = finalReads.filter { read in
-            !(read.result.integer.map { sum in acceptable.contains { $0.contains(sum) } } ?? false)
+
+        let acceptable = acceptableSums()
+        let wrongReads = finalReads.filter { read in
+            guard let sum = read.result.integer else { return true }
+            return !acceptable.contains { range in range.contains(sum) }
         }
+
         let results: JSONObject = [
-            "errors": wrong.isEmpty ? .null : .array(wrong.map(\.result)),
+            "errors": wrongReads.isEmpty ? .null : .array(wrongReads.map(\.result)),
             "final-reads": .array(finalReads.map(\.result)),
             "acceptable": .array(
                 acceptable.map { [JSONValue($0.lowerBound), JSONValue($0.upperBound)] }),
         ]
         let expected = acceptable.prefix(3).map(\.text).joined(separator: " or ")
-        guard !wrong.isEmpty else {
-            return Findings(
-                .valid,
-                reason: finalReads.isEmpty
-                    ? "no final read succeeded, which Maelstrom accepts"
-                    : "all final reads returned the sum, \(expected)", results: results)
+        guard wrongReads.isEmpty else {
+            return invalidFindings(wrongReads, expected: expected, results: results)
         }
-        let sums = wrong.map { "\($0.result)" }.joined(separator: ", ")
-        let reason = "final reads returned \(sums), but the sum is \(expected)"
+
+        let reason =
+            finalReads.isEmpty
+            ? "no final read succeeded, which Maelstrom accepts"
+            : "all final reads returned the sum, \(expected)"
+        return Findings(.valid, reason: reason, results: results)
+    }
+
+    /// Returns findings with a reason such as `final reads returned 2, 4, but the sum is 3 or 5`.
+    private func invalidFindings(
+        _ wrongReads: [HistoryOperation], expected: String, results: JSONObject
+    ) -> Findings {
+        let wrongSums = wrongReads.map { "\($0.result)" }.joined(separator: ", ")
+        let reason = "final reads returned \(wrongSums), but the sum is \(expected)"
         let evidence = finalReads.prefix(4).map {
             $0.evidence("read \($0.result) in its final read")
         }
         let anomaly = Anomaly(
-            workload, summary: reason, evidence: evidence.inHistoryOrder, isCertain: false)
+            workloadName, summary: reason, evidence: evidence.inHistoryOrder, isCertain: false)
         return Findings(
             .invalid, reason: reason, results: results, anomalies: [anomaly],
             failureKind: "a wrong sum")
     }
+
+    /// Returns the sums that a final read may have, as ascending ranges. Deltas are small, so there
+    /// are few ranges.
+    private func acceptableSums() -> [ClosedRange<Int>] {
+        var sums = [certainSum...certainSum]
+        for delta in indeterminateDeltas {
+            let sumsWithDelta = sums.map { ($0.lowerBound + delta)...($0.upperBound + delta) }
+            sums = Self.merged(sums + sumsWithDelta)
+        }
+        return sums
+    }
+
+    /// Sorts ranges, and joins those that overlap or touch: `3...4` and `5...6` become `3...6`.
+    private static func merged(_ ranges: [ClosedRange<Int>]) -> [ClosedRange<Int>] {
+        var merged: [ClosedRange<Int>] = []
+        for range in ranges.sorted(by: { $0.lowerBound < $1.lowerBound }) {
+            if let last = merged.last, range.lowerBound <= last.upperBound + 1 {
+                merged[merged.count - 1] = last.lowerBound...max(last.upperBound, range.upperBound)
+            } else {
+                merged.append(range)
+            }
+        }
+        return merged
+    }
 }
 
 extension ClosedRange<Int> {
+    /// The range as `3` or `3 to 6`.
     fileprivate var text: String { count == 1 ? "\(lowerBound)" : "\(lowerBound) to \(upperBound)" }
 }

@@ -4,6 +4,8 @@ package import Maelstrom
 import Text
 
 /// Clients send strings, and expect each string back.
+///
+///     {"type": "echo", "echo": "Please echo 35"}  →  {"type": "echo_ok", "echo": "Please echo 35"}
 package struct EchoWorkload: MaelstromWorkload {
     package let name = "echo"
     package let kind = WorkloadKind.independent
@@ -30,40 +32,49 @@ package struct EchoWorkload: MaelstromWorkload {
 private struct EchoChecker: HistoryChecker {
     private static let advice = "The reply's 'echo' must equal that of the request."
 
-    /// The wrong echoes.
+    /// The requests that were refused, or got a wrong echo.
     private var errors: [HistoryOperation] = []
 
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         switch operation.outcome {
         case .ok:
-            let echo = operation.result.value(at: "echo") ?? .null
+            let echo = Self.echo(of: operation)
             if echo == operation.request { return nil }
             errors.append(operation)
             return ReplyMistake(
                 "was sent \(operation.request) and answered \(echo.summary)", advice: Self.advice)
-        case .failed: errors.append(operation)
-        case .indeterminate, .open: break
+        case .failed:
+            errors.append(operation)
+            return nil
+        case .indeterminate, .open:
+            return nil
         }
-        return nil
     }
 
     func findings() -> Findings {
-        let list = errors.map { error -> JSONValue in
-            ["Expected a message with :echo", error.request, "But received", error.result]
-        }
         guard !errors.isEmpty else {
             return Findings(
                 .valid, reason: "every echo came back unchanged", results: ["errors": []])
         }
+
         let reason = "\(errors.count.withNoun("echo")) did not come back as sent"
-        let evidence = errors.prefix(4).map { error in
-            let echo = (error.result.value(at: "echo") ?? .null).summary
-            let outcome = error.outcome == .failed ? "was refused" : "got \(echo)"
-            return error.evidence("sent \(error.request), and \(outcome)")
-        }
+        let evidence = errors.prefix(4).map(Self.evidence)
         let anomaly = Anomaly("echo", summary: reason, evidence: evidence, advice: Self.advice)
+        let errorResults = errors.map { error -> JSONValue in
+            ["Expected a message with :echo", error.request, "But received", error.result]
+        }
         return Findings(
-            .invalid, reason: reason, results: ["errors": .array(list)], anomalies: [anomaly],
-            failureKind: "a changed echo")
+            .invalid, reason: reason, results: ["errors": .array(errorResults)],
+            anomalies: [anomaly], failureKind: "a changed echo")
+    }
+
+    /// Returns a line such as `sent "Please echo 35", and was refused`.
+    private static func evidence(for error: HistoryOperation) -> Evidence {
+        let outcome = error.outcome == .failed ? "was refused" : "got \(echo(of: error).summary)"
+        return error.evidence("sent \(error.request), and \(outcome)")
+    }
+
+    private static func echo(of operation: HistoryOperation) -> JSONValue {
+        operation.result.value(at: "echo") ?? .null
     }
 }

@@ -3,16 +3,36 @@ import Engine
 import Maelstrom
 
 /// The clients of `kafka`. Each polls its assigned keys, and remembers its position in each.
+///
+/// A *key* names a log, and an *offset* is the position of a message in it. A client's operations:
+///
+///     send      appends a message to a log
+///     poll      reads from the client's positions on, and then commits the offsets that it read
+///     assign    chooses the keys that the client polls
+///     crash     makes the client start anew, without keys or positions
 struct KafkaClients: WorkloadClients {
     private struct Client {
         /// The next offset to poll of each assigned key.
         var positions: [String: Int] = [:]
         /// The positions that apply once the pending assignment completes.
-        var newPositions: [String: Int] = [:]
-        /// The key to which the client sends.
-        var target = ""
-        /// The reply to a poll whose offsets are being committed, and those offsets.
-        var polled: (reply: JSONObject, offsets: [String: Int]) = ([:], [:])
+        var pendingPositions: [String: Int] = [:]
+        /// The key of the client's latest send.
+        var sendKey = ""
+        /// The poll whose offsets are being committed.
+        var uncommittedPoll = Poll()
+    }
+
+    private struct Poll {
+        var reply: JSONObject = [:]
+        /// The highest offset of each key in the reply.
+        var highestOffsets: [String: Int] = [:]
+    }
+
+    /// A send or a poll that has been drawn at random.
+    private struct DrawnOperation {
+        /// The slot of its key in `keys`.
+        let slot: Int
+        let isSend: Bool
     }
 
     /// On average, one in this many operations is an assignment.
@@ -23,14 +43,14 @@ struct KafkaClients: WorkloadClients {
     private var progress = KafkaProgress()
     private var random: RandomStream
     /// A send or a poll that comes after the assignment of its key.
-    private var postponed: (slot: Int, isSend: Bool)?
+    private var postponed: DrawnOperation?
     private var nextCrash = Instant.zero
     /// The upper bound of the uniformly distributed time between client crashes.
     private let maxCrashInterval: TimeSpan
     /// The steps of clients that have begun the final phase.
     private var finalSteps: [Int: FinalStep] = [:]
     /// The end of the final phase; nil before it.
-    private var end: Instant?
+    private var finalPhaseEnd: Instant?
 
     init(_ setup: WorkloadSetup) {
         clients = Array(repeating: Client(), count: setup.clientCount)
@@ -43,17 +63,24 @@ struct KafkaClients: WorkloadClients {
 
     mutating func begin(_ turn: ClientTurn) -> Invocation {
         if turn.isFinal { return beginFinalPhase(turn) }
+
         if turn.startTime >= nextCrash {
             nextCrash = turn.startTime + random.span(below: maxCrashInterval)
             return Self.crash
         }
-        let (slot, isSend) = postponed ?? (keys.drawSlot(&random), random.coin())
-        postponed = nil
-        if random.integer(below: Self.assignmentPeriod) == 0 {
-            postponed = (slot, isSend)
-            return assign(keys[slot], to: turn.client)
+
+        let operation = postponed.take() ?? drawOperation()
+        let assignsFirst = random.integer(below: Self.assignmentPeriod) == 0
+        if assignsFirst {
+            postponed = operation
+            return assign(keys[operation.slot], to: turn.client)
         }
-        return isSend ? send(to: slot, by: turn.client) : poll(by: turn.client)
+        return operation.isSend ? send(to: operation.slot, by: turn.client) : poll(by: turn.client)
+    }
+
+    private mutating func drawOperation() -> DrawnOperation {
+        let slot = keys.drawSlot(&random)
+        return DrawnOperation(slot: slot, isSend: random.coin())
     }
 
     /// A client crash: the client takes a new identity, and sends nothing.
@@ -61,36 +88,43 @@ struct KafkaClients: WorkloadClients {
 
     private mutating func send(to slot: Int, by client: Int) -> Invocation {
         let key = String(keys[slot])
-        clients[client].target = key
+        clients[client].sendKey = key
         let message = JSONValue(keys.takeNextValue(at: slot))
         return ClientRequest("send", [("key", .string(key)), ("msg", message)]).invocation
     }
 
     private func poll(by client: Int) -> Invocation {
-        let call = ClientRequest("poll", [("offsets", Self.offsets(clients[client].positions))])
+        let call = ClientRequest(
+            "poll", [("offsets", Self.json(offsets: clients[client].positions))])
         // The positions follow from earlier replies, and would make the log several times as long.
         return (["type": "poll"], .send(call))
     }
 
     /// Assigns `key` and, one time in three, also the keys that have unpolled messages.
     private mutating func assign(_ key: Int, to client: Int) -> Invocation {
-        var keys = Set([String(key)])
-        if random.integer(below: 3) == 0 { keys.formUnion(progress.unseenKeys) }
+        var assigned = Set([String(key)])
+        if random.integer(below: 3) == 0 { assigned.formUnion(progress.keysWithUnpolledMessages) }
+
+        // A key that stays assigned keeps its position, and a new key is read from its start.
         let previous = clients[client].positions
-        clients[client].newPositions = Dictionary(
-            uniqueKeysWithValues: keys.map { ($0, previous[$0] ?? 0) })
-        let names = Self.names(keys)
+        clients[client].pendingPositions = Dictionary(
+            uniqueKeysWithValues: assigned.map { ($0, previous[$0] ?? 0) })
+
         // As in Maelstrom, the offsets in the reply are ignored.
+        let names = Self.json(keys: assigned)
         let call = ClientRequest("list_committed_offsets", [("keys", names)])
         return (["type": "assign", "keys": names], .send(call))
     }
 
-    private static func names(_ keys: Set<String>) -> JSONValue {
+    /// Returns a sorted list such as `["8", "9"]`.
+    private static func json(keys: Set<String>) -> JSONValue {
         .array(keys.sorted().map { .string($0) })
     }
 
-    private static func offsets(_ offsets: [String: Int]) -> JSONValue {
-        JSONValue(members: offsets.sorted { $0.key < $1.key }.map { ($0.key, JSONValue($0.value)) })
+    /// Returns an object such as `{"8": 0, "9": 2}`, sorted by key.
+    private static func json(offsets: [String: Int]) -> JSONValue {
+        let sorted = offsets.sorted { $0.key < $1.key }
+        return JSONValue(members: sorted.map { ($0.key, JSONValue($0.value)) })
     }
 
     // MARK: Replies
@@ -99,26 +133,41 @@ struct KafkaClients: WorkloadClients {
     {
         switch call.type {
         case "send":
-            progress.note(clients[client].target, sent: reply["offset"]?.integer ?? -1)
+            let offset = reply["offset"]?.integer ?? KafkaProgress.noOffset
+            progress.note(clients[client].sendKey, sent: offset)
+            return .succeed(reply)
         case "poll":
-            let highest = reply["msgs"].flatMap(PolledMessages.init)?.highestOffsets ?? [:]
-            for (key, offset) in highest {
-                // Avoids an overflow at the highest offset.
-                let next = offset == .max ? offset : offset + 1
-                clients[client].positions[key] = max(clients[client].positions[key] ?? 0, next)
-            }
-            if highest.isEmpty { break }
-            clients[client].polled = (reply, highest)
-            return .send(ClientRequest("commit_offsets", [("offsets", Self.offsets(highest))]))
+            return receivePoll(reply, by: client)
         case "commit_offsets":
-            let (polled, offsets) = clients[client].polled
-            clients[client].polled = ([:], [:])
-            for (key, offset) in offsets { progress.note(key, polled: offset) }
-            return .succeed(polled)
+            return completePoll(by: client)
         default:
-            clients[client].positions = clients[client].newPositions
+            // The reply to `list_committed_offsets` completes an assignment.
+            clients[client].positions = clients[client].pendingPositions
+            return .succeed(reply)
         }
-        return .succeed(reply)
+    }
+
+    /// Moves the client past the polled messages, and commits their offsets if there are any.
+    private mutating func receivePoll(_ reply: JSONObject, by client: Int) -> ClientStep {
+        let highest = reply["msgs"].flatMap(PolledMessages.init)?.highestOffsets ?? [:]
+        guard !highest.isEmpty else { return .succeed(reply) }
+
+        for (key, offset) in highest {
+            // Avoids an overflow at the highest offset.
+            let next = offset == .max ? offset : offset + 1
+            clients[client].positions[key] = max(clients[client].positions[key] ?? 0, next)
+        }
+
+        clients[client].uncommittedPoll = Poll(reply: reply, highestOffsets: highest)
+        return .send(ClientRequest("commit_offsets", [("offsets", Self.json(offsets: highest))]))
+    }
+
+    /// Ends a poll whose offsets have been committed. Its result is the reply to the poll itself.
+    private mutating func completePoll(by client: Int) -> ClientStep {
+        let poll = clients[client].uncommittedPoll
+        clients[client].uncommittedPoll = Poll()
+        for (key, offset) in poll.highestOffsets { progress.note(key, polled: offset) }
+        return .succeed(poll.reply)
     }
 
     mutating func replaceProcess(_ client: Int) { clients[client] = Client() }
@@ -139,7 +188,8 @@ struct KafkaClients: WorkloadClients {
     private static let maxPollInterval = TimeSpan.milliseconds(400)
 
     private mutating func beginFinalPhase(_ turn: ClientTurn) -> Invocation {
-        end = end ?? turn.startTime + Self.finalPhaseTimeout
+        if finalPhaseEnd == nil { finalPhaseEnd = turn.startTime + Self.finalPhaseTimeout }
+
         switch finalSteps[turn.client] {
         case nil:
             finalSteps[turn.client] = .crash
@@ -148,7 +198,7 @@ struct KafkaClients: WorkloadClients {
             finalSteps[turn.client] = .assignment
             let keys = progress.allKeys
             clients[turn.client].positions = Dictionary(uniqueKeysWithValues: keys.map { ($0, 0) })
-            return (["type": "assign", "keys": Self.names(keys)], .succeed(JSONObject()))
+            return (["type": "assign", "keys": Self.json(keys: keys)], .succeed(JSONObject()))
         case .assignment, .poll:
             finalSteps[turn.client] = .poll
             return poll(by: turn.client)
@@ -157,39 +207,49 @@ struct KafkaClients: WorkloadClients {
 
     mutating func delay(afterFinalOperationOf client: Int, at now: Instant) -> TimeSpan? {
         guard finalSteps[client] == .poll else { return .zero }
-        let gap = random.span(below: Self.maxPollInterval)
-        let isDone = progress.isRead(by: clients[client].positions)
-        return isDone || now + gap >= end ?? now ? nil : gap
+
+        let delay = random.span(below: Self.maxPollInterval)
+        if progress.isRead(by: clients[client].positions) { return nil }
+
+        let isOutOfTime = now + delay >= (finalPhaseEnd ?? now)
+        return isOutOfTime ? nil : delay
     }
 }
 
 /// The offsets that all clients together have sent and polled.
 private struct KafkaProgress: Sendable {
-    /// The highest offsets of a key; -1 for none.
+    /// The highest offsets of a key.
     private struct Offsets: Sendable {
-        var sent = -1
-        var polled = -1
+        var sent = KafkaProgress.noOffset
+        var polled = KafkaProgress.noOffset
     }
 
-    private var keys: [String: Offsets] = [:]
+    static var noOffset: Int { -1 }
+
+    private var offsetsByKey: [String: Offsets] = [:]
     /// The keys with messages that no client has polled yet.
-    private(set) var unseenKeys: Set<String> = []
+    private(set) var keysWithUnpolledMessages: Set<String> = []
 
     /// All keys with messages.
-    var allKeys: Set<String> { Set(keys.keys) }
+    var allKeys: Set<String> { Set(offsetsByKey.keys) }
 
     /// Records the offset of a sent message, or the highest offset that a poll returned.
-    mutating func note(_ key: String, sent: Int = -1, polled: Int = -1) {
-        let previous = keys[key] ?? Offsets()
+    mutating func note(_ key: String, sent: Int = noOffset, polled: Int = noOffset) {
+        let previous = offsetsByKey[key] ?? Offsets()
         let offsets = Offsets(sent: max(previous.sent, sent), polled: max(previous.polled, polled))
-        keys[key] = offsets
-        if offsets.sent > offsets.polled { unseenKeys.insert(key) } else { unseenKeys.remove(key) }
+        offsetsByKey[key] = offsets
+
+        if offsets.sent > offsets.polled {
+            keysWithUnpolledMessages.insert(key)
+        } else {
+            keysWithUnpolledMessages.remove(key)
+        }
     }
 
     /// Returns true if a client at `positions` has read every known message.
     func isRead(by positions: [String: Int]) -> Bool {
-        keys.allSatisfy { key, offsets in
-            max(offsets.sent, offsets.polled) < positions[key] ?? 0
+        offsetsByKey.allSatisfy { key, offsets in
+            max(offsets.sent, offsets.polled) < (positions[key] ?? 0)
         }
     }
 }

@@ -3,6 +3,13 @@ package import Engine
 package import Maelstrom
 
 /// Clients send messages to logs and poll them. No message may be lost, duplicated or reordered.
+///
+/// A *key* names a log, and an *offset* is the position of a message in it. In a history, an
+/// operation's value is a transaction with one step. Here, message 1 gets offset 0 of key "9":
+///
+///             request               result
+///     send    [["send", "9", 1]]    [["send", "9", [0, 1]]]
+///     poll    [["poll"]]            [["poll", {"9": [[0, 1]]}]]
 package struct KafkaWorkload: MaelstromWorkload {
     package let name = "kafka"
     package let replyFieldsByType: [String: [ReplyField]] = [
@@ -32,14 +39,12 @@ package struct KafkaWorkload: MaelstromWorkload {
     package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         switch request["type"] {
         case "send":
-            [
-                [
-                    "send", request["key"] ?? .null,
-                    [reply["offset"] ?? .null, request["msg"] ?? .null],
-                ]
-            ]
-        case "poll": [["poll", reply["msgs"] ?? .null]]
-        default: historyValue(of: request)
+            let offsetAndMessage: JSONValue = [reply["offset"] ?? .null, request["msg"] ?? .null]
+            return [["send", request["key"] ?? .null, offsetAndMessage]]
+        case "poll":
+            return [["poll", reply["msgs"] ?? .null]]
+        default:
+            return historyValue(of: request)
         }
     }
 
@@ -48,17 +53,23 @@ package struct KafkaWorkload: MaelstromWorkload {
     package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
         guard let step = value.arrayOrEmpty.first?.arrayOrEmpty, step.first == .string(function)
         else { return nil }
+
+        // ["send", "9", [0, 1]]
         if function == "send", step.count == 3, let key = Int(step[1].plainText) {
-            return Self.sighting(step[2], key: key, isNew: true).map { .messages([$0]) }
+            guard let sent = Self.sighting(step[2], key: key, isNew: true) else { return nil }
+            return .messages([sent])
         }
-        guard case .object(let lists)? = step.last else { return nil }
-        return .messages(
-            lists.members.flatMap { list in
-                guard let key = Int(list.key) else { return [] as [LogSighting] }
-                return list.value.arrayOrEmpty.compactMap {
-                    Self.sighting($0, key: key, isNew: false)
-                }
-            })
+
+        // ["poll", {"9": [[0, 1]]}]
+        guard case .object(let logs)? = step.last else { return nil }
+        var polled: [LogSighting] = []
+        for log in logs.members {
+            guard let key = Int(log.key) else { continue }
+            polled += log.value.arrayOrEmpty.compactMap { pair in
+                Self.sighting(pair, key: key, isNew: false)
+            }
+        }
+        return .messages(polled)
     }
 
     /// Returns the message in an `[offset, message]` pair; nil unless both are integers.
