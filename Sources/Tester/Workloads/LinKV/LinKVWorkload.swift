@@ -3,6 +3,11 @@ package import Engine
 package import Maelstrom
 
 /// Clients read, write and compare-and-set registers, each of which must be linearizable.
+///
+/// Each key is a *register*, which holds one value. A compare-and-set (cas) changes the value only
+/// if the register has the expected value:
+///
+///     {"type": "cas", "key": 7, "from": 1, "to": 2}
 package struct LinKVWorkload: MaelstromWorkload {
     package let name = "lin-kv"
     package let replyFieldsByType: [String: [ReplyField]] = [
@@ -17,57 +22,72 @@ package struct LinKVWorkload: MaelstromWorkload {
     package init() {}
 
     package func setupProblem(in setup: WorkloadSetup) -> String? {
-        if setup.nodeCount > LinKVClients.maxProcesses / 2 {
+        let groupSize = LinKVClients.clientsPerNode * setup.nodeCount
+        if groupSize > LinKVClients.maxProcessesPerKey {
             return "lin-kv needs 10 nodes or fewer: with more, Maelstrom never starts"
         }
-        let unit = 2 * setup.nodeCount
-        guard !setup.clientCount.isMultiple(of: unit) else { return nil }
-        return "lin-kv needs a multiple of \(unit) clients, not \(setup.clientCount): add "
-            + "'--concurrency 2n'"
+        if !setup.clientCount.isMultiple(of: groupSize) {
+            return "lin-kv needs a multiple of \(groupSize) clients, not \(setup.clientCount): add "
+                + "'--concurrency 2n'"
+        }
+        return nil
     }
 
     package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients { LinKVClients(setup) }
 
+    /// Returns `[key, value]`, or `[key, [from, to]]` for a cas.
     package func historyValue(of request: JSONObject) -> JSONValue {
-        let argument: JSONValue =
-            request["type"] == "cas"
-            ? [request["from"] ?? .null, request["to"] ?? .null] : request["value"] ?? .null
-        return [request["key"] ?? .null, argument]
+        let key = request["key"] ?? .null
+        if request["type"] == "cas" {
+            return [key, [request["from"] ?? .null, request["to"] ?? .null]]
+        }
+        return [key, request["value"] ?? .null]
     }
 
     package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
-        request["type"] == "read"
-            ? [request["key"] ?? .null, reply["value"] ?? .null] : historyValue(of: request)
+        guard request["type"] == "read" else { return historyValue(of: request) }
+        return [request["key"] ?? .null, reply["value"] ?? .null]
     }
 
     package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker {
         RegisterChecker(initialValue: options.initialValue)
     }
 
+    /// Turns the value `[7, 3]` of a read or a write into `r3` or `w3`, and the value `[7, [1, 2]]`
+    /// of a cas into `1→2`.
     package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
         let pair = value.arrayOrEmpty
         guard pair.count == 2, let key = pair[0].integer else { return nil }
-        let change =
-            function == "cas"
-            ? pair[1].arrayOrEmpty.map(\.briefText).joined(separator: "→")
-            : String(function.prefix(1)) + pair[1].briefText
-        return .steps([KeyStep(key: key, text: change, isWrite: function != "read")])
+
+        let argument = pair[1]
+        let text =
+            if function == "cas" {
+                argument.arrayOrEmpty.map(\.briefText).joined(separator: "→")
+            } else {
+                String(function.prefix(1)) + argument.briefText
+            }
+        return .steps([KeyStep(key: key, text: text, isWrite: function != "read")])
     }
 }
 
 /// The clients of `lin-kv`. Each group, of two clients per node, shares a key, and moves to a fresh
-/// key after `maxProcesses` processes have used it.
+/// key after `maxProcessesPerKey` processes have used it.
 ///
 /// As in a recorded Maelstrom run, each node's first client reads; the others write or cas.
 private struct LinKVClients: WorkloadClients {
+    /// The number of clients that a group has at each node.
+    static let clientsPerNode = 2
     /// The number of processes that may use a key. A client becomes a new process after each
     /// indeterminate outcome.
-    static let maxProcesses = 20
+    static let maxProcessesPerKey = 20
+    /// The number of different values that clients write, from 0 up.
+    private static let valueCount = 5
 
     private struct Group {
         var key: Int
         /// The clients that have used the key since they were last replaced.
         var clients: Set<Int> = []
+        /// The number of processes that have used the key.
         var processCount = 0
     }
 
@@ -75,42 +95,58 @@ private struct LinKVClients: WorkloadClients {
     let picksClientsAtRandom = true
     let keepsClientNames = true
     private let nodeCount: Int
+    private let groupSize: Int
     private var groups: [Group]
     private var random: RandomStream
 
     init(_ setup: WorkloadSetup) {
         timeout = max(.seconds(1), setup.latency * 10)
         nodeCount = setup.nodeCount
-        groups = (0..<max(1, setup.clientCount / (2 * setup.nodeCount))).map { Group(key: $0) }
+        groupSize = Self.clientsPerNode * setup.nodeCount
+        let groupCount = max(1, setup.clientCount / groupSize)
+        groups = (0..<groupCount).map { Group(key: $0) }
         random = setup.random
     }
 
-    private func group(of client: Int) -> Int { client / (2 * nodeCount) % groups.count }
-
     mutating func begin(_ turn: ClientTurn) -> Invocation {
-        call(turn.client, key: JSONValue(key(for: turn.client))).invocation
+        let key = claimKey(for: turn.client)
+        return drawRequest(of: turn.client, key: JSONValue(key)).invocation
     }
 
-    private mutating func key(for client: Int) -> Int {
-        let index = group(of: client)
-        if !groups[index].clients.contains(client) {
-            if groups[index].processCount == Self.maxProcesses {
-                groups[index] = Group(key: (groups.map(\.key).max() ?? 0) + 1)
-            }
-            groups[index].clients.insert(client)
-            groups[index].processCount += 1
+    mutating func replaceProcess(_ client: Int) {
+        groups[groupIndex(of: client)].clients.remove(client)
+    }
+
+    private func groupIndex(of client: Int) -> Int { (client / groupSize) % groups.count }
+
+    /// Returns the key of the client's group, and counts the client's process as one of its users.
+    private mutating func claimKey(for client: Int) -> Int {
+        let index = groupIndex(of: client)
+        if groups[index].clients.contains(client) { return groups[index].key }
+
+        if groups[index].processCount == Self.maxProcessesPerKey {
+            let highestKey = groups.map(\.key).max() ?? 0
+            groups[index] = Group(key: highestKey + 1)
         }
+        groups[index].clients.insert(client)
+        groups[index].processCount += 1
         return groups[index].key
     }
 
-    private mutating func call(_ client: Int, key: JSONValue) -> ClientRequest {
+    /// Returns a read for a node's first client. For other clients, a third of the requests are
+    /// writes, and the rest are cas.
+    private mutating func drawRequest(of client: Int, key: JSONValue) -> ClientRequest {
         if client < nodeCount { return ClientRequest("read", [("key", key)]) }
+
         let isWrite = random.integer(below: 3) == 0
-        let value = JSONValue(random.integer(below: 5))
-        if isWrite { return ClientRequest("write", [("key", key), ("value", value)]) }
-        return ClientRequest(
-            "cas", [("key", key), ("from", value), ("to", JSONValue(random.integer(below: 5)))])
+        if isWrite { return ClientRequest("write", [("key", key), ("value", drawValue())]) }
+
+        let from = drawValue()
+        let to = drawValue()
+        return ClientRequest("cas", [("key", key), ("from", from), ("to", to)])
     }
 
-    mutating func replaceProcess(_ client: Int) { groups[group(of: client)].clients.remove(client) }
+    private mutating func drawValue() -> JSONValue {
+        JSONValue(random.integer(below: Self.valueCount))
+    }
 }

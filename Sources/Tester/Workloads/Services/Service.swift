@@ -4,8 +4,10 @@ package import Maelstrom
 
 /// A Maelstrom service that nodes may call, such as a key-value store. It is reached over the
 /// network like a node, but partitions never affect it.
+///
+/// For example, a node sends `{"type": "read", "key": "sum"}` to the address `lin-kv`, and gets
+/// `{"type": "read_ok", "value": 3}`.
 protocol Service: Sendable {
-    /// The supported request types.
     static var supportedRequestTypes: [String] { get }
 
     /// Executes a request of `client`, and returns the fields of the reply.
@@ -17,6 +19,7 @@ package struct Services: Sendable {
     /// The addresses of all services, in a fixed order.
     package static let addresses = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"]
 
+    /// The service at each of the `addresses`.
     private var services: [any Service]
 
     /// Creates the services without any data.
@@ -33,19 +36,21 @@ package struct Services: Sendable {
         ]
     }
 
-    /// Executes a request to the service at `index` in `names`.
+    /// Executes a request to the service at `index` in `addresses`.
     ///
     /// Returns the body of the reply. An unsupported request gets a remark and no reply.
     package mutating func reply(
         to request: JSONObject, at index: Int, from client: String
     ) -> (body: JSONObject?, remark: ReplyMistake?) {
-        let (known, name) = (type(of: services[index]).supportedRequestTypes, Self.addresses[index])
-        guard known.contains(request.type) else {
+        let supportedTypes = type(of: services[index]).supportedRequestTypes
+        guard supportedTypes.contains(request.type) else {
+            let requestedType = (request["type"] ?? .null).summary
             let remark = ReplyMistake(
-                "asked \(name) for \((request["type"] ?? .null).summary), which is unsupported",
-                advice: "It supports \(known.joined(separator: ", ")). There is no reply.")
+                "asked \(Self.addresses[index]) for \(requestedType), which is unsupported",
+                advice: "It supports \(supportedTypes.joined(separator: ", ")). There is no reply.")
             return (nil, remark)
         }
+
         var body = services[index].reply(to: request, from: client)
         body["in_reply_to"] = request["msg_id"] ?? .null
         return (body, nil)
@@ -55,10 +60,10 @@ package struct Services: Sendable {
 /// `lin-tso`: a timestamp oracle, which issues increasing integers.
 private struct TimestampOracle: Service {
     static let supportedRequestTypes = ["ts"]
-    private var next = 0
+    private var nextTimestamp = 0
 
     mutating func reply(to request: JSONObject, from client: String) -> JSONObject {
-        defer { next += 1 }
-        return ["type": "ts_ok", "ts": JSONValue(next)]
+        defer { nextTimestamp += 1 }
+        return ["type": "ts_ok", "ts": JSONValue(nextTimestamp)]
     }
 }

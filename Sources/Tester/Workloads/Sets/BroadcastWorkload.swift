@@ -3,6 +3,9 @@ package import Engine
 import Maelstrom
 
 /// Clients broadcast values 0, 1, 2 …, and every node must end up with all of them.
+///
+///     {"type": "broadcast", "message": 2}   →   {"type": "broadcast_ok"}
+///     {"type": "read"}                      →   {"type": "read_ok", "messages": [0, 1, 2]}
 package struct BroadcastWorkload: MaelstromWorkload {
     package let name = "broadcast"
     package let replyFieldsByType: [String: [ReplyField]] = [
@@ -16,6 +19,7 @@ package struct BroadcastWorkload: MaelstromWorkload {
 
     package init() {}
 
+    /// Returns a request such as `{"type": "topology", "topology": {"n0": ["n1"], "n1": ["n0"]}}`.
     package func setupRequest(neighbors: [(node: String, neighbors: [String])]) -> ClientRequest? {
         let lists = neighbors.map { list in
             (list.node, JSONValue.array(list.neighbors.map { .string($0) }))

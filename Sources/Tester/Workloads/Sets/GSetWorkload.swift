@@ -3,6 +3,9 @@ package import Engine
 import Maelstrom
 
 /// Clients add elements 0, 1, 2 … to a grow-only set, and every node must end up with all of them.
+///
+///     {"type": "add", "element": 2}   →   {"type": "add_ok"}
+///     {"type": "read"}                →   {"type": "read_ok", "value": [0, 1, 2]}
 package struct GSetWorkload: MaelstromWorkload {
     package let name = "g-set"
     package let replyFieldsByType: [String: [ReplyField]] = ["read": [("value", .list)], "add": []]
@@ -15,9 +18,9 @@ package struct GSetWorkload: MaelstromWorkload {
     package init() {}
 
     package func recognizes(_ operation: HistoryOperation) -> Bool {
+        guard hasRequest(of: operation) else { return false }
         // Counters have the same requests, but reads return sums.
-        hasRequest(of: operation)
-            && (operation.function == "add" || !operation.result.isWholeNumber)
+        return operation.function == "add" || !operation.result.isWholeNumber
     }
 
     package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {

@@ -5,10 +5,18 @@ import Text
 
 /// Maelstrom's checker of grow-only sets, with the rules of Jepsen's set-full.
 ///
-/// It sees only requests and replies, so a read may contain anything. A value is *known* once its
-/// addition, or a read that contains it, has succeeded. It is *stable* if the last read without it
-/// was invoked before the last read with it, and *lost* if it was known and the very last read
-/// lacks it.
+/// Clients add values and read the whole set. The checker sees only requests and replies, so a read
+/// may contain anything. It classifies each value that a client tried to add:
+///
+/// - A value is *known* once its addition, or a read that contains it, has succeeded.
+/// - It is *stable* if the last read without it was invoked before the last read with it.
+/// - It is *lost* if it was known and the very last read lacks it.
+/// - Otherwise it was *never read*.
+///
+/// A lost value makes the history invalid: `2 of 10 values were lost: 5 7`.
+///
+/// Reads are large, so they are kept only until they are *settled*: folded into the `ValueState` of
+/// each value.
 struct SetChecker: HistoryChecker {
     fileprivate typealias Moment = HistoryOperation.Moment
 
@@ -20,41 +28,46 @@ struct SetChecker: HistoryChecker {
         let outcome: HistoryOperation.Outcome
     }
 
-    private struct Value: Sendable {
-        /// The request to add it; nil if the request has not ended yet.
+    private struct Read: Sendable {
+        let step: Step
+        let values: ValueSet
+    }
+
+    private struct ValueState: Sendable {
+        /// The request to add the value; nil if the request has not ended yet.
         var addition: Step?
-        var known: Moment?
+        var knownSince: Moment?
         /// The last settled reads, by invocation, without the value and with it.
-        var absent: Step?
-        var present: Step?
+        var lastAbsent: Step?
+        var lastPresent: Step?
     }
 
     /// Live clients add 0, 1, 2 …, which serve as their own IDs. Values at or above this limit, and
     /// values that are not integers, are interned with higher IDs. The limit can grow until the
     /// first value is interned.
     private var directIDLimit = 1 << 17
+    private var interned = Interner()
 
-    private var values: [ValueID: Value] = [:]
-    private var others = Interner()
-    /// The unsettled reads. Each holds a set of all values, so there must be few of them.
-    private var reads: [(step: Step, values: ValueSet)] = []
-    /// The values that were known or shown so far, and those whose addition has ended.
-    private var shown = ValueSet()
-    private var added = ValueSet()
+    private var states: [ValueID: ValueState] = [:]
+    /// The reads that are not settled. Each holds a set of all values, so there must be few.
+    private var unsettledReads: [Read] = []
+    private var knownValues = ValueSet()
+    /// The values whose addition has ended, with any outcome.
+    private var addedValues = ValueSet()
+    /// The number of reads that listed a value more than once.
     private var duplicateReadCount = 0
     /// The function name of additions: `broadcast` or `add`.
-    private var verb = ""
+    private var additionName = ""
 
-    private mutating func number(of value: JSONValue) -> ValueID {
+    private mutating func id(of value: JSONValue) -> ValueID {
         if let number = value.integer, (0..<directIDLimit).contains(number) {
             return ValueID(number)
         }
-        return ValueID(directIDLimit + Int(others.intern(of: value)))
+        return ValueID(directIDLimit + Int(interned.intern(of: value)))
     }
 
-    private func value(_ number: ValueID) -> JSONValue {
-        number.index < directIDLimit
-            ? JSONValue(number.index) : others.values[number.index - directIDLimit]
+    private func value(of id: ValueID) -> JSONValue {
+        id.index < directIDLimit ? JSONValue(id.index) : interned.values[id.index - directIDLimit]
     }
 
     // MARK: Operations
@@ -64,65 +77,75 @@ struct SetChecker: HistoryChecker {
             process: operation.process, begin: operation.begin,
             end: operation.end ?? operation.begin, outcome: operation.outcome)
         guard operation.function == "read" else {
-            verb = operation.function
-            if others.values.isEmpty, 2 * values.count > directIDLimit { directIDLimit *= 2 }
-            let value = number(of: operation.request)
-            values[value, default: Value()].addition = step
-            // A value counts from the latest request to add it, and settled reads are older.
-            values[value]?.absent = nil
-            _ = added.insert(value)
-            if operation.outcome == .ok { markKnown(value, step.end) }
+            recordAddition(operation, step)
             return nil
         }
-        return operation.outcome == .ok ? read(operation, step) : nil
+        return operation.outcome == .ok ? recordRead(operation, step) : nil
     }
 
-    /// Adds a read. Returns a remark if it lists a value twice, or a value that was never added.
-    private mutating func read(_ operation: HistoryOperation, _ step: Step) -> ReplyMistake? {
+    private mutating func recordAddition(_ operation: HistoryOperation, _ step: Step) {
+        additionName = operation.function
+        if interned.values.isEmpty, 2 * states.count > directIDLimit { directIDLimit *= 2 }
+
+        let id = id(of: operation.request)
+        states[id, default: ValueState()].addition = step
+        // A value counts from the latest request to add it, and settled reads are older.
+        states[id]?.lastAbsent = nil
+        _ = addedValues.insert(id)
+        if operation.outcome == .ok { markKnown(id, at: step.end) }
+    }
+
+    /// Records a successful read. Returns a remark if it lists a value that was never added, or
+    /// else if it lists a value twice.
+    private mutating func recordRead(_ operation: HistoryOperation, _ step: Step) -> ReplyMistake? {
         // Live values are consecutive, so they are smaller than the number of entries.
-        let limit = step.end.index
-        let listed = operation.compactReadValues as? ValueSet
-        if let listed, listed.count(below: min(limit, directIDLimit)) == listed.count {
-            note(listed, step)
+        let entryCount = step.end.index
+        let plausibleIDLimit = min(entryCount, directIDLimit)
+
+        // A compact set has no duplicates, so if all its values are plausible, nothing is wrong.
+        let compact = operation.compactReadValues as? ValueSet
+        if let compact, compact.count(below: plausibleIDLimit) == compact.count {
+            keep(Read(step: step, values: compact))
             return nil
         }
-        var found = ValueSet()
-        var repeated: JSONValue?
-        var unexpected: JSONValue?
-        for element in listed?.map({ JSONValue($0.index) }) ?? operation.result.arrayOrEmpty {
-            let value = number(of: element)
-            let isPossible =
-                value.index < min(limit, directIDLimit) || added.contains(value)
-                || (0..<limit).contains(element.integer ?? -1)
-            if !isPossible { unexpected = unexpected ?? element }
-            if !found.insert(value) { repeated = repeated ?? element }
+
+        let elements = compact?.map { JSONValue($0.index) } ?? operation.result.arrayOrEmpty
+        var values = ValueSet()
+        var firstRepeated: JSONValue?
+        var firstUnexpected: JSONValue?
+        for element in elements {
+            let id = id(of: element)
+            let mayHaveBeenAdded =
+                id.index < plausibleIDLimit || addedValues.contains(id)
+                || (0..<entryCount).contains(element.integer ?? -1)
+            if !mayHaveBeenAdded { firstUnexpected = firstUnexpected ?? element }
+            if !values.insert(id) { firstRepeated = firstRepeated ?? element }
         }
-        note(found, step)
-        if repeated != nil { duplicateReadCount += 1 }
-        if let unexpected {
+        keep(Read(step: step, values: values))
+        if firstRepeated != nil { duplicateReadCount += 1 }
+
+        if let firstUnexpected {
             return ReplyMistake(
-                "answered a read with \(unexpected.summary), which nobody added",
+                "answered a read with \(firstUnexpected.summary), which nobody added",
                 advice: "Return each value unchanged: a number must stay a number.")
         }
-        return repeated.map {
-            ReplyMistake(
-                "answered a read with \($0.summary) more than once",
-                advice: "Keep values in a set, so that each appears once. Maelstrom lets it pass.",
-                isHarmful: false)
-        }
+        guard let firstRepeated else { return nil }
+        return ReplyMistake(
+            "answered a read with \(firstRepeated.summary) more than once",
+            advice: "Keep values in a set, so that each appears once. Maelstrom lets it pass.",
+            isHarmful: false)
     }
 
-    /// Notes a read that showed `values`.
-    private mutating func note(_ values: ValueSet, _ step: Step) {
-        reads.append((step, values))
-        for value in values.subtracting(shown) { markKnown(value, step.end) }
+    /// Keeps a read until it is settled, and makes its values known.
+    private mutating func keep(_ read: Read) {
+        unsettledReads.append(read)
+        for id in read.values.subtracting(knownValues) { markKnown(id, at: read.step.end) }
     }
 
-    private mutating func markKnown(_ value: ValueID, _ moment: Moment) {
-        _ = shown.insert(value)
-        if moment.index < values[value]?.known?.index ?? .max {
-            values[value, default: Value()].known = moment
-        }
+    private mutating func markKnown(_ id: ValueID, at moment: Moment) {
+        _ = knownValues.insert(id)
+        let isEarliest = moment.index < (states[id]?.knownSince?.index ?? .max)
+        if isEarliest { states[id, default: ValueState()].knownSince = moment }
     }
 
     /// Folds old reads into the state of each value, and frees the reads.
@@ -130,124 +153,170 @@ struct SetChecker: HistoryChecker {
     /// Every operation invoked before the entry `index` has completed. Any further value is
     /// therefore added after these reads, which need not contain it.
     mutating func settle(before index: Int) {
-        let old = reads.filter { $0.step.end.index < index }
-        reads.removeAll { $0.step.end.index < index }
-        // Visits the reads from last to first, and considers a value only until the last read
-        // without it and the last read with it are found.
-        var (neverAbsent, neverPresent) = (added, shown)
-        for (step, shown) in old.sorted(by: { $0.step.begin.index > $1.step.begin.index }) {
-            let missing = neverAbsent.subtracting(shown).filter { value in
+        let oldReads = unsettledReads.filter { $0.step.end.index < index }
+        unsettledReads.removeAll { $0.step.end.index < index }
+
+        // Visit the reads from last to first, and consider a value only until the last read without
+        // it and the last read with it are found.
+        var notYetAbsent = addedValues
+        var notYetPresent = knownValues
+        for read in oldReads.sorted(by: { $0.step.begin.index > $1.step.begin.index }) {
+            let absent = notYetAbsent.subtracting(read.values).filter { id in
                 // A value counts from the request to add it.
-                values[value]?.addition.map { $0.begin.index < step.end.index } ?? false
+                guard let addition = states[id]?.addition else { return false }
+                return addition.begin.index < read.step.end.index
             }
-            for value in missing { values[value]?.absent.advance(to: step) }
-            let found = neverPresent.subtracting(neverPresent.subtracting(shown))
-            for value in found { values[value]?.present.advance(to: step) }
-            if !missing.isEmpty { neverAbsent = neverAbsent.subtracting(ValueSet(missing)) }
-            if !found.isEmpty { neverPresent = neverPresent.subtracting(found) }
+            for id in absent { states[id]?.lastAbsent.advance(to: read.step) }
+            if !absent.isEmpty { notYetAbsent = notYetAbsent.subtracting(ValueSet(absent)) }
+
+            let stillNotPresent = notYetPresent.subtracting(read.values)
+            let present = notYetPresent.subtracting(stillNotPresent)
+            for id in present { states[id]?.lastPresent.advance(to: read.step) }
+            notYetPresent = stillNotPresent
         }
     }
 
     // MARK: Findings
 
+    /// The added values by their fate, in the order of their additions.
+    private struct Classification {
+        var attemptCount = 0
+        var lost: [ValueID] = []
+        var neverRead: [ValueID] = []
+        /// For each stable value, the milliseconds from becoming known to the last read without it.
+        /// Ascending.
+        var stableLatencies: [Int] = []
+        /// For each lost value, the milliseconds from becoming known to the last read with it.
+        /// Ascending.
+        var lostLatencies: [Int] = []
+    }
+
     func findings() -> Findings {
         var settled = self
         settled.settle(before: .max)
-        return settled.outcome
+        return settled.findings(from: settled.classification)
     }
 
-    /// The findings if all reads are settled.
-    private var outcome: Findings {
-        var (stable, lostLatencies): ([Int], [Int]) = ([], [])
-        var (lost, neverRead): ([ValueID], [ValueID]) = ([], [])
-        let numbers = added.sorted {
-            values[$0]?.addition?.begin.index ?? 0 < values[$1]?.addition?.begin.index ?? 0
+    /// The fate of each value. All reads must be settled.
+    private var classification: Classification {
+        let ids = addedValues.sorted {
+            (states[$0]?.addition?.begin.index ?? 0) < (states[$1]?.addition?.begin.index ?? 0)
         }
-        for number in numbers {
-            guard let value = values[number] else { continue }
-            let lastAbsent = value.absent?.begin.index ?? -1
-            if lastAbsent < value.present?.begin.index ?? -1 {
-                stable.append(Self.latency(from: value.known, to: value.absent))
-            } else if let known = value.known, known.index < lastAbsent {
-                lost.append(number)
-                lostLatencies.append(Self.latency(from: known, to: value.present))
+        var result = Classification(attemptCount: ids.count)
+        for id in ids {
+            guard let state = states[id] else { continue }
+            let absentIndex = state.lastAbsent?.begin.index ?? -1
+            let presentIndex = state.lastPresent?.begin.index ?? -1
+            if absentIndex < presentIndex {
+                let latency = Self.milliseconds(from: state.knownSince, to: state.lastAbsent)
+                result.stableLatencies.append(latency)
+            } else if let knownSince = state.knownSince, knownSince.index < absentIndex {
+                let latency = Self.milliseconds(from: knownSince, to: state.lastPresent)
+                result.lost.append(id)
+                result.lostLatencies.append(latency)
             } else {
-                neverRead.append(number)
+                result.neverRead.append(id)
             }
         }
-        stable.sort()
-        var results: JSONObject = [
-            "stable-count": JSONValue(stable.count),
-            "lost-count": JSONValue(lost.count), "lost": .array(lost.map(value)),
-            "never-read-count": JSONValue(neverRead.count),
-            "never-read": .array(neverRead.map(value)),
-            "stale-count": JSONValue(stable.count { $0 > 0 }), "duplicated-count": 0,
-        ]
-        results.append(stable, as: "stable-latencies")
-        results.append(lostLatencies.sorted(), as: "lost-latencies")
-        // As in Maelstrom, a key follows the latencies, because scripts read them up to `},`.
-        results.append("attempt-count", JSONValue(numbers.count))
-        var findings = Findings(.valid, reason: "no acknowledged value was lost", results: results)
-        let unreadCount = neverRead.count { values[$0]?.known != nil }
-        if let first = lost.first {
-            (findings.validity, findings.failureKind) = (.invalid, "lost values")
-            findings.reason = reason(lost: lost, of: numbers.count)
-            findings.anomalies = [anomaly(first, count: lost.count, summary: findings.reason)]
-            findings.firstLost = value(first).integer
-        } else if stable.isEmpty {
-            (findings.validity, findings.failureKind) = (.unknown, "no value in any read")
+        result.stableLatencies.sort()
+        result.lostLatencies.sort()
+        return result
+    }
+
+    /// Returns the time until the invocation of a read; 0 if it came earlier, or if either is nil.
+    private static func milliseconds(from known: Moment?, to read: Step?) -> Int {
+        guard let known, let read else { return 0 }
+        // As in the log, times have microsecond resolution.
+        let microseconds = read.begin.nanoseconds / 1_000 - known.nanoseconds / 1_000
+        return Int(max(0, microseconds) / 1_000)
+    }
+
+    private func findings(from values: Classification) -> Findings {
+        var findings = Findings(
+            .valid, reason: "no acknowledged value was lost", results: results(from: values))
+        findings.stableLatencies = values.stableLatencies
+
+        let knownButUnreadCount = values.neverRead.count { states[$0]?.knownSince != nil }
+        if let firstLost = values.lost.first {
+            let summary = summary(ofLost: values.lost, among: values.attemptCount)
+            findings.validity = .invalid
+            findings.failureKind = "lost values"
+            findings.reason = summary
+            findings.firstLost = value(of: firstLost).integer
+            // There is no advice, because the fix depends on the messages between nodes.
+            findings.anomalies = [
+                Anomaly(
+                    "lost", count: values.lost.count, summary: summary,
+                    evidence: evidence(ofLost: firstLost), isCertain: false)
+            ]
+        } else if values.stableLatencies.isEmpty {
+            findings.validity = .unknown
+            findings.failureKind = "no value in any read"
             findings.reason = "no read showed a value, so there is nothing to judge"
-        } else if unreadCount > 0 {
+        } else if knownButUnreadCount > 0 {
             findings.reason =
                 "no value was lost, as far as reads succeeded; "
-                + "\(unreadCount.withNoun("value")) were never read"
+                + "\(knownButUnreadCount.withNoun("value")) were never read"
         }
-        findings.stableLatencies = stable
+
         if duplicateReadCount > 0 {
-            let count = duplicateReadCount.withNoun("read")
+            let reads = duplicateReadCount.withNoun("read")
             findings.notes.append(
-                "\(count) listed a value more than once, which Maelstrom does not notice.")
+                "\(reads) listed a value more than once, which Maelstrom does not notice.")
         }
         return findings
     }
 
-    private static func latency(from known: Moment?, to read: Step?) -> Int {
-        guard let known, let read else { return 0 }
-        // As in the log, times have microsecond resolution.
-        return Int(max(0, read.begin.nanoseconds / 1_000 - known.nanoseconds / 1_000) / 1_000)
-    }
-
-    /// Returns the reason for the verdict on a run that lost values, such as
-    /// `2 of 40 values were lost: 3 7`.
-    private func reason(lost: [ValueID], of count: Int) -> String {
-        let names = lost.prefix(8).map { "\(value($0))" }.joined(separator: " ")
-        return
-            "\(lost.count) of \(count.withNoun("value")) \(lost.count == 1 ? "was" : "were") lost: "
-            + names + (lost.count > 8 ? " …" : "")
-    }
-
-    /// Returns the anomaly of lost values, with evidence for the value `number`. It has no advice,
-    /// because the fix depends on the messages between nodes.
-    private func anomaly(_ number: ValueID, count: Int, summary: String) -> Anomaly {
-        let (value, name) = (values[number], value(number))
-        let ending =
-            switch value?.addition?.outcome {
-            case .ok: "was acknowledged"
-            case .failed: "failed"
-            default: "has an unknown outcome"
-            }
-        // A read is shown at its invocation, because the last read invoked decides.
-        let lines = [
-            (value?.addition, value?.addition?.end, "\(verb) \(name) \(ending)"),
-            (value?.present, value?.present?.begin, "a read showed it"),
-            (value?.absent, value?.absent?.begin, "a read did not show it"),
+    /// Returns the results with Maelstrom's names.
+    private func results(from values: Classification) -> JSONObject {
+        var results: JSONObject = [
+            "stable-count": JSONValue(values.stableLatencies.count),
+            "lost-count": JSONValue(values.lost.count),
+            "lost": .array(values.lost.map(value(of:))),
+            "never-read-count": JSONValue(values.neverRead.count),
+            "never-read": .array(values.neverRead.map(value(of:))),
+            "stale-count": JSONValue(values.stableLatencies.count { $0 > 0 }),
+            "duplicated-count": 0,
         ]
-        return Anomaly(
-            "lost", count: count, summary: summary,
-            evidence: lines.compactMap { step, moment, text in
-                step.flatMap { step in moment.map { Evidence(step.process, at: $0, text) } }
-            },
-            isCertain: false)
+        results.appendQuantiles(of: values.stableLatencies, as: "stable-latencies")
+        results.appendQuantiles(of: values.lostLatencies, as: "lost-latencies")
+        // As in Maelstrom, a key follows the latencies, because scripts read them up to `},`.
+        results.append("attempt-count", JSONValue(values.attemptCount))
+        return results
+    }
+
+    /// Returns a summary such as `2 of 40 values were lost: 3 7`.
+    private func summary(ofLost lost: [ValueID], among count: Int) -> String {
+        let maxListed = 8
+        let list = lost.prefix(maxListed).map { "\(value(of: $0))" }.joined(separator: " ")
+        let ellipsis = lost.count > maxListed ? " …" : ""
+        let verb = lost.count == 1 ? "was" : "were"
+        return "\(lost.count) of \(count.withNoun("value")) \(verb) lost: \(list)\(ellipsis)"
+    }
+
+    /// Returns lines such as `broadcast 3 was acknowledged`, `a read showed it` and
+    /// `a read did not show it`.
+    private func evidence(ofLost id: ValueID) -> [Evidence] {
+        var lines: [Evidence] = []
+        if let addition = states[id]?.addition {
+            let ending =
+                switch addition.outcome {
+                case .ok: "was acknowledged"
+                case .failed: "failed"
+                case .indeterminate, .open: "has an unknown outcome"
+                }
+            let text = "\(additionName) \(value(of: id)) \(ending)"
+            lines.append(Evidence(addition.process, at: addition.end, text))
+        }
+
+        // A read is shown at its invocation, because the last read invoked decides.
+        if let read = states[id]?.lastPresent {
+            lines.append(Evidence(read.process, at: read.begin, "a read showed it"))
+        }
+        if let read = states[id]?.lastAbsent {
+            lines.append(Evidence(read.process, at: read.begin, "a read did not show it"))
+        }
+        return lines
     }
 }
 
@@ -260,10 +329,10 @@ extension SetChecker.Step? {
 
 extension JSONObject {
     /// Adds the quantiles of sorted latencies, unless there are none.
-    fileprivate mutating func append(_ latencies: [Int], as name: String) {
-        let entries = Quantiles(sorted: latencies).entries
-        if entries.isEmpty { return }
-        append(
-            name, JSONValue(members: entries.map { ($0.share.compactText, JSONValue($0.value)) }))
+    fileprivate mutating func appendQuantiles(of latencies: [Int], as name: String) {
+        let quantiles = Quantiles(sorted: latencies).entries
+        if quantiles.isEmpty { return }
+        let members = quantiles.map { ($0.share.compactText, JSONValue($0.value)) }
+        append(name, JSONValue(members: members))
     }
 }

@@ -3,6 +3,11 @@ package import Engine
 package import Maelstrom
 
 /// Clients read and write registers or lists in transactions.
+///
+/// A transaction is a list of *steps*, each with a name, a key and a value. The reply repeats the
+/// steps, with the values of the reads filled in:
+///
+///     [["r", 7, null], ["w", 7, 4]]   →   [["r", 7, 3], ["w", 7, 4]]
 package struct TransactionWorkload: MaelstromWorkload {
     package let name: String
     package let replyFieldsByType: [String: [ReplyField]] = ["txn": [("txn", .steps)]]
@@ -13,7 +18,8 @@ package struct TransactionWorkload: MaelstromWorkload {
     private let values: TransactionChecker.Values
 
     package var supportedOptions: Set<WorkloadOption> {
-        Set(WorkloadOption.testOptions + (values == .registers ? [.keyOrder, .initialValue] : []))
+        let common = Set(WorkloadOption.testOptions)
+        return values == .registers ? common.union([.keyOrder, .initialValue]) : common
     }
 
     /// Each key has a register.
@@ -37,79 +43,112 @@ package struct TransactionWorkload: MaelstromWorkload {
             order: options.keyOrder)
     }
 
+    /// Abbreviates each step: `["r", 7, 3]` becomes `r3`, and `["append", 7, 4]` becomes `+4`.
+    package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
+        var steps: [KeyStep] = []
+        for case .array(let parts) in value.arrayOrEmpty where parts.count == 3 {
+            guard let name = parts[0].string, let key = parts[1].integer else { continue }
+            let symbol = name == "append" ? "+" : name
+            steps.append(KeyStep(key: key, text: symbol + parts[2].briefText, isWrite: name != "r"))
+        }
+        return .steps(steps)
+    }
+
+    // MARK: Checking a reply
+
+    /// Returns the first of these mistakes that the reply has:
+    ///
+    /// 1. It has more or fewer steps than the request.
+    /// 2. It has the same steps in another order.
+    /// 3. A step has another name, another key, or another written value.
     package func mismatch(between reply: JSONObject, and request: JSONObject) -> ReplyMistake? {
-        guard let wanted = request["txn"]?.arrayOrEmpty, let found = reply["txn"]?.arrayOrEmpty
+        guard let requested = request["txn"]?.arrayOrEmpty,
+            let answered = reply["txn"]?.arrayOrEmpty
         else { return nil }
-        if wanted.count != found.count {
+
+        if requested.count != answered.count {
             return ReplyMistake(
-                "answered a transaction with \(found.count) of its \(wanted.count) operations: "
-                    + "\(JSONValue.array(found)) for \(JSONValue.array(wanted))",
+                "answered a transaction with \(answered.count) of its \(requested.count) "
+                    + "operations: \(Self.contrast(answered, with: requested))",
                 advice:
                     "Answer with all operations in their order, writes as well, and put the values "
                     + "into the reads.")
         }
-        // The steps without the values of reads.
-        let steps = { (list: [JSONValue]) in
-            list.map { $0.arrayOrEmpty.first == "r" ? "\($0.arrayOrEmpty.prefix(2))" : "\($0)" }
-        }
-        if steps(wanted) != steps(found), steps(wanted).sorted() == steps(found).sorted() {
+
+        let requestedTexts = requested.map(Self.textWithoutReadValue)
+        let answeredTexts = answered.map(Self.textWithoutReadValue)
+        if requestedTexts != answeredTexts, requestedTexts.sorted() == answeredTexts.sorted() {
             return ReplyMistake(
-                "answered a transaction in the wrong order: \(JSONValue.array(found)) for "
-                    + "\(JSONValue.array(wanted))",
+                "answered a transaction in the wrong order: "
+                    + Self.contrast(answered, with: requested),
                 advice: "Execute the operations in order, and return them in that order.")
         }
-        for (wanted, found) in zip(wanted, found) {
-            let (wanted, found) = (wanted.arrayOrEmpty, found.arrayOrEmpty)
-            guard wanted.count == 3, found.count == 3 else { continue }
-            let isRead = wanted[0] == "r"
-            if wanted[0] == found[0], wanted[1] == found[1], isRead || wanted[2] == found[2] {
-                continue
-            }
-            let isText = wanted[0] == found[0] && wanted[1].plainText == found[1].plainText
-            return ReplyMistake(
-                "answered a transaction with \(JSONValue.array(found)) for "
-                    + "\(JSONValue.array(wanted))"
-                    + (isText && wanted[1] != found[1] ? ": the key became a string" : ""),
-                advice: "Return keys and written values unchanged: a number must stay a number.")
+
+        for (requestedStep, answeredStep) in zip(requested, answered) {
+            let mistake = Self.change(
+                from: requestedStep.arrayOrEmpty, to: answeredStep.arrayOrEmpty)
+            if let mistake { return mistake }
         }
         return nil
     }
 
-    package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
-        let steps = value.arrayOrEmpty.map(\.arrayOrEmpty).compactMap { parts -> KeyStep? in
-            guard parts.count == 3, let name = parts[0].string, let key = parts[1].integer else {
-                return nil
-            }
-            let text = (name == "append" ? "+" : name) + parts[2].briefText
-            return KeyStep(key: key, text: text, isWrite: name != "r")
-        }
-        return .steps(steps)
+    /// Returns a step as text that is the same in a request and in its correct reply.
+    private static func textWithoutReadValue(of step: JSONValue) -> String {
+        let parts = step.arrayOrEmpty
+        return parts.first == "r" ? "\(parts.prefix(2))" : "\(step)"
+    }
+
+    /// Returns a remark if the reply changed anything in a step but the value of a read.
+    private static func change(
+        from requested: [JSONValue], to answered: [JSONValue]
+    ) -> ReplyMistake? {
+        guard requested.count == 3, answered.count == 3 else { return nil }
+        let isSameName = requested[0] == answered[0]
+        let isSameKey = requested[1] == answered[1]
+        let isRead = requested[0] == "r"
+        if isSameName, isSameKey, isRead || requested[2] == answered[2] { return nil }
+
+        let hasKeyChangedType =
+            isSameName && !isSameKey && requested[1].plainText == answered[1].plainText
+        let hint = hasKeyChangedType ? ": the key became a string" : ""
+        return ReplyMistake(
+            "answered a transaction with \(contrast(answered, with: requested))\(hint)",
+            advice: "Return keys and written values unchanged: a number must stay a number.")
+    }
+
+    /// Returns a text such as `["w","7",4] for ["w",7,4]`.
+    private static func contrast(_ answered: [JSONValue], with requested: [JSONValue]) -> String {
+        "\(JSONValue.array(answered)) for \(JSONValue.array(requested))"
     }
 }
 
 /// Clients that send transactions of random reads and writes.
 private struct TransactionClients: WorkloadClients {
     let keepsClientNames = true
-    /// The name of a write.
-    private let write: JSONValue
-    private let longest: Int
+    private let writeName: JSONValue
+    private let maxStepCount: Int
     private var keys: KeyPool
     private var random: RandomStream
 
     init(_ setup: WorkloadSetup, _ values: TransactionChecker.Values) {
-        write = values == .registers ? "w" : "append"
-        longest = setup.options.maxTransactionLength
+        writeName = values == .registers ? "w" : "append"
+        maxStepCount = setup.options.maxTransactionLength
         keys = KeyPool(setup.options)
         random = setup.random
     }
 
     mutating func begin(_ turn: ClientTurn) -> Invocation {
-        let steps = (0...random.integer(below: longest)).map { _ -> JSONValue in
-            let slot = keys.drawSlot(&random)
-            let key = JSONValue(keys[slot])
-            return random.coin()
-                ? ["r", key, nil] : [write, key, JSONValue(keys.takeNextValue(at: slot))]
-        }
+        let stepCount = 1 + random.integer(below: maxStepCount)
+        let steps = (0..<stepCount).map { _ in drawStep() }
         return ClientRequest("txn", [("txn", .array(steps))]).invocation
+    }
+
+    private mutating func drawStep() -> JSONValue {
+        let slot = keys.drawSlot(&random)
+        let key = JSONValue(keys[slot])
+
+        let isRead = random.coin()
+        if isRead { return ["r", key, .null] }
+        return [writeName, key, JSONValue(keys.takeNextValue(at: slot))]
     }
 }

@@ -3,7 +3,9 @@ package import Engine
 import Maelstrom
 import Text
 
-/// Clients ask for identifiers, and no two may be equal.
+/// Clients ask for identifiers, and no two may be equal. An identifier may be any JSON value.
+///
+///     {"type": "generate"}   →   {"type": "generate_ok", "id": "n1-17"}
 package struct UniqueIDsWorkload: MaelstromWorkload {
     package let name = "unique-ids"
     package let kind = WorkloadKind.independent
@@ -21,32 +23,46 @@ package struct UniqueIDsWorkload: MaelstromWorkload {
     }
 }
 
-/// Maelstrom's checker of identifiers.
+/// Maelstrom's checker of identifiers. It counts how often each was issued.
+///
+/// Maelstrom also reports the lowest and the highest identifier, and gives up if they cannot be
+/// ordered, such as a number and a string. The verdict is then unknown.
 private struct IdentifierChecker: HistoryChecker {
-    private struct Issue: Sendable {
+    /// The number of duplicates that the results list.
+    private static let maxListedDuplicates = 48
+
+    /// The times that one identifier was issued.
+    private struct Occurrences: Sendable {
         var count = 0
         /// The first two operations that got the identifier.
         var operations: [HistoryOperation] = []
     }
 
+    private struct Duplicate {
+        let id: JSONValue
+        let occurrences: Occurrences
+    }
+
     private var attemptedCount = 0
-    private var issues: [JSONValue: Issue] = [:]
     private var acknowledgedCount = 0
+    /// The occurrences of each `normalized` identifier.
+    private var occurrencesByID: [JSONValue: Occurrences] = [:]
     /// The lowest and the highest identifier; nil before the first.
     private var range: (lowest: JSONValue, highest: JSONValue)?
-    /// Two identifiers that cannot be ordered; nil if there are none.
+    /// The first two identifiers that could not be ordered; nil if there are none.
     private var incomparable: (JSONValue, JSONValue)?
 
     mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
         attemptedCount += 1
         guard operation.outcome == .ok else { return nil }
-        let id = operation.result
         acknowledgedCount += 1
-        extendRange(by: id)
-        var issue = issues[id.normalized] ?? Issue()
-        issue.count += 1
-        if issue.count <= 2 { issue.operations.append(operation) }
-        issues[id.normalized] = issue
+        extendRange(by: operation.result)
+
+        let id = operation.result.normalized
+        var occurrences = occurrencesByID[id] ?? Occurrences()
+        occurrences.count += 1
+        if occurrences.count <= 2 { occurrences.operations.append(operation) }
+        occurrencesByID[id] = occurrences
         return nil
     }
 
@@ -55,11 +71,17 @@ private struct IdentifierChecker: HistoryChecker {
             range = (id, id)
             return
         }
-        guard let low = id.compared(to: lowest), let high = highest.compared(to: id) else {
+        guard let idToLowest = id.compared(to: lowest), let highestToID = highest.compared(to: id)
+        else {
             incomparable = incomparable ?? (lowest, id)
             return
         }
-        if low < 0 || high < 0 { range = low < 0 ? (id, highest) : (lowest, id) }
+
+        if idToLowest < 0 {
+            range = (id, highest)
+        } else if highestToID < 0 {
+            range = (lowest, id)
+        }
     }
 
     func findings() -> Findings {
@@ -72,29 +94,49 @@ private struct IdentifierChecker: HistoryChecker {
                 results: ["error": .string("\(one) and \(other) cannot be ordered")],
                 failureKind: "identifiers of two types")
         }
-        let duplicates = issues.filter { $0.value.count > 1 }
-            .sorted { ($1.value.count, "\($0.key)") < ($0.value.count, "\($1.key)") }
-        let results: JSONObject = [
-            "attempted-count": JSONValue(attemptedCount),
-            "acknowledged-count": JSONValue(acknowledgedCount),
-            "duplicated-count": JSONValue(duplicates.count),
-            "duplicated": JSONValue(
-                members: duplicates.prefix(48).map { ("\($0.key)", JSONValue($0.value.count)) }),
-            "range": range.map { [$0.lowest, $0.highest] } ?? [.null, .null],
-        ]
-        guard let (id, issue) = duplicates.first else {
+
+        let duplicates = duplicates
+        let results = results(with: duplicates)
+        guard let worst = duplicates.first else {
             return Findings(
                 .valid, reason: "all \(acknowledgedCount.withNoun("identifier")) differ",
                 results: results)
         }
-        let reason =
-            "\(duplicates.count.withNoun("identifier")) occurred more than once, such as \(id.summary)"
-        let anomaly = Anomaly(
-            "unique-ids", summary: reason,
-            evidence: issue.operations.map { $0.evidence("got the identifier \($0.result)") })
+
+        let identifiers = duplicates.count.withNoun("identifier")
+        let reason = "\(identifiers) occurred more than once, such as \(worst.id.summary)"
+        let evidence = worst.occurrences.operations.map {
+            $0.evidence("got the identifier \($0.result)")
+        }
         return Findings(
-            .invalid, reason: reason, results: results, anomalies: [anomaly],
+            .invalid, reason: reason, results: results,
+            anomalies: [Anomaly("unique-ids", summary: reason, evidence: evidence)],
             failureKind: "repeated identifiers")
+    }
+
+    /// The identifiers that were issued more than once: the most frequent first, then by text.
+    private var duplicates: [Duplicate] {
+        let repeated = occurrencesByID.filter { $0.value.count > 1 }
+        return repeated.map { Duplicate(id: $0.key, occurrences: $0.value) }.sorted { one, other in
+            if one.occurrences.count != other.occurrences.count {
+                return one.occurrences.count > other.occurrences.count
+            }
+            return "\(one.id)" < "\(other.id)"
+        }
+    }
+
+    /// Returns the results with Maelstrom's names.
+    private func results(with duplicates: [Duplicate]) -> JSONObject {
+        let counts = duplicates.prefix(Self.maxListedDuplicates).map {
+            ("\($0.id)", JSONValue($0.occurrences.count))
+        }
+        return [
+            "attempted-count": JSONValue(attemptedCount),
+            "acknowledged-count": JSONValue(acknowledgedCount),
+            "duplicated-count": JSONValue(duplicates.count),
+            "duplicated": JSONValue(members: counts),
+            "range": [range?.lowest ?? .null, range?.highest ?? .null],
+        ]
     }
 }
 
@@ -104,17 +146,20 @@ extension JSONValue {
     fileprivate var normalized: JSONValue {
         switch self {
         case .number(let number):
-            number.text.allSatisfy { $0 == "-" || $0.isWholeNumber }
-                ? self : Double(number.text).map { .string("\($0)f") } ?? self
-        case .array(let elements): .array(elements.map(\.normalized))
+            let isInteger = number.text.allSatisfy { $0 == "-" || $0.isWholeNumber }
+            guard !isInteger, let double = Double(number.text) else { return self }
+            return .string("\(double)f")
+        case .array(let elements):
+            return .array(elements.map(\.normalized))
         case .object(let object):
-            .object(JSONObject(object.members.map { ($0.key, $0.value.normalized) }))
-        case .null, .bool, .string: self
+            return .object(JSONObject(object.members.map { ($0.key, $0.value.normalized) }))
+        case .null, .bool, .string:
+            return self
         }
     }
 
     /// Returns a negative number, 0 or a positive number, like Clojure's `compare`; nil if the
-    /// values cannot be ordered.
+    /// values cannot be ordered. Null comes first, and a shorter array before a longer one.
     fileprivate func compared(to other: JSONValue) -> Int? {
         switch (self, other) {
         case (.null, .null): return 0
@@ -123,10 +168,10 @@ extension JSONValue {
         case (.bool(let left), .bool(let right)): return (left ? 1 : 0) - (right ? 1 : 0)
         case (.number(let left), .number(let right)):
             if let left = left.integer, let right = right.integer {
-                return left < right ? -1 : left == right ? 0 : 1
+                return Self.order(of: left, and: right)
             }
             guard let left = Double(left.text), let right = Double(right.text) else { return nil }
-            return left < right ? -1 : left == right ? 0 : 1
+            return Self.order(of: left, and: right)
         case (.string(let left), .string(let right)):
             if left.utf16.elementsEqual(right.utf16) { return 0 }
             return left.utf16.lexicographicallyPrecedes(right.utf16) ? -1 : 1
@@ -140,5 +185,10 @@ extension JSONValue {
         default:
             return nil
         }
+    }
+
+    private static func order<Number: Comparable>(of left: Number, and right: Number) -> Int {
+        if left < right { return -1 }
+        return left == right ? 0 : 1
     }
 }

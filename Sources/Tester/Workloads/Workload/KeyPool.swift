@@ -1,41 +1,47 @@
 import Engine
 
-/// The keys in use at one time. Each key is half as likely to be drawn as the next, and is retired
-/// after a number of writes.
+/// The keys that clients use at one time, for workloads with transactions or logs.
+///
+/// Each key occupies a *slot*, and each slot is half as likely to be drawn as the next. After a
+/// number of writes, a key is retired and a fresh key takes its slot: of the keys 0, 1 and 2, the
+/// first to retire is replaced by key 3.
 struct KeyPool: Sendable {
     private struct Key: Sendable {
         var number: Int
         var writeCount = 0
     }
 
-    private let writeLimit: Int
+    private let maxWritesPerKey: Int
+    /// The key in each slot.
     private var keys: [Key]
-    /// The number of keys that were ever in use.
-    private var keyCount: Int
+    private var nextKeyNumber: Int
 
     init(_ options: WorkloadOptions) {
-        writeLimit = options.maxWritesPerKey
-        keyCount = options.keyCount
+        maxWritesPerKey = options.maxWritesPerKey
         keys = (0..<options.keyCount).map { Key(number: $0) }
+        nextKeyNumber = options.keyCount
     }
 
     /// Returns the slot of a random key.
     func drawSlot(_ random: inout RandomStream) -> Int {
+        // Toss a coin for each slot from the last to the first, and start again if none wins.
         while true {
-            for slot in keys.indices.reversed() where random.coin() { return slot }
+            for slot in keys.indices.reversed() {
+                if random.coin() { return slot }
+            }
         }
     }
 
     /// Returns the number of the key at `slot`.
     subscript(slot: Int) -> Int { keys[slot].number }
 
-    /// Returns the next value for the key at `slot`: 1, 2, 3 ….
+    /// Returns the next value for the key at `slot`: 1, 2, 3 …. Retires the key after its last.
     mutating func takeNextValue(at slot: Int) -> Int {
         keys[slot].writeCount += 1
         let value = keys[slot].writeCount
-        if value == writeLimit {
-            keys[slot] = Key(number: keyCount)
-            keyCount += 1
+        if value == maxWritesPerKey {
+            keys[slot] = Key(number: nextKeyNumber)
+            nextKeyNumber += 1
         }
         return value
     }

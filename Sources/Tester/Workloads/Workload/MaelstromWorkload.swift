@@ -4,7 +4,11 @@ package import Maelstrom
 
 /// A workload: its clients, its checker, and how the dashboard shows its operations.
 ///
-/// `Workloads.all` lists the workloads.
+/// In `broadcast`, for example, clients send `broadcast` and `read` requests to the nodes, and the
+/// checker verifies that no value is lost. The checker reads the *history* of the run, in Jepsen's
+/// form: each operation has a function, such as `read`, and one value, such as `[0, 1, 2]`.
+///
+/// Most requirements have defaults. `Workloads.all` lists the workloads.
 package protocol MaelstromWorkload: Sendable {
     /// A field of a reply besides `type`, `in_reply_to` and an optional `msg_id`.
     typealias ReplyField = (name: String, kind: FieldKind)
@@ -87,10 +91,12 @@ extension MaelstromWorkload {
     /// Returns true if the workload has such a request, whatever its outcome.
     func hasRequest(of operation: HistoryOperation) -> Bool {
         guard operationNames.contains(operation.function) else { return false }
-        return operation.function != "txn"
-            || operation.request.arrayOrEmpty.allSatisfy {
-                $0.arrayOrEmpty.first?.string.map(transactionStepNames.contains) ?? true
-            }
+        guard operation.function == "txn" else { return true }
+
+        return operation.request.arrayOrEmpty.allSatisfy { step in
+            guard let name = step.arrayOrEmpty.first?.string else { return true }
+            return transactionStepNames.contains(name)
+        }
     }
 
     package func setupProblem(in setup: WorkloadSetup) -> String? { nil }
@@ -99,10 +105,13 @@ extension MaelstromWorkload {
         nil
     }
 
+    /// Returns the first field besides `type`: 2 for `{"type": "add", "element": 2}`.
     package func historyValue(of request: JSONObject) -> JSONValue {
         request.members.first { $0.key != "type" }?.value ?? .null
     }
 
+    /// Returns the reply's first field in `replyFieldsByType`, or the value of the request if such
+    /// replies have no fields.
     package func historyValue(of reply: JSONObject, to request: JSONObject) -> JSONValue {
         guard let field = replyFieldsByType[request.type]?.first else {
             return historyValue(of: request)
@@ -127,8 +136,8 @@ extension MaelstromWorkload {
 }
 
 extension JSONValue {
-    /// The value in a few characters for the screen: a number, the last element of a list, or a
-    /// dash.
+    /// The value in a few characters for the screen: `3` for a number, `…5` for a list that ends
+    /// in 5, and a dash for null or an empty list.
     var briefText: String {
         switch self {
         case .null: "–"
@@ -138,174 +147,12 @@ extension JSONValue {
     }
 }
 
-/// The meaning of a reply for its client.
-package enum ReplyCheck: Sendable {
-    /// The reply is well-formed.
-    case ok
-    /// The node replied with an error. `isDefinite` is true if the operation did not take effect.
-    case error(isDefinite: Bool)
-    /// The reply has the wrong type or the wrong fields, so the client cannot use it.
-    case malformed(ReplyMistake)
-}
-
-/// Maelstrom's definite error codes, which mean that the operation did not take effect.
-private let definiteErrors: Set = [1, 10, 11, 12, 14, 20, 21, 22, 30]
-
-extension MaelstromWorkload {
-    /// Checks the reply to a request of this type as Maelstrom does: it must have exactly the
-    /// fields of its type.
-    package func check(_ reply: JSONObject, to type: String) -> ReplyCheck {
-        if reply["type"] == "error" {
-            let code = reply["code"]?.integer ?? -1
-            return .error(isDefinite: definiteErrors.contains(code))
-        }
-        let replyType = "\(type)_ok"
-        guard reply["type"] == .string(replyType) else {
-            let found = (reply["type"] ?? .null).summary
-            return .malformed(
-                ReplyMistake(
-                    "answered \(type) with the type \(found)",
-                    advice: "The type of the reply must be \"\(replyType)\"."))
-        }
-        let common = ["type", "in_reply_to", "msg_id"]
-        let replyFields = replyFieldsByType[type] ?? []
-        let names = replyFields.map(\.name)
-        let wrong = { (name: String, expected: String, value: JSONValue?) in
-            let mistake = value.map { "in which '\(name)' is \($0.summary)" } ?? "without '\(name)'"
-            return ReplyMistake(
-                "answered \(type) with a reply \(mistake)",
-                advice: "In \(replyType), '\(name)' must be \(expected).")
-        }
-        if let id = reply["msg_id"], !id.isWholeNumber {
-            return .malformed(wrong("msg_id", "a whole number", id))
-        }
-        for (name, kind) in replyFields {
-            guard let value = reply[name] else {
-                return .malformed(wrong(name, kind.text, nil))
-            }
-            if case .messages = kind, let remark = Self.missingOffsets(in: value) {
-                return .malformed(remark)
-            }
-            if let (part, advice) = kind.wrongPart(of: value) {
-                return .malformed(
-                    ReplyMistake(
-                        "answered \(type) with a reply in which '\(name)' has \(part)",
-                        advice: advice))
-            }
-            if !kind.accepts(value) { return .malformed(wrong(name, kind.text, value)) }
-        }
-        if let extra = reply.members.first(where: { !(common + names).contains($0.key) }) {
-            let fields = (["type", "in_reply_to"] + names).joined(separator: ", ")
-            let key = JSONValue.string(extra.key).summary
-            return .malformed(
-                ReplyMistake(
-                    "answered \(type) with an unexpected field: \(key)",
-                    advice: "\(replyType) has only \(fields). Make a new body for the reply, and "
-                        + "do not send the request's fields back."))
-        }
-        return .ok
-    }
-
-    /// Returns a remark if polled messages lack integer offsets; otherwise nil.
-    private static func missingOffsets(in value: JSONValue) -> ReplyMistake? {
-        for list in value.object?.members ?? [] {
-            let key = JSONValue.string(list.key)
-            if let offset = list.value.arrayOrEmpty.lazy.compactMap(\.arrayOrEmpty.first).first,
-                !offset.isWholeNumber
-            {
-                return ReplyMistake(
-                    "answered poll with the offset \(offset.summary)",
-                    advice: "Offsets must be whole numbers: {\(key): [[0, message], …]}.")
-            }
-            guard let first = list.value.arrayOrEmpty.first, first.arrayOrEmpty.isEmpty else {
-                continue
-            }
-            return ReplyMistake(
-                "answered poll with messages without their offsets: "
-                    + "{\(key): [\(first)\(list.value.arrayOrEmpty.count > 1 ? ", …" : "")]}",
-                advice:
-                    "Each message must be a pair [offset, message]: {\(key): [[0, \(first)], …]}.")
-        }
-        return nil
-    }
-}
-
-/// A kind of value in a reply.
-package enum FieldKind: Sendable {
-    case anything
-    case integer
-    /// A list, or null for an empty list.
-    case list
-    /// The steps of a transaction: a list of lists with a name, a key and a value.
-    case steps
-    /// An object with a list of messages for each key, each with its offset before it.
-    case messages
-    /// An object with an integer for each key.
-    case offsets
-
-    fileprivate var text: String {
-        switch self {
-        case .anything: "present"
-        case .integer: "a whole number"
-        case .list: "a list"
-        case .steps: "a list of steps such as [\"r\", 7, null]"
-        case .messages: "an object with lists such as {\"7\": [[offset, message]]}"
-        case .offsets: "an object with offsets such as {\"7\": 12}"
-        }
-    }
-
-    /// Returns true if the value is of this kind, apart from its elements.
-    fileprivate func accepts(_ value: JSONValue) -> Bool {
-        switch (self, value) {
-        case (.anything, _), (.list, .array), (.list, .null), (.steps, .array): true
-        case (.messages, .object), (.offsets, .object): true
-        case (.integer, _): value.isWholeNumber
-        default: false
-        }
-    }
-
-    /// Returns the first wrong element of a list or an object, with advice; nil if there is none.
-    fileprivate func wrongPart(of value: JSONValue) -> (part: String, advice: String)? {
-        switch (self, value) {
-        case (.steps, .array(let steps)):
-            return steps.first { !$0.isTransactionStep }.map {
-                (
-                    "the step \($0.excerpt)",
-                    "Each step is a list of its name, its key and its value: [\"r\", 7, null]."
-                )
-            }
-        case (.offsets, .object(let offsets)):
-            return offsets.members.first { !$0.value.isWholeNumber }.map {
-                (
-                    "\($0.value.summary) for the key \(JSONValue.string($0.key).summary)",
-                    "Each offset must be a whole number. Leave out keys without an offset."
-                )
-            }
-        case (.messages, .object(let lists)) where PolledMessages(value) == nil:
-            let isWrong = { (list: JSONValue) in PolledMessages(["": list]) == nil }
-            return lists.members.first { isWrong($0.value) }.map { list in
-                let part = list.value.arrayOrEmpty.first { isWrong([$0]) } ?? list.value
-                return (
-                    "\(part.excerpt) for the key \(JSONValue.string(list.key).summary)",
-                    "Each key has a list of pairs [offset, message], whose offsets are whole numbers."
-                )
-            }
-        default: return nil
-        }
-    }
-}
-
-extension JSONValue {
-    /// The JSON text, or its start if it is long.
-    fileprivate var excerpt: String {
-        let text = description
-        return text.utf8.count > 60 ? "\(String(text.unicodeScalars.prefix(60))) …" : text
-    }
-}
-
 extension [JSONValue] {
     /// Returns the IDs of the elements that are among the `count` values that clients have added.
     package func valueIDs(below count: Int) -> [ValueID] {
-        compactMap { $0.integer.flatMap { (0..<count).contains($0) ? ValueID($0) : nil } }
+        compactMap { element in
+            guard let number = element.integer, (0..<count).contains(number) else { return nil }
+            return ValueID(number)
+        }
     }
 }

@@ -8,6 +8,9 @@ package typealias Invocation = (request: JSONObject, step: ClientStep)
 ///
 /// The simulation decides when a client begins an operation. Client i sends to node i modulo the
 /// number of nodes, one request at a time.
+///
+/// An operation is a series of `ClientStep`s. `begin` returns the first, and `receive` the next
+/// after each reply. Most operations are one request: `.send(request)`, then `.succeed(reply)`.
 package protocol WorkloadClients: Sendable {
     /// The time that a client waits for each reply.
     var timeout: TimeSpan { get }
@@ -48,10 +51,10 @@ extension WorkloadClients {
 /// Clients without state: each request depends only on its kind.
 struct StatelessClients: WorkloadClients {
     var keepsClientNames = false
-    let call: @Sendable (ClientOperation.Action) -> ClientRequest
+    let makeRequest: @Sendable (ClientOperation.Action) -> ClientRequest
 
     mutating func begin(_ turn: ClientTurn) -> Invocation {
-        call(turn.action).invocation
+        makeRequest(turn.action).invocation
     }
 }
 
@@ -59,7 +62,7 @@ struct StatelessClients: WorkloadClients {
 package struct ClientTurn: Sendable {
     /// The number of the client.
     package let client: Int
-    /// The kind of operation that the simulation has drawn from `MaelstromWorkload.requests`.
+    /// The kind of operation that the simulation drew from `MaelstromWorkload.requestKinds`.
     package let action: ClientOperation.Action
     /// True in the final phase, after the recovery period.
     package let isFinal: Bool
@@ -132,7 +135,7 @@ package enum ClientMessage: Sendable {
     package var client: Int? { if case .request(_, let client) = self { client } else { nil } }
 }
 
-/// A request.
+/// A request of a client to a node, such as `ClientRequest("add", [("element", 2)])`.
 package struct ClientRequest: Sendable {
     /// The type of the request. The reply's type appends `_ok`.
     package let type: String
@@ -141,7 +144,8 @@ package struct ClientRequest: Sendable {
 
     /// Creates a request with its fields.
     package init(_ type: String, _ fields: [(String, JSONValue)] = []) {
-        (self.type, self.fields) = (type, fields)
+        self.type = type
+        self.fields = fields
     }
 
     /// The type of the reply.

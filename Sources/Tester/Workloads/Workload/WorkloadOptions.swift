@@ -2,7 +2,8 @@ package import Checkers
 import Engine
 import JSON
 
-/// An option that only some workloads have, with its name in Maelstrom.
+/// An option that only some workloads have, such as `--key-count`. For the `testOptions`, the raw
+/// value is the name in Maelstrom.
 package enum WorkloadOption: String, Sendable {
     case consistencyModels = "consistency-models"
     case keyCount = "key-count"
@@ -45,9 +46,14 @@ package struct WorkloadOptions: Sendable {
         ]
     }
 
-    /// The names and values of the numbers that differ from their defaults.
+    /// The numeric options that differ from their defaults, such as `("key-count", 3)`.
     package var nonDefaultNumericOptions: [(name: String, value: Int)] {
-        Self.numericOptions.filter { self[keyPath: $0.keyPath] != Self()[keyPath: $0.keyPath] }
-            .map { ($0.option.rawValue, self[keyPath: $0.keyPath]) }
+        let defaults = WorkloadOptions()
+        var changed: [(name: String, value: Int)] = []
+        for (option, keyPath) in Self.numericOptions {
+            let value = self[keyPath: keyPath]
+            if value != defaults[keyPath: keyPath] { changed.append((option.rawValue, value)) }
+        }
+        return changed
     }
 }
