@@ -280,7 +280,8 @@ private struct RegisterHistory: Sendable {
             let succeededBefore = other.outcome == .ok && (other.end?.index ?? .max) < begin
             return succeededBefore || (written == observed && other.begin.index < end)
         }
-        return isRuledOut ? nil : observed
+        if isRuledOut { return nil }
+        return observed
     }
 
     /// True if a read that began after a successful write or cas returned null.
