@@ -1,8 +1,11 @@
 package import Engine
 package import JSON
 
-/// The models of stored runs. A new file states each flag that matters to its run, whereas an
-/// earlier file may imply a flag by lacking it.
+/// The legacy models of stored runs: which earlier behaviour a file needs to give the same run.
+///
+/// A new file states each flag that matters to its run, whereas an earlier file may *imply* a flag
+/// by lacking it. For example, a memberlist run of release 0.6.0 has no member `legacy-memberlist`,
+/// and is read as if that flag were set.
 extension LegacyModel {
     /// Returns the models under which the commands of the session in `file` were given.
     static func models(forCommandsIn file: JSONValue) -> [LegacyModel] {
@@ -14,9 +17,11 @@ extension LegacyModel {
     static func implied(by file: JSONValue, for run: PlannedRun) -> [LegacyModel] {
         let release = ReleaseNumber(of: file)
         return all.filter { model in
-            guard let name = model.flag?.setting.name else { return false }
-            return release <= model.lastImplyingRelease && file.value(at: "scenario", name) == nil
-                && (model.isImplied ?? model.affects)(run)
+            guard let flag = model.flag, release <= model.lastImplyingRelease else { return false }
+
+            let statesFlag = file.value(at: "scenario", flag.setting.name) != nil
+            let isImplied = model.isImplied ?? model.affects
+            return !statesFlag && isImplied(run)
         }
     }
 
@@ -36,8 +41,8 @@ extension Scenario {
     /// file implies. Throws the errors of `init(_:allowsNoTimeLimit:)`.
     package init(storedIn file: JSONValue, allowsNoTimeLimit: Bool = false) throws {
         let json = file.value(at: "scenario") ?? .null
-        self = try Scenario(json, allowsNoTimeLimit: allowsNoTimeLimit).adoptingModels(
-            impliedBy: file)
+        let asWritten = try Scenario(json, allowsNoTimeLimit: allowsNoTimeLimit)
+        self = try asWritten.adoptingModels(impliedBy: file)
     }
 
     /// Returns the scenario with the models that `file`, from which it was read, implies.

@@ -1,6 +1,9 @@
 import Engine
 
-/// The models of `--do` lines, and the words that such lines could have in each release.
+/// The legacy models of `--do` lines, such as `kill n3@2 end@9`, which people copy from reports.
+///
+/// A line that begins with a mark such as `version=0.7.0` gets the models of that release. For an
+/// *unmarked* line, `LegacyLineDetector` guesses whether an earlier release has printed it.
 extension LegacyModel {
     /// Returns the models with which `release` would make the `run` of a line.
     static func modelsForLine(from release: ReleaseNumber, in run: PlannedRun) -> [LegacyModel] {
@@ -18,16 +21,18 @@ extension PlannedRun {
     }
 }
 
+/// The *vocabulary* of each release: the names of the options, presets, protocols and topologies
+/// that its lines could contain. A line with the word `gossipsub` cannot come from 0.7.0.
 extension ReleaseNumber {
-    /// The words of the vocabulary that stand for features.
+    // These words of the vocabulary stand for features that have no name in a line.
     static let singleMessagesFeature = "(single-messages)"
     static let percentagesFeature = "(percentages)"
     static let anyGraphFeature = "(any-graph)"
 
     /// The words that each release has added to the lines that it prints. The first row also has
     /// those of earlier releases.
-    private static let vocabulary: [(release: ReleaseNumber, words: [Substring])] = [
-        (
+    private static let vocabulary = [
+        VocabularyRow(
             ReleaseNumber(0, 6),
             """
             preset node-count topology rate time-limit latency latency-map latency-dist loss \
@@ -42,7 +47,7 @@ extension ReleaseNumber {
             grid line total tree2 tree3 tree4 ring star heap chords
             """
         ),
-        (
+        VocabularyRow(
             ReleaseNumber(0, 7),
             """
             legacy-memberlist rejoin-interval dead-gossip-time until-converged round-interval \
@@ -50,7 +55,7 @@ extension ReleaseNumber {
             \(singleMessagesFeature) \(anyGraphFeature)
             """
         ),
-        (
+        VocabularyRow(
             ReleaseNumber(0, 8),
             """
             legacy-convergence topology-format link-latency protocol value-interval warm-up d \
@@ -59,16 +64,30 @@ extension ReleaseNumber {
             flood-publish-limit silent-nodes ethereum gossipsub \(percentagesFeature)
             """
         ),
-        (
+        VocabularyRow(
             ReleaseNumber(0, 9),
             "fanout push-pull-interval retry-interval acked-flood push pull push-pull"
         ),
-    ].map { ($0, $1.split(separator: " ")) }
+    ]
 
     /// Returns true if this release could print `word`. Releases after the last row of the
     /// vocabulary count as having every word.
     func hasInVocabulary(_ word: String) -> Bool {
-        Self.vocabulary.allSatisfy { $0.release < self }
-            || Self.vocabulary.contains { $0.release <= self && $0.words.contains(word[...]) }
+        let isAfterLastRow = Self.vocabulary.allSatisfy { $0.release < self }
+        if isAfterLastRow { return true }
+
+        return Self.vocabulary.contains { $0.release <= self && $0.words.contains(word[...]) }
+    }
+}
+
+/// The words that one release has added to the vocabulary.
+private struct VocabularyRow {
+    let release: ReleaseNumber
+    let words: [Substring]
+
+    /// Creates the row from words that are separated by spaces.
+    init(_ release: ReleaseNumber, _ text: String) {
+        self.release = release
+        words = text.split(separator: " ")
     }
 }

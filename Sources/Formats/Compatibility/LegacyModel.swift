@@ -1,8 +1,13 @@
 package import Engine
 
-/// A way in which earlier releases ran a scenario, and which their files and lines therefore keep.
+/// A way in which earlier releases ran a scenario. Their files and their `--do` lines keep that
+/// behaviour, so that they still give the same run.
 ///
-/// `all` is the only list of them. A correction that changes runs is one more row there.
+/// For example, up to release 0.6.0, memberlist sent values to nodes that were declared dead. Today
+/// the flag `--legacy-memberlist` selects that *model*, and a file of 0.6.0 *implies* it: the file
+/// is read as if it had the flag. Most models are such a flag; `Effect` lists the other kinds.
+///
+/// `all` is the only list of models. A correction that changes runs is one more row there.
 package struct LegacyModel: Sendable, Equatable {
     /// The difference from today's run.
     enum Effect {
@@ -36,7 +41,7 @@ package struct LegacyModel: Sendable, Equatable {
     /// Returns true if an earlier file implies the model for the run; nil to ask `affects`.
     var isImplied: (@Sendable (PlannedRun) -> Bool)?
 
-    /// All models, by their last releases.
+    /// All models, sorted by `lastRelease`.
     package static let all = [
         LegacyModel(
             subject: "the failure detector", effect: .flag(.requireNamed("probes"), false),
@@ -56,9 +61,9 @@ package struct LegacyModel: Sendable, Equatable {
         LegacyModel(
             subject: "the first value", effect: .firstBroadcastInTheMiddle,
             lastRelease: ReleaseNumber(0, 7), isInferredForLines: true,
-            affects: {
-                $0.scenarioWithoutScript.firstBroadcast
-                    != $0.scenarioWithoutScript.broadcastAtMiddleNode
+            affects: { run in
+                let start = run.scenarioWithoutScript
+                return start.firstBroadcast != start.broadcastAtMiddleNode
             }),
         LegacyModel(
             subject: "protocol files", effect: .flag(.legacyCopying, true),
@@ -91,7 +96,8 @@ package struct LegacyModel: Sendable, Equatable {
         if case .flag(let setting, let isSet) = effect { (setting, isSet) } else { nil }
     }
 
-    /// The option that selects the model, in quotes, or else its `subject`.
+    /// The option that selects the model, in quotes: `'--legacy-memberlist'`. For a model without a
+    /// flag, its `subject`.
     package var optionOrSubject: String {
         guard let (setting, isSet) = flag else { return subject }
         return "'\(SettingValue.flag(isSet).arguments(of: setting.name).joined())'"
@@ -100,20 +106,21 @@ package struct LegacyModel: Sendable, Equatable {
     /// The subject and the release: `memberlist as in 0.6.0`.
     package var title: String { "\(subject) as in \(lastRelease)" }
 
-    /// The model with its flag turned round, which leads back to today's run.
+    /// The model with the opposite value of its flag, which leads back to today's run.
     var withInvertedFlag: LegacyModel {
         var model = self
         if let (setting, isSet) = flag { model.effect = .flag(setting, !isSet) }
         return model
     }
 
-    /// Returns true if the user's own settings decide about the model.
+    /// Returns true if the user has given the model's flag, or a setting that rules the model out.
     package func isOverruled(by given: GivenSettings) -> Bool {
-        (overrulingSettingNames + [flag?.setting.name].compactMap(\.self)).contains(
-            where: given.contains)
+        if overrulingSettingNames.contains(where: given.contains) { return true }
+        guard let flag else { return false }
+        return given.contains(flag.setting.name)
     }
 
-    /// Returns true if `run` has what the model gives it.
+    /// Returns true if `run` already has the model's effect.
     func isSelected(in run: PlannedRun) -> Bool {
         switch effect {
         case .flag(let setting, let isSet):
@@ -121,11 +128,12 @@ package struct LegacyModel: Sendable, Equatable {
         case .firstBroadcastInTheMiddle:
             affects(run) && run.allCommands.first == run.scenarioWithoutScript.broadcastAtMiddleNode
         case .noAntiEntropy: affects(run) && run.scenario.broadcastProtocol.antiEntropy == nil
-        case .commandsOfOneSeed: run.scenario.hasSpelledOutScript
+        case .commandsOfOneSeed: run.scenario.hasScriptWithExplicitNodes
         }
     }
 
-    /// Gives the settings of `scenario` the model.
+    /// Changes the settings of `scenario` to those of the model. A model that only concerns
+    /// commands changes nothing here.
     func apply(to scenario: inout Scenario) {
         switch effect {
         case .flag(let setting, let isSet): setting.givenSetting(.flag(isSet))?.apply(&scenario)
@@ -136,21 +144,24 @@ package struct LegacyModel: Sendable, Equatable {
 }
 
 extension [LegacyModel] {
-    /// Returns what `command` means under these models, in a cluster that runs `scenario`.
+    /// Returns what `command` means under these models, in a cluster that runs `scenario`: a switch
+    /// to another protocol gets the models' flags, and any other command stays as it is.
     func reinterpreting(command: LiveCommand, in scenario: Scenario) -> LiveCommand {
         guard case .change(.broadcastProtocol(let next)) = command else { return command }
-        var stage = scenario
-        stage.broadcastProtocol = next
-        for model in self where model.flag != nil { model.apply(to: &stage) }
-        return .change(.broadcastProtocol(stage.broadcastProtocol))
+
+        var switched = scenario
+        switched.broadcastProtocol = next
+        for model in self where model.flag != nil { model.apply(to: &switched) }
+        return .change(.broadcastProtocol(switched.broadcastProtocol))
     }
 
     /// Returns the settings that a command must name under these models: those in `typed`, and the
-    /// flags that the models set.
+    /// flags that the models turn on. A flag that a model turns off is left out.
     func settingNames(typedAs typed: [String]) -> [String] {
         let flags = compactMap(\.flag)
-        let others = typed.filter { name in !flags.contains { $0.setting.name == name } }
-        return others + flags.filter(\.isSet).map(\.setting.name)
+        let flagNames = flags.map(\.setting.name)
+        let otherNames = typed.filter { !flagNames.contains($0) }
+        return otherNames + flags.filter(\.isSet).map(\.setting.name)
     }
 
     /// Returns the node at which a `--do` line begins under these models; nil for the usual node.
@@ -171,30 +182,35 @@ extension PlannedRun {
 
 extension Scenario {
     /// True if the scenario has a script in the form of `Session.scenarioWithExplicitNodes`.
-    fileprivate var hasSpelledOutScript: Bool {
+    fileprivate var hasScriptWithExplicitNodes: Bool {
         guard let script else { return false }
-        return (try? session(scriptText: script.text).scenarioWithExplicitNodes())?.script == script
+        let explicit = try? session(scriptText: script.text).scenarioWithExplicitNodes()
+        return explicit?.script == script
     }
 
-    /// A phrase that names the oldest flawed model that the settings select; nil if there is none.
+    /// A phrase for the oldest flawed model that the settings select, such as `model of 0.6.0`; nil
+    /// if there is none.
     package var legacyPhrase: String? {
         let run = PlannedRun(self)
-        return LegacyModel.all.first { $0.flaw != nil && $0.isSelected(in: run) }
-            .map { "model of \($0.lastRelease)" }
+        let oldest = LegacyModel.all.first { $0.flaw != nil && $0.isSelected(in: run) }
+        return oldest.map { "model of \($0.lastRelease)" }
     }
 
     /// The same run without any flawed model; nil if its commands have no text.
     package var withoutLegacyModels: Scenario? {
-        guard script?.text != "" else { return nil }
-        return try? adopting(PlannedRun(self).flawedLegacyModels.map(\.withInvertedFlag))
+        if let script, script.text.isEmpty { return nil }
+        let flawedModels = PlannedRun(self).flawedLegacyModels
+        return try? adopting(flawedModels.map(\.withInvertedFlag))
     }
 
     /// Returns the scenario with `models`. They also change its script's commands, unless
     /// `keepsCommands` is true. Throws a `ValidationError` if the script does not fit.
     func adopting(_ models: [LegacyModel], keepsCommands: Bool = false) throws -> Scenario {
         guard !models.isEmpty else { return self }
+
         var start = PlannedRun(self).scenarioWithoutScript
         for model in models { model.apply(to: &start) }
+
         guard let script else { return start }
         return try start.withScript(script.text, with: keepsCommands ? [] : models)
     }

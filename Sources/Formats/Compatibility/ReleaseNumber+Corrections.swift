@@ -1,8 +1,13 @@
 import Engine
 
+/// The corrections that may change the events of a stored run, and the notice that says so.
+///
+/// Unlike a `LegacyModel`, the earlier behaviour cannot be selected, so a replay can only warn:
+///
+///     the protocol was corrected after version 0.11.0, so details may differ
 extension ReleaseNumber {
     /// Returns a notice if `run` may have other events today, because of a correction after this
-    /// release; otherwise nil. Unlike a `LegacyModel`, the earlier behaviour cannot be selected.
+    /// release; otherwise nil.
     package func correctionNotice(for run: PlannedRun) -> String? {
         let ending = "corrected after version \(self), so details may differ"
         let hasOutdatedSwitch = self < ReleaseNumber(0, 13) && run.switchesToPlumtree
@@ -11,7 +16,7 @@ extension ReleaseNumber {
         }
 
         let hasOutdatedScript =
-            (self < ReleaseNumber(0, 12) && run.hasCorrectedScript)
+            (self < ReleaseNumber(0, 12) && run.hasScriptDecidedByFirstSeed)
             || (self < ReleaseNumber(0, 13) && run.scenario.hasPermanentScriptedFaults)
         return hasOutdatedScript ? "the effect of '--do' was \(ending)" : nil
     }
@@ -38,18 +43,21 @@ extension PlannedRun {
         let isPlumtree = scenariosPerProtocol.map {
             $0.broadcastProtocol.rule.name == DisseminationRule.plumtree().name
         }
-        return isPlumtree.contains([false, true])
+        let otherThenPlumtree = [false, true]
+        return isPlumtree.contains(otherThenPlumtree)
     }
 
     /// True if the first seed of a series decided something that the script's text does not show:
     /// the node of the first value, or whether two edits of a random topology cancel each other.
-    fileprivate var hasCorrectedScript: Bool {
+    fileprivate var hasScriptDecidedByFirstSeed: Bool {
         let commands = scenario.script?.steps.map(\.command) ?? []
         return commands.contains { command in
             switch command {
-            case .firstBroadcast: scenario.hasRandomOrigin
-            case .edit(let edit): edit.inverse.map { commands.contains(.edit($0)) } ?? false
-            default: false
+            case .firstBroadcast: return scenario.hasRandomOrigin
+            case .edit(let edit):
+                guard let inverse = edit.inverse else { return false }
+                return commands.contains(.edit(inverse))
+            default: return false
             }
         }
     }

@@ -2,12 +2,17 @@ import Engine
 package import JSON
 import Text
 
-/// The version number of a release, such as 0.9.0.
+/// The version number of a release, such as 0.9.0. Stored runs and `--do` lines are read according
+/// to the release that wrote them.
 package struct ReleaseNumber: Comparable, Hashable, Sendable, CustomStringConvertible {
+    /// The major, the minor and the patch number.
     private let parts: [Int]
 
     /// The version of these programs.
     package static let current = ReleaseNumber(Release.version) ?? ReleaseNumber(.max, 0)
+
+    /// The last release that wrote files which do not tell their release.
+    private static var lastWithUnnamedFiles: ReleaseNumber { ReleaseNumber(0, 10) }
 
     init(_ major: Int, _ minor: Int) { parts = [major, minor, 0] }
 
@@ -16,11 +21,14 @@ package struct ReleaseNumber: Comparable, Hashable, Sendable, CustomStringConver
         let words = String(text).split(separator: ".", omittingEmptySubsequences: false)
         let numbers = words.compactMap { Int(digits: $0) }
         guard numbers.count == words.count, (2...3).contains(numbers.count) else { return nil }
-        parts = Array((numbers + [0]).prefix(3))
+
+        let lacksPatchNumber = numbers.count == 2
+        parts = lacksPatchNumber ? numbers + [0] : numbers
     }
 
     /// Creates the only release that had `engine`; nil if several have it.
     init?(having engine: EngineVersion) {
+        // Engines 1, 2 and 3 belong to 0.4.0, 0.5.0 and 0.6.0.
         guard engine.number <= 3 else { return nil }
         self.init(0, 3 + engine.number)
     }
@@ -30,7 +38,7 @@ package struct ReleaseNumber: Comparable, Hashable, Sendable, CustomStringConver
     package init(of file: JSONValue) {
         let named = ReleaseNumber(file.text(at: "version"))
         let ofEngine = (try? EngineVersion(of: file)).flatMap(ReleaseNumber.init(having:))
-        self = named ?? ofEngine ?? ReleaseNumber(0, 10)
+        self = named ?? ofEngine ?? Self.lastWithUnnamedFiles
     }
 
     package var description: String { parts.map(String.init).joined(separator: ".") }

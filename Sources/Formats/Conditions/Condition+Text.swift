@@ -2,173 +2,89 @@ import ArgumentParser
 package import Engine
 import Text
 
-extension Quantity {
-    /// Parses a metric, or arithmetic on metrics, for clusters with the names `scenes`.
-    ///
-    /// Throws a `ValidationError` that says what would be right.
-    package init(parsing text: String, sceneNames scenes: [String] = [""]) throws {
-        guard
-            let quantity = try TermParser.parse(text: text, sceneNames: scenes).asQuantity(
-                text.trimmed)
-        else { throw ValidationError("'\(text.trimmed)' has no metric: use one, such as 'max'") }
-        self = quantity
-    }
-
-    /// Returns true if `text` is a quantity.
-    package static func canParse(_ text: String, sceneNames scenes: [String]) -> Bool {
-        let term = try? TermParser.parse(text: text, sceneNames: scenes, suggestsNames: false)
-        return term?.operands.isEmpty == false
-    }
-
-    /// Parses a metric with an optional cluster and time.
-    init(singleMetric text: String, sceneNames scenes: [String]) throws {
-        let text = text.trimmed
-        var rest = text.replacing("@", with: " at ").split(separator: " ")
-        let metric = try Metric.named(String(rest.first ?? ""))
-        rest = Array(rest.dropFirst())
-        var instant: Instant?
-        // The name of a cluster may have the word 'at', too.
-        if !scenes.contains(rest.dropFirst().joined(separator: " ")),
-            let mark = rest.lastIndex(of: "at")
-        {
-            guard metric.subject != .settings else {
-                throw ValidationError(
-                    "a setting is taken at the start: write '\(text)' without a time")
-            }
-            instant = try Instant(text: rest[(mark + 1)...].joined())
-            rest.removeSubrange(mark...)
-        }
-        let name = rest.dropFirst().joined(separator: " ")
-        if scenes.count == 1, rest.isEmpty {
-            self.init(metric, at: instant, text: text)
-        } else if scenes.count > 1, rest.first == "of", let index = scenes.firstIndex(of: name) {
-            self.init(metric, scene: index, at: instant, text: text)
-        } else {
-            let forms = scenes.count > 1 ? scenes.map { " of \($0)" } : ["", " at 1.5"]
-            throw ValidationError(
-                "'\(text)' must be "
-                    + forms.map { "'\(metric.name)\($0)'" }.joined(separator: " or "))
-        }
-    }
-}
-
-/// Conditions as people write them, in lessons and after `--goal`.
+/// Conditions as people write them, in lessons and after `--goal`, and as reports show them.
+///
+///     p99 <= 1s and 1.5 < max / median < 3
+///
+/// This text has three conditions. It is split at each `and`, then at each relation, and the sides
+/// are parsed last. `scenes` are the names of the clusters that a lesson runs side by side.
 extension Condition {
-    private static let relations: [String: Relation] = [
+    /// The spellings of relations besides their raw values.
+    private static let relationSynonyms: [String: Relation] = [
         "≤": .atMost, "≥": .atLeast, "==": .equal, "≈": .near,
     ]
+
+    /// The words between two conditions. `or` is listed only so that it gets an error of its own.
+    private static let conjunctions = [", and ", ", ", " and ", " or "]
 
     /// Returns true if `character` can be part of a relation.
     package static func isRelationSymbol(_ character: Character) -> Bool {
         "<>=≤≥≈~".contains(character)
     }
 
-    /// Parses conditions that are joined by `and`, or by a comma and a space.
+    /// Parses conditions that are joined by `and`, or by a comma and a space. Quotes are ignored.
+    ///
+    ///     msgs/op < 20 and residue <= 1%
     ///
     /// Throws a `ValidationError` that says what would be right.
-    package static func parseAll(in text: String, sceneNames scenes: [String] = [""], line: Int = 0)
-        throws
-        -> [Condition]
-    {
+    package static func parseAll(
+        in text: String, sceneNames scenes: [String] = [""], line: Int = 0
+    ) throws -> [Condition] {
         let text = text.filter { $0 != "'" && $0 != "\"" }
-        let conjunctions = split(text, scenes: scenes) { rest in
-            [", and ", ", ", " and ", " or "].first(where: rest.hasPrefix)?.count ?? 0
-        }
-        guard !conjunctions.separators.contains(" or ") else {
+        let clauses = SplitText(text, scenes: scenes, separatorLength: lengthOfConjunction)
+        guard !clauses.separators.contains(" or ") else {
             throw ValidationError("conditions are joined only by 'and': keep one side of '\(text)'")
         }
-        return try conjunctions.parts.filter { !$0.isEmpty }.flatMap {
-            try comparisons(in: $0, scenes: scenes, line: line)
+
+        var conditions: [Condition] = []
+        for clause in clauses.parts where !clause.isEmpty {
+            conditions += try parseComparisons(in: clause, scenes: scenes, line: line)
         }
+        return conditions
     }
 
-    /// Splits `text` outside the names of clusters. `length` returns that of the separator with
-    /// which a text begins, or else 0.
-    private static func split(_ text: String, scenes: [String], at length: (Substring) -> Int)
-        -> (parts: [String], separators: [String])
-    {
-        var (parts, separators) = ([String](), [String]())
-        var (start, rest) = (text.startIndex, text[...])
-        while !rest.isEmpty {
-            if let reference = rest.leadingSceneReference(among: scenes) {
-                rest = rest[reference.endIndex...]
-            } else if case let separator = rest.prefix(length(rest)), !separator.isEmpty {
-                parts.append(text[start..<rest.startIndex].trimmed)
-                separators.append(String(separator))
-                (start, rest) = (separator.endIndex, rest[separator.endIndex...])
-            } else {
-                rest.removeFirst()
-            }
-        }
-        return (parts + [text[start...].trimmed], separators)
-    }
+    /// Parses one comparison, or a chain of two.
+    ///
+    ///     4 < log2(nodes) < 5
+    private static func parseComparisons(
+        in text: String, scenes: [String], line: Int
+    ) throws -> [Condition] {
+        let split = SplitText(text, scenes: scenes, separatorLength: lengthOfRelation)
+        let sides = split.parts
+        let relations = split.separators.compactMap(relation(writtenAs:))
 
-    /// Parses one comparison, or the two in `1 < x < 2`.
-    private static func comparisons(in text: String, scenes: [String], line: Int) throws
-        -> [Condition]
-    {
-        let (sides, signs) = split(text, scenes: scenes) { rest in
-            rest.first.map(isRelationSymbol) == true
-                ? rest.prefix { isRelationSymbol($0) || $0 == " " }.count : 0
-        }
-        let found = signs.map { $0.filter(isRelationSymbol) }.compactMap {
-            relations[$0] ?? Relation(rawValue: $0)
-        }
-        guard found.count == signs.count, (1...2).contains(found.count), !sides[0].isEmpty else {
+        let areRelationsKnown = relations.count == split.separators.count
+        guard areRelationsKnown, (1...2).contains(relations.count), !sides[0].isEmpty else {
             throw ValidationError(
                 "'\(text)' must compare a metric by <=, <, >=, >, = or ~, as in 'max <= 800ms'")
         }
-        return try found.enumerated().map { index, relation in
-            let (left, right) = (sides[index], sides[index + 1])
-            let isReversed = try TermParser.parse(text: left, sceneNames: scenes).operands.isEmpty
-            return try isReversed && !right.isEmpty
-                ? Condition(right, relation.reversed, left, scenes: scenes, line: line)
-                : Condition(left, relation, right, scenes: scenes, line: line)
+
+        return try relations.enumerated().map { index, relation in
+            let written = WrittenComparison(
+                left: sides[index], relation: relation, right: sides[index + 1], scenes: scenes)
+            return try written.withMetricOnLeft().condition(line: line)
         }
     }
 
-    private init(
-        _ left: String, _ relation: Relation, _ right: String, scenes: [String], line: Int
-    ) throws {
-        let text = "\(left) \(relation.rawValue) \(right)"
-        var quantity = try Quantity(parsing: left, sceneNames: scenes)
-        // The nodes that are reached can also be given as a share.
-        if quantity.metric.name == "reached", right.hasSuffix("%"),
-            MetricUnit.share.value(in: right) != nil
-        {
-            let name = "reached-share" + quantity.text.dropFirst("reached".count)
-            quantity = try Quantity(singleMetric: name, sceneNames: scenes)
-        }
-        let (unit, isPlain) = (quantity.metric.unit, quantity.operands == [quantity])
-        let isNever = right == "never" && quantity.metric.canBeNever
-        if let number = isNever ? .infinity : unit.value(in: right) {
-            self.init(quantity, relation, .number(number), line: line)
-            return
-        }
-        let isTerm =
-            right.first?.isLetter == true || right.contains(" of ")
-            || right.dropFirst().contains(where: TermParser.isOperator)
-        guard isTerm || !isPlain && !right.isEmpty else {
-            let hint = (Double(right) ?? -1) < 0 ? "" : " with its unit"
-            throw ValidationError(
-                "'\(text)' must end with a value\(hint), as in "
-                    + "'\(quantity.text) \(relation.rawValue) \(unit.example)'")
-        }
-        let term = try TermParser.parse(text: right, sceneNames: scenes)
-        // Arithmetic turns a share into a number, so only plain metrics must agree in that.
-        let distinct: [MetricUnit] =
-            [.milliseconds] + (isPlain && term.soleQuantity != nil ? [.share] : [])
-        guard distinct.allSatisfy({ (unit == $0) == (term.unit == $0) }) || term.constant == 0
-        else {
-            throw ValidationError(
-                "'\(text)' compares different units: use two times, shares or numbers")
-        }
-        guard
-            let bound = term.asQuantity(right).map(Bound.quantity)
-                ?? term.constant.map(Bound.number)
-        else { throw ValidationError("'\(right)' is undefined or too large: use another value") }
-        self.init(quantity, relation, bound, line: line)
+    /// Returns the length of the conjunction with which `text` begins; 0 if there is none.
+    private static func lengthOfConjunction(at text: Substring) -> Int {
+        conjunctions.first(where: text.hasPrefix)?.count ?? 0
     }
+
+    /// Returns the length of the relation with which `text` begins, including the spaces in it and
+    /// after it; 0 if there is none.
+    private static func lengthOfRelation(at text: Substring) -> Int {
+        guard let first = text.first, isRelationSymbol(first) else { return 0 }
+        return text.prefix { isRelationSymbol($0) || $0 == " " }.count
+    }
+
+    /// Returns the relation in text such as `<=`, `< =` or `≤`; nil if there is no such relation.
+    private static func relation(writtenAs text: String) -> Relation? {
+        let symbols = text.filter(isRelationSymbol)
+        return relationSynonyms[symbols] ?? Relation(rawValue: symbols)
+    }
+
+    // MARK: Reports
 
     /// Returns the measured side: `diameter 6`.
     package func measuredText(in readings: Readings) -> String {
@@ -186,6 +102,133 @@ extension Condition {
     package func shortfall(in readings: Readings) -> String {
         "\(measuredText(in: readings)), needs \(requirementText(in: readings))"
     }
+}
+
+/// A text that is split at its separators, except inside the name of a cluster, such as `n = 40`.
+private struct SplitText {
+    /// The trimmed texts around the separators; one more than there are separators.
+    private(set) var parts: [String] = []
+    private(set) var separators: [String] = []
+
+    /// Splits `text`. `separatorLength` returns the length of the separator with which its argument
+    /// begins, or else 0.
+    init(_ text: String, scenes: [String], separatorLength: (Substring) -> Int) {
+        var partStart = text.startIndex
+        var rest = text[...]
+        while !rest.isEmpty {
+            if let reference = rest.leadingSceneReference(among: scenes) {
+                rest = rest[reference.endIndex...]
+                continue
+            }
+
+            let separator = rest.prefix(separatorLength(rest))
+            if separator.isEmpty {
+                rest.removeFirst()
+            } else {
+                parts.append(text[partStart..<rest.startIndex].trimmed)
+                separators.append(String(separator))
+                partStart = separator.endIndex
+                rest = rest[separator.endIndex...]
+            }
+        }
+        parts.append(text[partStart...].trimmed)
+    }
+}
+
+/// One comparison whose sides are still text, such as `max`, `<=` and `800ms`.
+///
+/// Its methods throw a `ValidationError` that says what would be right.
+private struct WrittenComparison {
+    let left: String
+    let relation: Condition.Relation
+    let right: String
+    let scenes: [String]
+
+    private var text: String { "\(left) \(relation.rawValue) \(right)" }
+
+    /// Returns the comparison with its sides exchanged if the left side is a constant:
+    /// `900ms > max` becomes `max < 900ms`.
+    func withMetricOnLeft() throws -> WrittenComparison {
+        let leftTerm = try TermParser.parse(text: left, sceneNames: scenes)
+        guard leftTerm.isConstant, !right.isEmpty else { return self }
+        return WrittenComparison(
+            left: right, relation: relation.reversed, right: left, scenes: scenes)
+    }
+
+    func condition(line: Int) throws -> Condition {
+        let quantity = try parseLeftSide()
+        return Condition(quantity, relation, try parseRightSide(for: quantity), line: line)
+    }
+
+    /// Parses the quantity. In `reached >= 90%`, it is `reached-share`, because the nodes that are
+    /// reached can also be given as a share.
+    private func parseLeftSide() throws -> Quantity {
+        let quantity = try Quantity(parsing: left, sceneNames: scenes)
+        guard quantity.metric.name == "reached", isRightSideShare else { return quantity }
+
+        let clusterAndTime = quantity.text.dropFirst("reached".count)
+        return try Quantity(singleMetric: "reached-share" + clusterAndTime, sceneNames: scenes)
+    }
+
+    private var isRightSideShare: Bool {
+        right.hasSuffix("%") && MetricUnit.share.value(in: right) != nil
+    }
+
+    /// Parses `never`, a value in the unit of `quantity` such as `800ms`, or a term such as
+    /// `2 * median`.
+    private func parseRightSide(for quantity: Quantity) throws -> Condition.Bound {
+        if right == "never" && quantity.metric.canBeNever { return .number(.infinity) }
+        if let number = quantity.metric.unit.value(in: right) { return .number(number) }
+
+        // After arithmetic, any text is parsed as a term, as in `nodes - links ~ -14`.
+        let mayBeTerm = rightSideLooksLikeTerm || (!quantity.isPlainMetric && !right.isEmpty)
+        guard mayBeTerm else { throw missingValueError(for: quantity) }
+
+        let term = try TermParser.parse(text: right, sceneNames: scenes)
+        guard term.isComparable(with: quantity) else {
+            throw ValidationError(
+                "'\(text)' compares different units: use two times, shares or numbers")
+        }
+
+        if let other = term.asQuantity(right) { return .quantity(other) }
+        if let number = term.constant { return .number(number) }
+        throw ValidationError("'\(right)' is undefined or too large: use another value")
+    }
+
+    /// True for a right side such as `median`, `90% of nodes` or `2 * 3`. An operator at its start
+    /// does not count, so `-14` is no term.
+    private var rightSideLooksLikeTerm: Bool {
+        let beginsWithName = right.first?.isLetter ?? false
+        return beginsWithName || right.contains(" of ")
+            || right.dropFirst().contains(where: TermParser.isOperator)
+    }
+
+    /// Returns an error such as `'max <= 5' must end with a value with its unit, as in
+    /// 'max <= 800ms'`.
+    private func missingValueError(for quantity: Quantity) -> ValidationError {
+        let isNegativeOrNoNumber = (Double(right) ?? -1) < 0
+        let hint = isNegativeOrNoNumber ? "" : " with its unit"
+        let example = "\(quantity.text) \(relation.rawValue) \(quantity.metric.unit.example)"
+        return ValidationError("'\(text)' must end with a value\(hint), as in '\(example)'")
+    }
+}
+
+extension Term {
+    /// Returns true if the units of the term and of `quantity` fit. Zero fits any unit.
+    fileprivate func isComparable(with quantity: Quantity) -> Bool {
+        if constant == 0 { return true }
+        guard isTime == quantity.metric.isTime else { return false }
+
+        // Arithmetic turns a share into a number, so only plain metrics must agree in that.
+        let areBothPlain = quantity.isPlainMetric && soleQuantity != nil
+        guard areBothPlain else { return true }
+        return (unit == .share) == (quantity.metric.unit == .share)
+    }
+}
+
+extension Quantity {
+    /// True if the quantity is one metric, without arithmetic.
+    fileprivate var isPlainMetric: Bool { operands == [self] }
 }
 
 extension Condition.Relation {

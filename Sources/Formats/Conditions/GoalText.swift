@@ -2,7 +2,8 @@ import ArgumentParser
 package import Engine
 import Text
 
-/// The conditions after `--goal`, such as `p99 <= 1s`.
+/// The conditions after `--goal`, such as `p99 <= 1s`: how they are parsed, and how reports put
+/// them into words.
 package enum GoalText {
     /// An explanation for the help.
     package static let help = """
@@ -13,7 +14,8 @@ package enum GoalText {
         docs/reference/metrics.md defines them.
         """
 
-    /// Parses the goals in `text`. Throws a `ValidationError` that says what is expected.
+    /// Parses goals such as `msgs/op < 20 and residue <= 1%`. Throws a `ValidationError` that says
+    /// what is expected.
     package static func parse(_ text: String) throws -> [Goal] {
         let goals = try Condition.parseAll(in: text)
         guard !goals.isEmpty else {
@@ -22,34 +24,51 @@ package enum GoalText {
         return goals.map(canonical)
     }
 
-    /// Returns the goal with the names of the table, and with a lower limit on the share of the
-    /// nodes reached as an upper limit on the residue.
+    /// Returns the goal in the one form that reports use: with the metrics' own names, and in terms
+    /// of the residue if it can be.
     private static func canonical(_ goal: Goal) -> Goal {
-        let named = { (quantity: Quantity) in
-            quantity.instant == nil ? Quantity(quantity.metric) : quantity
-        }
-        let quantity = named(goal.quantity)
+        let quantity = withOwnName(goal.quantity)
         switch goal.bound {
-        case .quantity(let other): return Goal(quantity, goal.relation, .quantity(named(other)))
+        case .quantity(let other):
+            return Goal(quantity, goal.relation, .quantity(withOwnName(other)))
         case .number(let limit):
-            // At least one node always has a value, so 'reached >= 0.99' means a share.
-            guard ["reached", "reached-share"].contains(quantity.text), limit <= 1,
-                goal.relation == .atLeast
-                    || goal.relation == .above && quantity.metric.unit == .share
-            else { return Goal(quantity, goal.relation, goal.bound) }
-            return Goal(
-                Quantity(.residue), goal.relation == .above ? .below : .atMost, .number(1 - limit))
+            return residueGoal(for: quantity, goal.relation, limit)
+                ?? Goal(quantity, goal.relation, goal.bound)
+        }
+    }
+
+    /// Returns the quantity under the name of its metric: `median` for `p50`. A quantity with a
+    /// time keeps its text.
+    private static func withOwnName(_ quantity: Quantity) -> Quantity {
+        quantity.instant == nil ? Quantity(quantity.metric) : quantity
+    }
+
+    /// Returns a lower limit on the share of the nodes reached as an upper limit on the *residue*,
+    /// the share not reached: `reached >= 75%` becomes `residue <= 25%`. Nil for any other goal.
+    private static func residueGoal(
+        for quantity: Quantity, _ relation: Condition.Relation, _ limit: Double
+    ) -> Goal? {
+        // At least one node always has a value, so 'reached >= 0.99' means a share.
+        guard ["reached", "reached-share"].contains(quantity.text), limit <= 1 else { return nil }
+
+        switch relation {
+        case .atLeast: return Goal(Quantity(.residue), .atMost, .number(1 - limit))
+        case .above where quantity.metric.unit == .share:
+            return Goal(Quantity(.residue), .below, .number(1 - limit))
+        default: return nil
         }
     }
 
     /// Returns the goal as a sentence without a full stop:
-    /// `99 % of the values are at all nodes within 1 s`.
+    /// `99 % of the values are at all nodes within 1 s`. A goal that has no wording stays a
+    /// formula: `diameter <= 5`.
     package static func sentence(for goal: Goal) -> String {
         if goal.relation == .atMost, goal.quantity.instant == nil, let limit = goal.upperLimit,
             let words = words(for: goal.metric, atMost: limit)
         {
             return words
         }
+
         let bound =
             switch goal.bound {
             case .number(let number): goal.metric.text(of: number, distinctFrom: number.rounded())
@@ -60,22 +79,25 @@ package enum GoalText {
 
     /// Returns the usual limits in words; nil for others.
     private static func words(for metric: Metric, atMost limit: Double) -> String? {
+        // The limit of a time is in milliseconds. The cap keeps a huge limit within `Int64`.
         let time = TimeSpan.microseconds(Int64(min(limit, 1e12) * 1_000)).spaced
+
         for share in Quantiles<Int>.shares {
-            let values =
-                share == 1
-                ? "every value is" : "\(Int((share * 100).rounded())) % of the values are"
+            let percentage = Int((share * 100).rounded())
+            let values = share == 1 ? "every value is" : "\(percentage) % of the values are"
             if metric == .timeToAllNodes(share) { return "\(values) at all nodes within \(time)" }
             if metric == .timeToNearlyAllNodes(share) {
                 return "\(values) at 99 % of the nodes within \(time)"
             }
         }
-        let percent = ((1 - limit) * 1e8).rounded() / 1e6
+
+        // For a limit on the residue: the percentage of nodes reached, rounded to six decimals.
+        let percentReached = ((1 - limit) * 1e8).rounded() / 1e6
         return switch metric {
         case .messagesPerOperation, .bytesPerOperation:
             "at most \(limit.compactText) \(metric.title)"
         case .rounds: "convergence within \(limit.compactText) rounds"
-        case .residue: "a value reaches at least \(percent.compactText) % of the nodes"
+        case .residue: "a value reaches at least \(percentReached.compactText) % of the nodes"
         case .detectionTime: "95 % of the crashes are known to all within \(time)"
         case .falseDeaths where limit == 0: "no live node is declared dead"
         case .falseDeaths: "at most \(limit.compactText) live nodes are declared dead in a run"

@@ -3,8 +3,13 @@ package import Engine
 import Platform
 import Text
 
-/// Metrics and their values as people read and write them.
+/// Metrics and their values as people read and write them: names such as `p99` or `--latency`, and
+/// values such as `800 ms` or `18 %`.
 extension Metric {
+    // MARK: Names
+
+    private static let byName = Dictionary(zip(all.map(\.name), all)) { first, _ in first }
+
     /// Returns the metric or the numeric setting called `name`; nil if there is none. `--latency`
     /// is the setting, and `latency` the metric.
     static func find(_ name: some StringProtocol) -> Metric? {
@@ -12,15 +17,24 @@ extension Metric {
         // Tables call the median p50.
         if let metric = byName[word.replacing("p50", with: "median")] { return metric }
         if word == "latency-max" { return .latency(1) }
+        return numericSetting(called: word)
+    }
+
+    /// Returns the metric that reads a setting such as `loss` or `--latency`; nil if there is no
+    /// such setting, or if its value is no number.
+    private static func numericSetting(called word: String) -> Metric? {
         let spelling = String(word.trimmingPrefix("--"))
         guard !spelling.hasPrefix("no-"),
-            let unit = Setting.canonicalNames(for: spelling).first.flatMap(Setting.named)?.unit
+            let canonicalName = Setting.canonicalNames(for: spelling).first,
+            let unit = Setting.named(canonicalName)?.unit
         else { return nil }
 
-        return .setting(byName[spelling] == nil ? spelling : word, unit) { scenario in
-            let setting = Setting.requireNamed(
-                Setting.canonicalNames(for: spelling, in: scenario)[0])
-            return switch setting.value(scenario) {
+        // The dashes stay only where they tell the setting from a metric.
+        let name = byName[spelling] == nil ? spelling : word
+        return .setting(name, unit) { scenario in
+            // The scenario decides which setting `fanout` stands for.
+            let activeName = Setting.canonicalNames(for: spelling, in: scenario)[0]
+            return switch Setting.requireNamed(activeName).value(scenario) {
             case .duration(let span): span.inMilliseconds
             case .integer(let integer): Double(integer)
             // A time without a unit of its own is in seconds.
@@ -30,36 +44,64 @@ extension Metric {
         }
     }
 
-    private static let byName = Dictionary(zip(all.map(\.name), all)) { first, _ in first }
-
-    /// Like `find`, but throws a `ValidationError` that lists all metrics.
+    /// Like `find`, but also knows what a protocol file records, such as `estimate.mean`. Throws a
+    /// `ValidationError` that suggests a name, or lists all metrics.
     static func named(_ name: String) throws -> Metric {
-        if let metric = find(name) ?? ProtocolMetric(ofFile: name).map(of) { return metric }
-        let word = name.lowercased()
-        if let setting = Setting.named(word.trimmingPrefix("--")) {
+        if let metric = find(name) { return metric }
+        if let recorded = ProtocolMetric(ofFile: name) { return of(recorded) }
+
+        if let setting = Setting.named(name.lowercased().trimmingPrefix("--")) {
             throw ValidationError(
                 "the setting '\(setting.name)' cannot be measured: use a metric, or a setting such "
                     + "as fanout")
         }
-        let settings = Setting.all.filter { $0.unit != nil }.map(\.name)
-        let names = all.map(\.name)
-        let similar = names.last { word.hasPrefix($0) } ?? names.first { $0.hasPrefix(word + "-") }
-        let advice =
-            similar.map { "; did you mean '\($0)'?" }
-            ?? ": use \(nameList(of: all)), or '\(name.shortened(to: 30)).mean' for a number that a protocol file records"
-        throw ValidationError(
-            "there is no metric '\(name.shortened(to: 30))'"
-                + name.didYouMeanSuffix(among: names + settings, or: advice))
+        throw unknownMetricError(name)
     }
 
-    /// Returns the names of `metrics`, with one name for all kinds of messages.
-    static func nameList(of metrics: [Metric]) -> String {
-        let names = metrics.map { metric in
-            guard metric.jsonPath.starts(with: kindsPath) else { return metric.name }
-            return metric.unit == .bytes ? "KIND-bytes (such as ihave-bytes)" : "KIND-messages"
-        }
-        return names.reduce([]) { $0.last == $1 ? $0 : $0 + [$1] }.joined(separator: ", ")
+    /// Returns an error such as `there is no metric 'roundz'; did you mean 'rounds'?`, with the
+    /// first advice that applies:
+    ///
+    /// 1. A metric or a numeric setting with nearly the same spelling.
+    /// 2. A metric with which `name` begins, or which continues `name` after a hyphen.
+    /// 3. The list of all metrics.
+    private static func unknownMetricError(_ name: String) -> ValidationError {
+        let word = name.lowercased()
+        let shownName = name.shortened(to: 30)
+        let metricNames = all.map(\.name)
+        let settingNames = Setting.all.filter { $0.unit != nil }.map(\.name)
+
+        let withSameStart =
+            metricNames.last { word.hasPrefix($0) }
+            ?? metricNames.first { $0.hasPrefix(word + "-") }
+        let fallback =
+            if let withSameStart {
+                "; did you mean '\(withSameStart)'?"
+            } else {
+                ": use \(nameList(of: all)), or '\(shownName).mean' for a number that a protocol "
+                    + "file records"
+            }
+
+        let advice = name.didYouMeanSuffix(among: metricNames + settingNames, or: fallback)
+        return ValidationError("there is no metric '\(shownName)'" + advice)
     }
+
+    /// Returns the names of `metrics`, separated by commas, with one name for all kinds of
+    /// messages.
+    static func nameList(of metrics: [Metric]) -> String {
+        var names: [String] = []
+        for name in metrics.map(\.nameInList) where name != names.last {
+            names.append(name)
+        }
+        return names.joined(separator: ", ")
+    }
+
+    /// The name, or a pattern such as `KIND-messages` if the metric counts one kind of message.
+    private var nameInList: String {
+        guard jsonPath.starts(with: Self.kindsPath) else { return name }
+        return unit == .bytes ? "KIND-bytes (such as ihave-bytes)" : "KIND-messages"
+    }
+
+    // MARK: Values
 
     /// True if an infinite value means that something never happens.
     var canBeNever: Bool { isTime || Self.allCoverageMetrics.contains(self) }
@@ -71,6 +113,7 @@ extension Metric {
     package func text(of value: Double?) -> String {
         guard let value else { return "–" }
         guard value.isFinite else { return infinityText }
+
         switch unit {
         case .count where value == value.rounded() && value < 1e12: return value.withNoDecimals
         case .count, .number, .bytes: return Self.rounded(value, digits: abs(value) < 1 ? 3 : 1)
@@ -81,56 +124,80 @@ extension Metric {
             return Self.rounded(value, digits: digits)
         case .share: return Self.rounded(value * 100, digits: value < 0.02 ? 2 : 1) + " %"
         case .milliseconds:
-            return abs(value) < 3_000
-                ? value.withNoDecimals + " ms" : Self.rounded(value / 1_000, digits: 1) + " s"
+            if abs(value) < 3_000 { return value.withNoDecimals + " ms" }
+            return Self.rounded(value / 1_000, digits: 1) + " s"
         }
     }
 
     /// Like `text(of:)`, but with more digits if `other` would look the same although it differs.
     package func text(of value: Double?, distinctFrom other: Double?) -> String {
-        guard let value, let other, abs(value - other) > 1e-9, text(of: value) == text(of: other)
-        else { return text(of: value) }
-        let suffix = unit == .milliseconds ? " ms" : unit == .share ? " %" : ""
-        return Self.rounded(unit == .share ? value * 100 : value, digits: 6) + suffix
+        let usualText = text(of: value)
+        guard let value, let other else { return usualText }
+
+        let isDifferenceHidden = abs(value - other) > 1e-9 && usualText == text(of: other)
+        guard isDifferenceHidden else { return usualText }
+
+        return switch unit {
+        case .milliseconds: Self.rounded(value, digits: 6) + " ms"
+        case .share: Self.rounded(value * 100, digits: 6) + " %"
+        case .count, .number, .decimal, .real, .bytes: Self.rounded(value, digits: 6)
+        }
     }
 
     /// Returns the number with at most `digits` decimals, and without zeros at the end.
     private static func rounded(_ value: Double, digits: Int) -> String {
         guard abs(value) < 1e12 else { return "\(value)" }
+
         var text = value.fixed(digits, isGrouped: true)
         while text.last == "0" { text.removeLast() }
-        return text.last == "." ? String(text.dropLast()) : text
+        if text.last == "." { text.removeLast() }
+        return text
     }
 
     /// Returns a mean over runs for a table, in the unit of `heading`.
     package func tableCellText(_ value: Double) -> String {
         guard value != .infinity else { return infinityText }
         guard unit != .real, abs(value) < 1e14 else { return value.significant() }
+
         let isWhole = isTime || unit == .bytes || unit == .count
         return (value * displayFactor).fixed(isWhole ? 0 : 2)
     }
 }
 
 extension MetricUnit {
-    /// Returns the value in `text`, such as `800ms` or `5%`; nil if it is not in this unit.
+    /// Returns the value in `text`, such as `800ms`, `5 %` or `1,240`; nil if it is not in this
+    /// unit.
     func value(in text: String) -> Double? {
-        // A comma separates thousands. A decimal comma must not be mistaken for that.
-        let groups = text.filter { $0 != " " }.split(separator: ",")
-        guard groups.dropFirst().allSatisfy({ $0.prefix(while: \.isNumber).count == 3 }) else {
-            return nil
-        }
-        let text = groups.joined()[...]
+        guard let text = Self.withoutSeparators(text) else { return nil }
+
         switch self {
         case .milliseconds:
             return text == "never" ? .infinity : OptionText.timeSpan(text)?.inMilliseconds
         case .share: return OptionText.share(text)
-        case .real: return Double(text).flatMap { $0.isFinite ? $0 : nil }
+        case .real:
+            guard let number = Double(text), number.isFinite else { return nil }
+            return number
         case .count, .number, .decimal, .bytes:
-            let bytes = self == .bytes ? OptionText.bytes(text).map(Double.init) : nil
-            return bytes ?? Double(text).flatMap { $0 >= 0 && $0.isFinite ? $0 : nil }
+            if self == .bytes, let byteCount = OptionText.bytes(text) { return Double(byteCount) }
+            guard let number = Double(text), number.isFinite, number >= 0 else { return nil }
+            return number
         }
     }
 
-    /// An example of a value.
-    var example: String { self == .milliseconds ? "800ms" : self == .share ? "5%" : "20" }
+    /// Returns `text` without spaces and without the commas between thousands: `1240ms` for
+    /// `1,240 ms`. Nil for `1,5`, because a decimal comma must not be mistaken for such a comma.
+    private static func withoutSeparators(_ text: String) -> Substring? {
+        let groups = text.filter { $0 != " " }.split(separator: ",")
+        let areThousands = groups.dropFirst().allSatisfy { $0.prefix(while: \.isNumber).count == 3 }
+        return areThousands ? groups.joined()[...] : nil
+    }
+
+    /// An example of a value, for error messages.
+    var example: String {
+        switch self {
+        case .milliseconds: "800ms"
+        case .share: "5%"
+        case .count, .number, .decimal, .real, .bytes: "20"
+        }
+    }
 }

@@ -2,7 +2,11 @@ import ArgumentParser
 import Engine
 import Platform
 
-/// A number, a quantity, or arithmetic on them: one side of a condition.
+/// One side of a condition: a number, a quantity, or arithmetic on them, such as `2 * median`.
+///
+/// A *quantity* is a metric of one cluster at one time. `TermParser` builds a term from smaller
+/// terms. Each step checks the units at once, whereas the value is computed later, from the
+/// `Readings` of a run.
 struct Term: Sendable {
     let unit: MetricUnit
     /// The quantities in the term; empty for a constant.
@@ -14,27 +18,36 @@ struct Term: Sendable {
 
     var isTime: Bool { unit == .milliseconds }
 
+    /// True if the term contains no quantity.
+    var isConstant: Bool { operands.isEmpty }
+
     /// The value of a constant; nil if the term has a quantity, or is undefined.
-    var constant: Double? { operands.isEmpty ? value(in: [:]) : nil }
+    var constant: Double? { isConstant ? value(in: [:]) : nil }
 
     init(_ number: Double, _ unit: MetricUnit) {
         self.init(unit: unit, operands: []) { _ in number }
     }
 
     init(_ quantity: Quantity) {
-        self.init(unit: quantity.metric.unit, operands: [quantity]) { $0[quantity] }
+        self.init(unit: quantity.metric.unit, operands: [quantity]) { readings in
+            readings[quantity]
+        }
         soleQuantity = quantity
     }
 
     private init(
         unit: MetricUnit, operands: [Quantity], evaluate: @escaping @Sendable (Readings) -> Double?
     ) {
-        (self.unit, self.operands, self.evaluate) = (unit, operands, evaluate)
+        self.unit = unit
+        self.operands = operands
+        self.evaluate = evaluate
     }
 
     /// Returns the value; nil if it is undefined, such as 0 / 0, or too large to be shown.
     private func value(in readings: Readings) -> Double? {
-        evaluate(readings).flatMap { $0 == .infinity || abs($0) < 1e12 ? $0 : nil }
+        guard let value = evaluate(readings) else { return nil }
+        let canBeShown = value == .infinity || abs(value) < 1e12
+        return canBeShown ? value : nil
     }
 
     /// Returns the term, which is written as `text`, as a quantity; nil for a constant.
@@ -43,7 +56,8 @@ struct Term: Sendable {
     /// code of their own for it. Runs measure only the operands, so an expression can combine
     /// different clusters and times.
     func asQuantity(_ text: String) -> Quantity? {
-        guard soleQuantity == nil, !operands.isEmpty else { return soleQuantity }
+        if let soleQuantity { return soleQuantity }
+        guard !isConstant else { return nil }
         return Quantity(.derived(text, unit, from: operands) { value(in: $0) })
     }
 
@@ -57,17 +71,17 @@ struct Term: Sendable {
         case power = "^"
     }
 
-    /// Returns the term with `other` to its right. Throws a `ValidationError` if their units do not
-    /// allow that.
+    /// Returns `self operation other`, such as `max / median`. Throws a `ValidationError` if the
+    /// units do not allow the operation.
     func joined(by operation: Operator, with other: Term) throws -> Term {
-        guard let unit = unit(of: operation, with: other) else {
-            throw ValidationError(
-                operation == .plus || operation == .minus
-                    ? "a time is added only to a time: give the unit, as in 'max + 100ms'"
-                    : "the result is neither a time nor a number: make the time a number, as in "
-                        + "'(max / 1s)'")
-        }
-        return Term(unit: unit, operands: operands + other.operands) { readings in
+        let resultUnit =
+            if isTime || other.isTime {
+                try unitWithTime(of: operation, with: other)
+            } else {
+                unitWithoutTime(of: operation, with: other)
+            }
+
+        return Term(unit: resultUnit, operands: operands + other.operands) { readings in
             guard let left = evaluate(readings), let right = other.evaluate(readings) else {
                 return nil
             }
@@ -81,35 +95,60 @@ struct Term: Sendable {
         }
     }
 
-    /// Returns the unit of a result; nil if there is none for it.
-    private func unit(of operation: Operator, with other: Term) -> MetricUnit? {
-        switch (operation, isTime, other.isTime) {
-        case (.plus, true, true), (.minus, true, true), (.times, true, false),
-            (.times, false, true), (.over, true, false):
+    /// Returns the unit of a result if at least one side is a time. Throws a `ValidationError` for
+    /// anything but these:
+    ///
+    ///     time + time, time - time                       a time
+    ///     time * number, number * time, time / number    a time
+    ///     time / time                                    a number
+    private func unitWithTime(of operation: Operator, with other: Term) throws -> MetricUnit {
+        let areBothTimes = isTime && other.isTime
+        switch operation {
+        case .plus, .minus:
+            guard areBothTimes else {
+                throw ValidationError(
+                    "a time is added only to a time: give the unit, as in 'max + 100ms'")
+            }
             return .milliseconds
-        case (.over, true, true): return .decimal
-        case (_, true, _), (_, _, true): return nil
-        case (.plus, _, _), (.minus, _, _):
-            return operands.isEmpty
-                ? other.unit : other.operands.isEmpty || unit == other.unit ? unit : .decimal
-        case (.times, _, _):
-            // Multiplying by 100 % is how a ratio is written as a percentage.
-            let isPercentage = [self, other].contains { $0.unit == .share && $0.constant == 1 }
-            return isPercentage ? .share : .decimal
-        case (.over, _, _), (.power, _, _): return .decimal
+        case .times where !areBothTimes: return .milliseconds
+        case .over where isTime: return other.isTime ? .decimal : .milliseconds
+        case .times, .over, .power:
+            throw ValidationError(
+                "the result is neither a time nor a number: make the time a number, as in "
+                    + "'(max / 1s)'")
         }
     }
 
+    /// Returns the unit of a result if neither side is a time.
+    private func unitWithoutTime(of operation: Operator, with other: Term) -> MetricUnit {
+        switch operation {
+        case .plus, .minus:
+            // A constant takes the unit of the other side: `nodes - 1` is a count.
+            if isConstant { return other.unit }
+            if other.isConstant { return unit }
+            return unit == other.unit ? unit : .decimal
+        case .times:
+            // Multiplying by 100 % is how a ratio is written as a percentage.
+            return isHundredPercent || other.isHundredPercent ? .share : .decimal
+        case .over, .power: return .decimal
+        }
+    }
+
+    private var isHundredPercent: Bool { unit == .share && constant == 1 }
+
+    /// The functions by their names, in the order in which an error lists them.
     static let functions: KeyValuePairs<String, @Sendable (Double) -> Double> = [
         "ln": { log($0) }, "log2": { log2($0) }, "log10": { log10($0) }, "exp": { exp($0) },
         "sqrt": { $0.squareRoot() }, "ceil": { $0.rounded(.up) }, "floor": { $0.rounded(.down) },
     ]
 
-    /// Returns the term as the argument of `function`. Throws a `ValidationError` if it is a time.
+    /// Returns `function` of this term. Throws a `ValidationError` if the term is a time.
     func applying(_ function: @escaping @Sendable (Double) -> Double) throws -> Term {
         guard !isTime else {
             throw ValidationError("a function needs a number: divide a time, as in 'max / 1s'")
         }
-        return Term(unit: .decimal, operands: operands) { evaluate($0).map(function) }
+        return Term(unit: .decimal, operands: operands) { readings in
+            evaluate(readings).map(function)
+        }
     }
 }

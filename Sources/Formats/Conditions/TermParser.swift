@@ -2,18 +2,29 @@ import ArgumentParser
 import Engine
 import Text
 
-/// A parser of arithmetic on metrics and values: `2 * rounds of push`, `log2(nodes) + 1`.
+/// A recursive-descent parser of arithmetic on metrics and values: `2 * rounds of push`,
+/// `log2(nodes) + 1`.
+///
+///     sum       products, joined by + or -
+///     product   factors, joined by * or /
+///     factor    -factor, operand, or operand ^ factor
+///     operand   (sum), a value, function(sum), or a quantity
 ///
 /// Names contain operators, too. A hyphen before a letter belongs to the name, as do the slash of
 /// `msgs/op` and the whole name of a cluster.
 struct TermParser {
     /// The limit on the bytes of a term with parentheses or operators, which bounds its nesting.
     private static let maxLength = 300
-    private static let spellings: [Character: Character] = ["×": "*", "·": "*", "÷": "/", "−": "-"]
+    private static let asciiOperators: [Character: Character] = [
+        "×": "*", "·": "*", "÷": "/", "−": "-",
+    ]
 
+    /// The whole text, for error messages.
     private let text: String
+    /// The names of the clusters that a lesson runs side by side.
     private let scenes: [String]
     private let suggestsNames: Bool
+    /// The text that is not read yet.
     private var rest: Substring
 
     /// Returns true if `character` is an operator or a parenthesis.
@@ -30,99 +41,132 @@ struct TermParser {
         guard text.utf8.count <= maxLength || !text.contains(where: isOperator) else {
             throw ValidationError("arithmetic has at most \(maxLength) characters: shorten it")
         }
+
         var parser = TermParser(
             text: text, scenes: scenes, suggestsNames: suggestsNames, rest: text[...])
-        let term = try parser.sum()
+        let term = try parser.readSum()
         guard parser.rest.isEmpty else {
-            throw parser.error(parser.rest.first == ")" ? "'('" : "an operator, such as *,")
+            let hasUnmatchedParenthesis = parser.rest.first == ")"
+            throw parser.error(missing: hasUnmatchedParenthesis ? "'('" : "an operator, such as *,")
         }
         return term
     }
 
-    private func error(_ missing: String) -> ValidationError {
+    /// Returns an error such as `'2 * (nodes' needs ')' at its end`.
+    private func error(missing: String) -> ValidationError {
         let place = rest.isEmpty ? "at its end" : "before '\(rest)'"
         return ValidationError("'\(text)' needs \(missing) \(place)")
     }
 
-    /// Reads the next character if it is among `symbols`.
-    private mutating func read(anyOf symbols: String) -> Character? {
-        rest = rest.drop { $0 == " " }
-        guard let next = rest.first.map({ Self.spellings[$0] ?? $0 }), symbols.contains(next) else {
-            return nil
+    // MARK: Symbols
+
+    private mutating func skipSpaces() { rest = rest.drop { $0 == " " } }
+
+    /// Skips spaces, and reads the next character if it is `symbol` or another spelling of it.
+    private mutating func read(_ symbol: Character) -> Bool {
+        skipSpaces()
+        guard let next = rest.first, (Self.asciiOperators[next] ?? next) == symbol else {
+            return false
         }
         rest.removeFirst()
-        return next
+        return true
     }
 
-    private mutating func readOperator(_ symbols: String) -> Term.Operator? {
-        read(anyOf: symbols).flatMap(Term.Operator.init)
+    /// Reads the next operator if it is among `operators`.
+    private mutating func readOperator(among operators: Term.Operator...) -> Term.Operator? {
+        for candidate in operators {
+            if read(candidate.rawValue) { return candidate }
+        }
+        return nil
     }
 
-    private mutating func sum() throws -> Term {
-        var term = try product()
-        while let operation = readOperator("+-") {
-            term = try term.joined(by: operation, with: product())
+    /// True if a setting such as `--latency` comes next, whose dashes are no minus signs.
+    private var isAtSetting: Bool { rest.hasPrefix("--") }
+
+    // MARK: Arithmetic
+
+    /// Reads `2 * links - nodes + 1`.
+    private mutating func readSum() throws -> Term {
+        var term = try readProduct()
+        while let operation = readOperator(among: .plus, .minus) {
+            term = try term.joined(by: operation, with: readProduct())
         }
         return term
     }
 
-    private mutating func product() throws -> Term {
-        var term = try factor()
-        while let operation = readOperator("*/") {
-            term = try term.joined(by: operation, with: factor())
+    /// Reads `2 * links / nodes`.
+    private mutating func readProduct() throws -> Term {
+        var term = try readFactor()
+        while let operation = readOperator(among: .times, .over) {
+            term = try term.joined(by: operation, with: readFactor())
         }
         return term
     }
 
-    private mutating func factor() throws -> Term {
-        rest = rest.drop { $0 == " " }
-        if !rest.hasPrefix("--"), read(anyOf: "-") != nil {
-            return try Term(-1, .decimal).joined(by: .times, with: factor())
+    /// Reads `nodes`, `-14` or `nodes^2`.
+    private mutating func readFactor() throws -> Term {
+        skipSpaces()
+        if !isAtSetting, read("-") {
+            return try Term(-1, .decimal).joined(by: .times, with: readFactor())
         }
-        let base = try operand()
-        return readOperator("^") == nil ? base : try base.joined(by: .power, with: factor())
+
+        let base = try readOperand()
+        guard read("^") else { return base }
+        return try base.joined(by: .power, with: readFactor())
     }
 
-    private mutating func operand() throws -> Term {
-        if read(anyOf: "(") != nil {
-            let term = try sum()
-            guard read(anyOf: ")") != nil else { throw error("')'") }
+    /// Reads `(nodes - 1)`, `800ms`, `log2(nodes)` or `rounds of push`.
+    private mutating func readOperand() throws -> Term {
+        if read("(") {
+            let term = try readSum()
+            guard read(")") else { throw error(missing: "')'") }
             return term
         }
-        guard let first = rest.first, !Self.isOperator(first) || rest.hasPrefix("--") else {
-            throw error("a metric or a value")
+
+        guard let first = rest.first, !Self.isOperator(first) || isAtSetting else {
+            throw error(missing: "a metric or a value")
         }
-        if first.isNumber || first == "." { return try value() }
+        if first.isNumber || first == "." { return try readValue() }
+
         let word = rest.prefix { $0.isLetter || $0.isNumber }
-        guard let function = Term.functions.first(where: { $0.key == word })?.value else {
-            guard word != "log", rest[word.endIndex...].first != "(" else {
-                throw ValidationError(
-                    "there is no function '\(word.prefix(30))': use "
-                        + Term.functions.map(\.key).joined(separator: ", "))
-            }
-            let source = readQuantity(after: word)
-            guard suggestsNames || Metric.find(source.prefix { $0 != " " && $0 != "@" }) != nil
-            else {
-                throw error("a metric")
-            }
-            return Term(try Quantity(singleMetric: String(source), sceneNames: scenes))
-        }
-        rest = rest[word.endIndex...].drop { $0 == " " }
-        guard rest.first == "(" else { throw error("'('") }
-        return try operand().applying(function)
+        if let call = try readFunctionCall(named: word) { return call }
+        return Term(try readQuantity(beginningWith: word))
     }
 
-    /// Reads a number with its unit, if it has one, or a percentage of something: `90% of nodes`.
-    private mutating func value() throws -> Term {
+    /// Reads `log2(nodes)`, where `name` is the next word; nil if that word is not meant as a
+    /// function.
+    private mutating func readFunctionCall(named name: Substring) throws -> Term? {
+        let afterName = rest[name.endIndex...]
+        guard let function = Term.functions.first(where: { $0.key == name })?.value else {
+            let looksLikeFunction = name == "log" || afterName.first == "("
+            guard looksLikeFunction else { return nil }
+            throw ValidationError(
+                "there is no function '\(name.prefix(30))': use "
+                    + Term.functions.map(\.key).joined(separator: ", "))
+        }
+
+        rest = afterName
+        skipSpaces()
+        guard rest.first == "(" else { throw error(missing: "'('") }
+        return try readOperand().applying(function)
+    }
+
+    // MARK: Values and quantities
+
+    /// Reads `2.5`, `800ms`, `10kB`, `5%`, or a percentage of something: `90% of nodes`.
+    private mutating func readValue() throws -> Term {
+        // A value ends before an operator, or after its percent sign.
         var source = rest.prefix { !Self.isOperator($0) }
-        if let sign = source.firstIndex(of: "%") { source = source[...sign] }
+        if let percentSign = source.firstIndex(of: "%") { source = source[...percentSign] }
         rest = rest[source.endIndex...]
         let literal = source.trimmed
+
         if literal.hasSuffix("%"), let share = OptionText.ratio(literal[...]) {
             guard rest.hasPrefix(" of ") else { return Term(share, .share) }
             rest = rest.dropFirst(" of ".count)
-            return try Term(share, .decimal).joined(by: .times, with: factor())
+            return try Term(share, .decimal).joined(by: .times, with: readFactor())
         }
+
         for unit in [MetricUnit.decimal, .milliseconds, .bytes] {
             if let number = unit.value(in: literal) { return Term(number, unit) }
         }
@@ -131,43 +175,72 @@ struct TermParser {
                 + "product like '2 * rounds'")
     }
 
-    /// Reads a metric that begins with `word`, with its cluster and its time.
-    private mutating func readQuantity(after word: Substring) -> Substring {
-        let start = rest
-        rest = rest.hasPrefix("--") ? rest.dropFirst(2) : rest[word.endIndex...]
-        // A mark may be an operator.
+    /// Reads a metric with its cluster and its time: `reached of pull at 1.5`.
+    private mutating func readQuantity(beginningWith word: Substring) throws -> Quantity {
+        let start = rest.startIndex
+        skipStartOfName(word)
+        skipRestOfQuantity(from: start)
+        let source = text[start..<rest.startIndex]
+
+        // An unknown name must not reach `Quantity`, whose error looks for the nearest name.
+        if !suggestsNames {
+            let name = source.prefix { $0 != " " && $0 != "@" }
+            guard Metric.find(name) != nil else { throw error(missing: "a metric") }
+        }
+        return try Quantity(singleMetric: String(source), sceneNames: scenes)
+    }
+
+    /// Skips `word`, the first of a name, and the operators there that belong to the name, as in
+    /// `--latency`, `mark.*` and `msgs/op`.
+    private mutating func skipStartOfName(_ word: Substring) {
+        rest = isAtSetting ? rest.dropFirst("--".count) : rest[word.endIndex...]
+
+        // The character after `mark.` may be an operator.
         if word == "mark", rest.first == "." { rest = rest.dropFirst(2) }
+
         if rest.first == "/" {
             // `bytes/op` is one name, although `bytes` is one too.
-            let name = "\(word)/\(rest.dropFirst().prefix(while: \.isLetter))"
-            if Metric.find(word) == nil || Metric.find(name) != nil { rest.removeFirst() }
+            let nameWithSlash = "\(word)/\(rest.dropFirst().prefix(while: \.isLetter))"
+            let isSlashInName = Metric.find(word) == nil || Metric.find(nameWithSlash) != nil
+            if isSlashInName { rest.removeFirst() }
         }
+    }
+
+    /// Skips to the next operator that is not part of a name. The quantity begins at `start`.
+    private mutating func skipRestOfQuantity(from start: String.Index) {
         while let next = rest.first {
             if let reference = rest.leadingSceneReference(among: scenes) {
                 rest = rest[reference.endIndex...]
-            } else if !Self.isOperator(next) || hasHyphen(inName: start[..<rest.startIndex]) {
+            } else if !Self.isOperator(next) || isAtHyphen(inName: text[start..<rest.startIndex]) {
                 rest.removeFirst()
             } else {
-                break
+                return
             }
         }
-        return start[..<rest.startIndex]
     }
 
     /// Returns true if the next character is a hyphen that continues `name`, and no minus sign.
-    private func hasHyphen(inName name: Substring) -> Bool {
+    private func isAtHyphen(inName name: Substring) -> Bool {
         guard rest.first == "-", name.last != " " else { return false }
-        if rest.dropFirst().first?.isLetter == true { return true }
+
+        let afterHyphen = rest.dropFirst()
+        if let next = afterHyphen.first, next.isLetter { return true }
+
         // `time-to-90` is one name, but `nodes-1` is a difference.
-        return Metric.find("\(name)-\(rest.dropFirst().prefix(while: \.isNumber))") != nil
+        return Metric.find("\(name)-\(afterHyphen.prefix(while: \.isNumber))") != nil
     }
 }
 
 extension Substring {
     /// Returns the start of the text if it names a cluster, as in ` of push-pull`; nil otherwise.
+    /// The longest name wins, so that `push-pull` is not taken for `push`.
     func leadingSceneReference(among scenes: [String]) -> Substring? {
-        guard scenes.count > 1, first == " ", hasPrefix(" of ") else { return nil }
-        let lengths = scenes.filter { dropFirst(4).hasPrefix($0) }.map(\.count)
-        return lengths.max().map { prefix(4 + $0) }
+        let keyword = " of "
+        guard scenes.count > 1, first == " ", hasPrefix(keyword) else { return nil }
+
+        let afterKeyword = dropFirst(keyword.count)
+        let matchingNames = scenes.filter { afterKeyword.hasPrefix($0) }
+        guard let nameLength = matchingNames.map(\.count).max() else { return nil }
+        return prefix(keyword.count + nameLength)
     }
 }

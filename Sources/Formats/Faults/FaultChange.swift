@@ -1,7 +1,11 @@
 import ArgumentParser
 import Engine
 
-/// A `FaultCommand` with its nodes resolved.
+/// The beginning or the end of a fault, such as `kill n3` or `heal`.
+///
+/// A `FaultCommand` has the nodes as the user wrote them, by name, group or percentage. A change
+/// has them *resolved*, that is, looked up in the cluster. `--fault` makes a `FaultStatement` of
+/// it, and `--do` a `ScriptCommand`.
 enum FaultChange: Hashable {
     case begin(Fault)
     case end(FaultEnd)
@@ -11,22 +15,27 @@ enum FaultChange: Hashable {
     ///
     /// Throws a `ValidationError` if nodes would be restarted or resumed at random.
     func scriptCommand(share: FaultShare?) throws -> ScriptCommand {
-        func nodes(of target: NodeTarget?) throws -> NodeGroup {
-            switch target {
-            case nil: .everyone
-            case .nodes(let nodes): nodes
-            default: throw ValidationError("name the nodes, such as n3 or n0-n4, or leave them out")
-            }
+        switch self {
+        case .begin(.partition(let kind)): return .fixed(.partition(kind))
+        case .begin(let fault):
+            guard let share else { return .fixed(.strike(fault)) }
+            return .strike(fault, share: share)
+        case .end(.heal(nil)): return .fixed(.heal)
+        case .end(.heal(let links?)):
+            guard let share else { return .fixed(.healLinks(links)) }
+            return .heal(links, share: share)
+        case .end(.restart(let target)): return .restart(try Self.nodes(of: target), share: share)
+        case .end(.resume(let target)): return .resume(try Self.nodes(of: target), share: share)
         }
-        return switch (self, share) {
-        case (.begin(.partition(let kind)), _): .fixed(.partition(kind))
-        case (.begin(let fault), let share?): .strike(fault, share: share)
-        case (.begin(let fault), nil): .fixed(.strike(fault))
-        case (.end(.heal(let links?)), let share?): .heal(links, share: share)
-        case (.end(.heal(let links)), _): .fixed(links.map(LiveCommand.healLinks) ?? .heal)
-        case (.end(.restart(let target)), _): .restart(try nodes(of: target), share: share)
-        case (.end(.resume(let target)), _): .resume(try nodes(of: target), share: share)
+    }
+
+    /// Returns the nodes to restart or resume: all of them if there is no `target`.
+    private static func nodes(of target: NodeTarget?) throws -> NodeGroup {
+        guard let target else { return .everyone }
+        guard case .nodes(let nodes) = target else {
+            throw ValidationError("name the nodes, such as n3 or n0-n4, or leave them out")
         }
+        return nodes
     }
 }
 
@@ -39,27 +48,30 @@ extension FaultCommand {
         }
     }
 
-    /// Returns the share among the nodes of the command; nil if it has none.
+    /// Returns the percentage among the command's nodes, as in `kill 20%` or `cut n3>20%`; nil if
+    /// it has none.
     func share(_ nodes: NodeResolver) throws -> FaultShare? {
         switch self {
         case .kill(let target), .pause(let target), .restart(let target?), .resume(let target?):
-            try nodes.share(target).map { FaultShare($0, isDestination: false) }
+            return try nodes.share(target).map { FaultShare($0, isDestination: false) }
         case .cut(let links), .loss(let links, _), .duplicate(let links, _), .clog(let links, _),
             .heal(let links?):
-            try nodes.share(links.sources).map { FaultShare($0, isDestination: false) }
-                ?? nodes.share(links.destinations).map { FaultShare($0, isDestination: true) }
-        case .partition, .partitionNodes, .heal(nil), .restart(nil), .resume(nil): nil
+            if let share = try nodes.share(links.sources) {
+                return FaultShare(share, isDestination: false)
+            }
+            return try nodes.share(links.destinations).map { FaultShare($0, isDestination: true) }
+        case .partition, .partitionNodes, .heal(nil), .restart(nil), .resume(nil): return nil
         }
     }
 
-    /// Returns the command for a cluster of `nodeCount`, given as `line`.
+    /// Returns the command of a script for a cluster of `nodeCount`. Errors quote `line`.
     ///
     /// Throws a `ValidationError` if it does not fit the cluster.
     func checkedCommand(line: String, _ nodes: NodeResolver, nodeCount: Int) throws -> ScriptCommand
     {
         let change = try resolvedChange(nodes)
         let share = try share(nodes)
-        guard endsFaults || share?.isEmpty != true else {
+        if let share, share.isEmpty, !endsFaults {
             throw ValidationError("\(line) affects no node: give a share above 0%")
         }
 

@@ -1,7 +1,10 @@
 import ArgumentParser
 import Engine
 
-/// A `--fault` option with its nodes resolved.
+/// One `--fault` option, with its nodes looked up in the cluster. It either begins a fault, as
+/// `cut n3|* at 2s for 4s` does, or ends earlier faults, as `heal at 6s` does.
+///
+/// `FaultSchedule` combines several statements.
 struct FaultStatement: Hashable {
     /// The effect of a statement.
     enum Meaning: Hashable {
@@ -24,7 +27,7 @@ extension FaultStatement {
     /// Creates the statement that describes `fault`, including its end.
     init(_ fault: ScheduledFault) { self.init(text: "\(fault)", meaning: .fault(fault)) }
 
-    /// Parses `text`, and looks up its `nodes`. Throws a `ValidationError`.
+    /// Parses text such as `kill n3 at 2s`, and looks up its `nodes`. Throws a `ValidationError`.
     init(_ text: String, nodes: NodeResolver) throws {
         let (command, time) = try Self.parse(text)
         switch try command.resolvedChange(nodes) {
@@ -38,27 +41,36 @@ extension FaultStatement {
 
     /// Returns the command and the time in `text`, for which the cluster need not be known.
     ///
+    ///     loss 0.3 n0>n1 at 2s until 9s
+    ///
     /// Throws a `ValidationError` unless `text` begins or ends a fault at a given time.
     static func parse(_ text: String) throws -> (command: FaultCommand, time: TimedCommandText.Time)
     {
         let timed = try TimedCommandText(text)
         var reader = CommandReader(timed.command)
         let verb = try verb(called: reader.readWord())
+
         let example = "--fault '\(verb.example) at \(timed.time?.start ?? .seconds(2))'"
         guard let time = timed.time else {
             throw ValidationError("expected 'at' or '@' and a time; an example is \(example)")
         }
+
+        // A verb such as `duplicate` also begins other commands: `duplicate message 17`.
         guard case .fault(let command) = try verb.parseCommand(from: reader, example: example)
         else {
             throw ValidationError("'\(timed.command)' is not a fault: give it to '--do'")
         }
-        guard time.end == nil || !command.endsFaults else {
+
+        let hasDuration = time.end != nil
+        if hasDuration && command.endsFaults {
             throw ValidationError(
                 "'\(verb.name)' has no duration: write '\(timed.command) at \(time.start)'")
         }
         return (command, time)
     }
 
+    /// Returns the syntax of the fault that begins with `name`, such as `cut`. Throws a
+    /// `ValidationError` that lists the verbs if there is none.
     private static func verb(called name: String?) throws -> CommandSyntax {
         let verbs = CommandSyntax.all.filter { $0.faultArguments != nil }
         if let verb = verbs.first(where: { $0.name == name }) { return verb }
@@ -72,67 +84,5 @@ extension FaultStatement {
             isOtherCommand
             ? "; '--do' takes the other commands" : name.didYouMeanSuffix(among: names)
         throw ValidationError("there is no fault '\(name)': \(rule)\(advice)")
-    }
-}
-
-/// A statement that ends open-ended faults: those with one target, or all that its verb can undo.
-enum FaultEnd: Hashable {
-    /// Undoes cuts, losses, duplication and clogs of exactly these links; nil for all links,
-    /// partitions included.
-    case heal(LinkGroup?)
-    /// Undoes the kills that have exactly this target; nil for all kills.
-    case restart(NodeTarget?)
-    /// Undoes the pauses that have exactly this target; nil for all pauses.
-    case resume(NodeTarget?)
-
-    /// Creates the end that undoes `fault` and as little else as possible.
-    init(of fault: Fault) {
-        switch fault {
-        case .partition: self = .heal(nil)
-        case .cut(let links), .loss(let links, _), .duplication(let links, _), .clog(let links, _):
-            self = .heal(links)
-        case .kill(let target): self = .restart(target)
-        case .pause(let target): self = .resume(target)
-        }
-    }
-
-    /// Returns true if this end undoes `fault`.
-    func undoes(_ fault: Fault) -> Bool {
-        switch (self, FaultEnd(of: fault)) {
-        case (.heal(let links?), .heal(let others?)): links.isSame(as: others)
-        case (.heal(let links), .heal): links == nil
-        case (.restart(let target), .restart(let other)): target == nil || target == other
-        case (.resume(let target), .resume(let other)): target == nil || target == other
-        default: false
-        }
-    }
-
-    /// The same verb without a target, which undoes as many faults as it can.
-    var withoutTarget: FaultEnd {
-        switch self {
-        case .heal: .heal(nil)
-        case .restart: .restart(nil)
-        case .resume: .resume(nil)
-        }
-    }
-
-    /// The verbs of the faults that `everywhere` undoes.
-    var faultVerbs: String {
-        switch self {
-        case .heal: "cut, partition, loss, duplicate or clog"
-        case .restart: "kill"
-        case .resume: "pause"
-        }
-    }
-}
-
-extension FaultEnd: CustomStringConvertible {
-    /// The end as users write it, without its time: `heal n3|*`, `restart`.
-    var description: String {
-        switch self {
-        case .heal(let links): "heal" + (links.map { " \($0)" } ?? "")
-        case .restart(let target): "restart" + (target.map { " \($0)" } ?? "")
-        case .resume(let target): "resume" + (target.map { " \($0)" } ?? "")
-        }
     }
 }
