@@ -2,133 +2,146 @@ import Engine
 import Formats
 import Text
 
-/// Checking a chapter against its run.
+/// Checking a chapter against its run, so that a lesson claims nothing that the learner will not
+/// see.
+///
+/// For example, if a chapter has the line `check: messages = 50` and its run sends 56 messages, the
+/// author gets a `LessonError` for that line.
 extension Chapter {
-    /// Returns the claims that `result` contradicts, and the texts that do not fit 80x24.
+    /// The room for a title.
+    private static let titleColumns = 64
+
+    /// Returns the claims that `result` contradicts, and the texts that do not fit a screen of
+    /// 80x24, in the order of their lines.
     package func mistakes(in result: ChapterResult) -> [LessonError] {
-        let all: [[LessonError]] = [
-            placeholderMistakes(in: result), failures(of: checks, in: result.readings),
-            questionMistakes(in: result), puzzleMistakes(in: result), overflows(in: result),
-            [lateStart(in: result)].compactMap(\.self),
-        ]
-        return all.joined().sorted { $0.line < $1.line }
+        var mistakes = placeholderMistakes(in: result)
+        mistakes += failures(of: checks, in: result.readings)
+        mistakes += questionMistakes(in: result)
+        mistakes += puzzleMistakes(in: result)
+        mistakes += overflows(in: result)
+        if let mistake = lateStart(in: result) { mistakes.append(mistake) }
+        return mistakes.sorted { $0.line < $1.line }
     }
+
+    // MARK: Placeholders and conditions
 
     /// Returns the readings for `text`. A puzzle's explanation describes the sample solution.
     private func readings(for text: Prose, in result: ChapterResult) -> Readings {
-        text == explanation ? result.solutionGrade?.readings ?? result.readings : result.readings
+        if text == explanation, let solution = result.solutionGrade { return solution.readings }
+        return result.readings
     }
 
+    /// Returns a mistake for each placeholder, such as `{max}`, that has no value.
     private func placeholderMistakes(in result: ChapterResult) -> [LessonError] {
-        texts.flatMap { text -> [LessonError] in
-            let values = readings(for: text, in: result)
-            return text.quantities.filter { values[$0] == nil }.map {
-                LessonError(line: text.line, absence(of: $0, in: values))
+        var mistakes: [LessonError] = []
+        for text in texts {
+            let readings = readings(for: text, in: result)
+            for quantity in text.quantities where readings[quantity] == nil {
+                let message = explainAbsence(of: quantity, in: readings)
+                mistakes.append(LessonError(line: text.line, message))
             }
         }
+        return mistakes
     }
 
-    private func absence(of whole: Quantity, in readings: Readings) -> String {
-        guard let quantity = whole.operands.first(where: { readings[$0] == nil }) else {
-            return "'\(whole.text)' is undefined in this run, as 0 / 0 is, or too large"
-        }
-        guard quantity.metric.subject != .settings else {
-            return "the setting '\(quantity.text)' has no number in this scenario: give it one"
-        }
-        guard quantity.instant ?? end > end else {
-            return
-                "the run has no value for '\(quantity.text)': use another metric, or a later time"
-        }
-        return
-            "'\(quantity.text)' is after the end at \(end.sinceStart.inSeconds.compactText) s: raise 'until'"
-    }
-
-    private func failures(of conditions: [Condition], in readings: Readings, start: String = "")
+    /// Returns a mistake for each condition that does not hold: `the run has diameter 8, not 7`.
+    private func failures(of conditions: [Condition], in readings: Readings, prefix: String = "")
         -> [LessonError]
     {
         conditions.filter { !$0.holds(in: readings) }.map { condition in
-            let missing = condition.quantities.first { readings[$0] == nil }
+            if let missing = condition.missingQuantity(in: readings) {
+                let message = explainAbsence(of: missing, in: readings)
+                return LessonError(line: condition.lineNumber, message)
+            }
+
+            let measured = condition.measuredText(in: readings)
+            let required = condition.requirementText(in: readings)
             return LessonError(
-                line: condition.lineNumber,
-                missing.map { absence(of: $0, in: readings) }
-                    ?? "\(start)the run has \(condition.measuredText(in: readings)), not "
-                    + condition.requirementText(in: readings))
+                line: condition.lineNumber, "\(prefix)the run has \(measured), not \(required)")
         }
     }
 
-    /// Returns the mistake of a run that ends by itself before playback begins.
-    private func lateStart(in result: ChapterResult) -> LessonError? {
-        guard start > .zero, start >= result.end else { return nil }
-        return LessonError(
-            line: line,
-            "the run is over at \(result.end.sinceStart.inSeconds.compactText) s: give an earlier 'from'"
-        )
+    /// Returns the reason why `quantity` has no value, with advice if there is any. If the quantity
+    /// is an expression, such as `max of a / max of b`, one of its operands may be to blame.
+    private func explainAbsence(of quantity: Quantity, in readings: Readings) -> String {
+        guard let operand = quantity.operands.first(where: { readings[$0] == nil }) else {
+            return "'\(quantity.text)' is undefined in this run, as 0 / 0 is, or too large"
+        }
+
+        if operand.metric.subject == .settings {
+            return "the setting '\(operand.text)' has no number in this scenario: give it one"
+        }
+        if let instant = operand.instant, instant > end {
+            return "'\(operand.text)' is after the end at \(Self.text(of: end)): raise 'until'"
+        }
+        return "the run has no value for '\(operand.text)': use another metric, or a later time"
     }
+
+    // MARK: Questions and puzzles
 
     private func questionMistakes(in result: ChapterResult) -> [LessonError] {
         guard let question else { return [] }
         let readings = result.readings
-        var mistakes = failures(
-            of: question.correctChoiceIndex.map { question.choices[$0].conditions } ?? [],
-            in: readings,
-            start: "the marked answer is wrong: ")
-        for (index, choice) in question.choices.enumerated()
-        where index != question.correctChoiceIndex && !choice.conditions.isEmpty
-            && choice.conditions.allSatisfy({ $0.holds(in: readings) })
-        {
-            mistakes.append(
-                LessonError(
-                    line: choice.text.line,
-                    "the run shows this answer: mark it with [x], or narrow its condition"))
+        let markedIndex = question.correctChoiceIndex
+        var mistakes: [LessonError] = []
+
+        // The marked answer must be right, and no other answer may be.
+        if let markedIndex {
+            mistakes += failures(
+                of: question.choices[markedIndex].conditions, in: readings,
+                prefix: "the marked answer is wrong: ")
         }
-        for index in question.choices.indices where index != question.correctChoiceIndex {
-            let unknown = question.choices[index].conditions.filter { condition in
-                condition.quantities.contains { readings[$0] == nil }
-            }
-            mistakes += failures(of: unknown, in: readings)
+        for index in question.matchingChoiceIndices(in: readings) where index != markedIndex {
+            let message = "the run shows this answer: mark it with [x], or narrow its condition"
+            mistakes.append(LessonError(line: question.choices[index].text.line, message))
         }
+
+        // The other answers must not fail merely because a quantity has no value.
+        for (index, choice) in question.choices.enumerated() where index != markedIndex {
+            let undecided = choice.conditions.filter { $0.missingQuantity(in: readings) != nil }
+            mistakes += failures(of: undecided, in: readings)
+        }
+
         if question.instant >= result.end {
-            mistakes.append(
-                LessonError(
-                    line: question.text.line,
-                    "the run is over at \(result.end.sinceStart.inSeconds.compactText) s: give an earlier "
-                        + "'ask', or a later 'until'"))
+            let advice = "give an earlier 'ask', or a later 'until'"
+            let message = "the run is over at \(Self.text(of: result.end)): \(advice)"
+            mistakes.append(LessonError(line: question.text.line, message))
         }
         return mistakes
     }
 
     /// Returns the mistakes of a puzzle's goal and sample solution.
     package func puzzleMistakes(in result: ChapterResult) -> [LessonError] {
-        guard let puzzle, let best = result.solutionGrade else { return [] }
-        var messages: [String] = []
-        if !best.isSolved { messages.append("the solution misses the goal: \(best.shortfall)") }
-        if let score = puzzle.score, best.score == nil {
-            messages.append(absence(of: score.quantity, in: best.readings))
+        guard let puzzle, let solution = result.solutionGrade else { return [] }
+        var mistakes: [LessonError] = []
+
+        if !solution.isSolved {
+            let message = "the solution misses the goal: \(solution.shortfall)"
+            mistakes.append(LessonError(line: puzzle.solutionLine, message))
         }
-        var mistakes = messages.map { LessonError(line: puzzle.solutionLine, $0) }
-        if let start = result.untouchedGrade, start.isSolved, !best.beats(start, in: puzzle) {
-            mistakes.append(
-                LessonError(
-                    line: puzzle.goal[0].lineNumber,
-                    "the goal is met without a move, and the solution is no better: raise the goal")
-            )
+
+        if let score = puzzle.score, solution.score == nil {
+            let message = explainAbsence(of: score.quantity, in: solution.readings)
+            mistakes.append(LessonError(line: puzzle.solutionLine, message))
+        }
+
+        if let untouched = result.untouchedGrade, untouched.isSolved,
+            !solution.beats(untouched, in: puzzle)
+        {
+            let message =
+                "the goal is met without a move, and the solution is no better: raise the goal"
+            mistakes.append(LessonError(line: puzzle.goal[0].lineNumber, message))
         }
         return mistakes
     }
 
+    // MARK: Room on the screen
+
+    /// Returns a mistake for each text, proof or title that is too long for its place.
     private func overflows(in result: ChapterResult) -> [LessonError] {
-        var mistakes = texts.compactMap { text -> LessonError? in
-            let (columns, rows) = (text.availableSize.columns, text.availableSize.rows)
-            let lines = text.lines(width: columns, readings(for: text, in: result))
-            let width = lines.map(\.displayWidth).max() ?? 0
-            guard lines.count > rows || width > columns else { return nil }
-            let size =
-                lines.count > rows
-                ? "takes \(lines.count) lines at 80x24: shorten it to \(rows.withNoun("line")) of \(columns) characters"
-                : "has a line of \(width) characters: at 80x24 there is room for \(columns)"
-            return LessonError(line: text.line, "this text \(size)")
-        }
-        if let puzzle, puzzle.proof?.wrapped(to: Self.textColumns).count ?? 0 > Self.taskRows {
+        var mistakes = texts.compactMap { overflow(of: $0, in: result) }
+
+        if let proof = puzzle?.proof, proof.wrapped(to: Self.textColumns).count > Self.taskRows {
             mistakes.append(LessonError(line: line, "shorten 'optimal' to \(Self.taskRows) lines"))
         }
         if title.displayWidth > Self.titleColumns {
@@ -138,5 +151,51 @@ extension Chapter {
         return mistakes
     }
 
-    private static let titleColumns = 64
+    /// Returns a mistake if `text`, with its numbers filled in, is too tall or too wide.
+    private func overflow(of text: Prose, in result: ChapterResult) -> LessonError? {
+        let room = text.availableSize
+        let lines = text.lines(width: room.columns, readings(for: text, in: result))
+
+        if lines.count > room.rows {
+            let advice = "shorten it to \(room.rows.withNoun("line")) of \(room.columns) characters"
+            return LessonError(
+                line: text.line, "this text takes \(lines.count) lines at 80x24: \(advice)")
+        }
+
+        let width = lines.map(\.displayWidth).max() ?? 0
+        guard width > room.columns else { return nil }
+        let limit = "at 80x24 there is room for \(room.columns)"
+        return LessonError(line: text.line, "this text has a line of \(width) characters: \(limit)")
+    }
+
+    // MARK: Times
+
+    /// Returns the mistake of a run that ends by itself before playback begins.
+    private func lateStart(in result: ChapterResult) -> LessonError? {
+        guard start > .zero, start >= result.end else { return nil }
+        return LessonError(
+            line: line, "the run is over at \(Self.text(of: result.end)): give an earlier 'from'")
+    }
+
+    /// Returns a time such as `1.5 s`.
+    private static func text(of instant: Instant) -> String {
+        "\(instant.sinceStart.inSeconds.compactText) s"
+    }
+}
+
+extension Chapter.Question {
+    /// Returns the indices of the choices that have conditions, all of which hold.
+    func matchingChoiceIndices(in readings: Readings) -> [Int] {
+        choices.indices.filter { index in
+            let conditions = choices[index].conditions
+            return !conditions.isEmpty && conditions.allSatisfy { $0.holds(in: readings) }
+        }
+    }
+}
+
+extension Condition {
+    /// Returns the first of the compared quantities that has no value.
+    fileprivate func missingQuantity(in readings: Readings) -> Quantity? {
+        quantities.first { readings[$0] == nil }
+    }
 }

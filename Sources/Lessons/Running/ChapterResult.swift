@@ -1,7 +1,8 @@
 package import Engine
 import Search
 
-/// The results of running a chapter without a screen.
+/// The results of running a chapter without a screen, such as the 800 ms that replace `{max}` in
+/// its text.
 ///
 /// A chapter is run before it is shown, so that its numbers are known from the start. The dashboard
 /// and the checker both get them from here.
@@ -17,40 +18,73 @@ package struct ChapterResult: Hashable, Sendable {
 
     /// Runs all scenes of `chapter`; for a puzzle, the untouched cluster and the sample solution.
     package init(_ chapter: Chapter, within budget: WorkBudget = WorkBudget()) throws(LessonError) {
-        let conditions = chapter.checks + (chapter.question?.choices.flatMap(\.conditions) ?? [])
-        let quantities = chapter.texts.flatMap(\.quantities) + conditions.flatMap(\.quantities)
         if let puzzle = chapter.puzzle {
-            let lines: [String?] = ["", puzzle.solution]
-            let grades = lines.compactMap(\.self).concurrentMap(chunkSize: 1) { moves in
-                Result<Grade, any Error> {
-                    try Grade(
-                        moves, at: puzzle, until: chapter.end, measuring: quantities, within: budget
-                    )
-                }
-            }
-            let grade = try LessonError.attributingToLine(chapter.line) { try grades[0].get() }
-            let best = try LessonError.attributingToLine(puzzle.solutionLine) {
-                try grades.dropFirst().first?.get()
-            }
-            (readings, end, untouchedGrade) = (grade.readings, grade.end, grade)
-            solutionGrade = best
-            return
+            try self.init(grading: puzzle, in: chapter, within: budget)
+        } else {
+            try self.init(runningScenesOf: chapter, within: budget)
         }
-        let runs = try LessonError.attributingToLine(chapter.line) {
+    }
+
+    private init(grading puzzle: Puzzle, in chapter: Chapter, within budget: WorkBudget)
+        throws(LessonError)
+    {
+        let quantities = chapter.quantitiesToMeasure
+
+        // The first attempt has no moves. The second is the sample solution, if there is one.
+        var attempts = [""]
+        if let solution = puzzle.solution { attempts.append(solution) }
+        let grades = attempts.concurrentMap(chunkSize: 1) { moves in
+            Result<Grade, any Error> {
+                try Grade(
+                    moves, at: puzzle, until: chapter.end, measuring: quantities, within: budget)
+            }
+        }
+
+        let untouched = try LessonError.attributingToLine(chapter.line) { try grades[0].get() }
+        let solution = try LessonError.attributingToLine(puzzle.solutionLine) {
+            try grades.dropFirst().first?.get()
+        }
+
+        readings = untouched.readings
+        end = untouched.end
+        untouchedGrade = untouched
+        solutionGrade = solution
+    }
+
+    private init(runningScenesOf chapter: Chapter, within budget: WorkBudget) throws(LessonError) {
+        // An expression such as `max of a / max of b` spans scenes. So each scene measures only its
+        // own operands, and the expressions are computed afterwards.
+        let quantities = chapter.quantitiesToMeasure
+        let operands = quantities.flatMap(\.operands)
+        let outcomes = try LessonError.attributingToLine(chapter.line) {
             try budget.withChapterBudget { budget in
                 try SceneRunner.run(chapter.scenes, until: chapter.end, within: budget) { index in
-                    quantities.flatMap(\.operands).filter { $0.sceneIndex == index }
+                    operands.filter { $0.sceneIndex == index }
                 }
             }
         }
-        readings = runs.reduce([:]) { $0.merging($1.readings) { first, _ in first } }
-            .deriving(quantities)
-        (end, solutionGrade, untouchedGrade) = (runs.map(\.end).max() ?? .zero, nil, nil)
+
+        var measured = Readings()
+        for outcome in outcomes { measured.merge(outcome.readings) { first, _ in first } }
+
+        readings = measured.deriving(quantities)
+        end = outcomes.map(\.end).max() ?? .zero
+        untouchedGrade = nil
+        solutionGrade = nil
     }
 
     /// Returns true if an answer is marked as right, and the run shows it.
     package func confirms(_ question: Chapter.Question) -> Bool {
         guard let answer = question.correctChoiceIndex else { return false }
         return question.choices[answer].conditions.allSatisfy { $0.holds(in: readings) }
+    }
+}
+
+extension Chapter {
+    /// The quantities in the chapter's placeholders, checks and answers.
+    fileprivate var quantitiesToMeasure: [Quantity] {
+        let answerConditions = question?.choices.flatMap(\.conditions) ?? []
+        let conditions = checks + answerConditions
+        return texts.flatMap(\.quantities) + conditions.flatMap(\.quantities)
     }
 }

@@ -2,75 +2,97 @@ package import Engine
 import Formats
 import Text
 
-/// The conditions of a puzzle's goal in words.
+/// A condition of a puzzle's goal and its measured value in words: as a sentence or a summary for
+/// the learner, and as a shortfall for the lesson's author.
 extension Grade.Finding {
     /// The finding for a learner: `The diameter is 6, but must be at most 4.`
     package var sentence: String {
-        let (quantity, limit) = (condition.quantity, condition.limit(in: readings))
+        let quantity = condition.quantity
         guard let value = readings[quantity] else {
             return "The \(quantity.noun) cannot be measured in this run."
         }
+
+        let limit = condition.limit(in: readings)
         let bound = condition.relation.words + quantity.valuePhrase(for: limit, distinctFrom: value)
-        guard !isNeverReached else {
-            return "A value never reaches some nodes."
-                + (isMet ? "" : " The time must be \(bound).")
+        if isNeverReached {
+            let fact = "A value never reaches some nodes."
+            return isMet ? fact : "\(fact) The time must be \(bound)."
         }
-        let demand =
-            !isMet
-            ? "but must be \(bound)"
-            : condition.relation == .equal ? "as required" : "and must be \(bound)"
-        return
-            "The \(quantity.noun) is \(quantity.valuePhrase(for: value, distinctFrom: limit)), \(demand)."
+
+        let measured = quantity.valuePhrase(for: value, distinctFrom: limit)
+        let fact = "The \(quantity.noun) is \(measured)"
+        guard isMet else { return "\(fact), but must be \(bound)." }
+        if condition.relation == .equal { return "\(fact), as required." }
+        return "\(fact), and must be \(bound)."
     }
 
     /// The measured side in few words: `added links: 3`.
     package var summary: String {
+        if isNeverReached { return "some nodes are never reached" }
+
         let quantity = condition.quantity
-        let value = quantity.valuePhrase(
+        let measured = quantity.valuePhrase(
             for: readings[quantity], distinctFrom: condition.limit(in: readings))
-        return isNeverReached ? "some nodes are never reached" : "\(quantity.title): \(value)"
+        return "\(quantity.title): \(measured)"
     }
 
     /// Both sides, with the names that the author wrote: `diameter 6, needs <= 4`.
     var shortfall: String {
         guard isNeverReached else { return condition.shortfall(in: readings) }
-        return
-            "\(summary), needs \(condition.quantity.text) \(condition.requirementText(in: readings))"
+        let requirement = condition.requirementText(in: readings)
+        return "\(summary), needs \(condition.quantity.text) \(requirement)"
     }
 
     /// True if the quantity is the time until nodes have a value, and they never do.
     private var isNeverReached: Bool {
         let metric = condition.quantity.metric
-        return metric.isTime && metric.jsonPath.first == "propagation"
-            && readings[condition.quantity] == .infinity
+        let isPropagationTime = metric.isTime && metric.jsonPath.first == "propagation"
+        return isPropagationTime && readings[condition.quantity] == .infinity
     }
 }
 
 extension Quantity {
-    /// The title of the metric, with the time at which it is taken: `added links`.
+    /// The title of the metric, with the time at which it is taken: `added links`, or
+    /// `messages at 1.5 s`.
     package var title: String {
-        metric.title + (instant.map { " at \($0.sinceStart.inSeconds.compactText) s" } ?? "")
+        guard let instant else { return metric.title }
+        return "\(metric.title) at \(instant.sinceStart.inSeconds.compactText) s"
     }
 
-    /// The title as the singular subject of a sentence: `number of added links`, `diameter`.
+    /// The title as the singular subject of a sentence:
+    ///
+    ///     diameter              diameter
+    ///     added links           number of added links
+    ///     mean hops             mean number of hops
+    ///     bytes per broadcast   traffic per broadcast
     package var noun: String {
-        guard operands == [self] else { return "value of \(title)" }
+        let isExpression = operands != [self]
+        if isExpression { return "value of \(title)" }
         if metric.unit == .bytes { return title.replacing("bytes", with: "traffic") }
-        if title.hasPrefix("mean ") { return "mean number of " + title.dropFirst(5) }
-        let isPlural =
-            !metric.isTime && metric.title.split(separator: " ").contains { $0.last == "s" }
-        return (!isPlural ? "" : metric.unit == .share ? "share of " : "number of ") + title
+        if title.hasPrefix("mean ") { return "mean number of " + title.dropFirst("mean ".count) }
+
+        let hasPluralWord = metric.title.split(separator: " ").contains { $0.last == "s" }
+        guard hasPluralWord, !metric.isTime else { return title }
+        return metric.unit == .share ? "share of \(title)" : "number of \(title)"
     }
 
     /// Returns `value` as it follows "is", with enough digits to tell it from `other`.
     package func valuePhrase(for value: Double?, distinctFrom other: Double? = nil) -> String {
         guard let value else { return "unknown" }
         guard value.isFinite else { return "infinite" }
+
         let text = metric.text(of: value, distinctFrom: other)
         guard metric.unit == .bytes else { return text }
-        let size = { (bytes: Double) in Int(exactly: bytes.rounded())?.withSIPrefix("B") }
-        let isAmbiguous = other != value && other.flatMap(size) == size(value)
-        return (isAmbiguous ? nil : size(value)) ?? "\(text) bytes"
+
+        // A size with an SI prefix is rounded, so two different sizes may look the same.
+        guard let size = Self.roundedSize(value) else { return "\(text) bytes" }
+        let isAmbiguous = other != value && other.flatMap(Self.roundedSize) == size
+        return isAmbiguous ? "\(text) bytes" : size
+    }
+
+    /// Returns `bytes` with an SI prefix; nil if the number does not fit an `Int`.
+    private static func roundedSize(_ bytes: Double) -> String? {
+        Int(exactly: bytes.rounded())?.withSIPrefix("B")
     }
 }
 

@@ -4,13 +4,18 @@ import Formats
 import Text
 
 /// The result of an attempt at a puzzle, over all runs that the puzzle demands.
+///
+/// A puzzle may demand a run for each seed, fault and origin of the value, and the worst run
+/// counts. For example, the goal `unreached = 0` with `survive: any crash` is missed if the crash
+/// of just one particular node cuts other nodes off. There is a `Finding` for each condition of the
+/// goal.
 package struct Grade: Hashable, Sendable {
     /// A condition of the goal in the run that is worst for it.
     package struct Finding: Hashable, Sendable {
         package let condition: Condition
         package let readings: Readings
-        /// The index of that run, and its name.
-        fileprivate let run: Int
+        /// The index of that run, and its name: `from n0, n1 crashes`.
+        fileprivate let runIndex: Int
         fileprivate let runName: String
 
         package var isMet: Bool { condition.holds(in: readings) }
@@ -19,9 +24,13 @@ package struct Grade: Hashable, Sendable {
         package var closeness: Double {
             guard !isMet else { return 1 }
             guard let value = readings[condition.quantity],
-                let limit = condition.limit(in: readings), max(value, limit).isFinite
+                let limit = condition.limit(in: readings)
             else { return 0 }
-            return min(value, limit) <= 0 ? 0 : min(value, limit) / max(value, limit)
+
+            let smaller = min(value, limit)
+            let larger = max(value, limit)
+            if smaller <= 0 || !larger.isFinite { return 0 }
+            return smaller / larger
         }
     }
 
@@ -42,10 +51,33 @@ package struct Grade: Hashable, Sendable {
     /// The conditions that are not met, each with the run that shows it: `unreached 4, needs 0
     /// (n3 crashes)`.
     package var shortfall: String {
-        findings.filter { !$0.isMet }.map { finding in
-            let hasRun = finding.condition.dependsOnRun && !finding.runName.isEmpty
-            return finding.shortfall + (hasRun ? " (\(finding.runName))" : "")
-        }.joined(separator: "; ")
+        let parts = findings.filter { !$0.isMet }.map { finding in
+            let namesRun = finding.condition.dependsOnRun && !finding.runName.isEmpty
+            return namesRun ? "\(finding.shortfall) (\(finding.runName))" : finding.shortfall
+        }
+        return parts.joined(separator: "; ")
+    }
+
+    /// Returns true if this grade is a solution, and better than `other`.
+    package func beats(_ other: Grade?, in puzzle: Puzzle) -> Bool {
+        guard isSolved else { return false }
+        guard let other, other.isSolved else { return true }
+
+        // Both are solutions, so the scores decide.
+        guard let score, let ranking = puzzle.score else { return false }
+        guard let otherScore = other.score else { return true }
+        return ranking.isBetter(score, than: otherScore)
+    }
+}
+
+// MARK: - Grading
+
+extension Grade {
+    /// A scene that has been run.
+    private struct Run {
+        let scene: Chapter.Scene
+        let readings: Readings
+        let end: Instant
     }
 
     /// Grades `attempt` at the puzzle of `chapter`; nil if it has none.
@@ -76,71 +108,103 @@ package struct Grade: Hashable, Sendable {
         within budget: WorkBudget
     ) throws {
         func grade(seedCount: Int) throws -> (grade: Grade, work: Int) {
-            var rules = puzzle
-            rules.seedCount = seedCount
-            return try budget.withChapterBudget { part in
+            var puzzle = puzzle
+            puzzle.seedCount = seedCount
+            return try budget.withChapterBudget { chapterBudget in
                 let grade = try Grade(
-                    attempt, at: rules, until: end, measuring: others, chapterBudget: part)
-                return (grade, part.spent)
+                    attempt, at: puzzle, until: end, measuring: others, chapterBudget: chapterBudget
+                )
+                return (grade, chapterBudget.spent)
             }
         }
-        let first = try grade(seedCount: 1)
-        let isCostly = first.work * puzzle.seedCount > WorkBudget.chapterLimit / 10
-        let isFinal = puzzle.seedCount == 1 || isCostly && !first.grade.isSolved
-        self = isFinal ? first.grade : try grade(seedCount: puzzle.seedCount).grade
+
+        let firstSeed = try grade(seedCount: 1)
+        let isCostly = firstSeed.work * puzzle.seedCount > WorkBudget.chapterLimit / 10
+        if puzzle.seedCount == 1 || (isCostly && !firstSeed.grade.isSolved) {
+            self = firstSeed.grade
+        } else {
+            self = try grade(seedCount: puzzle.seedCount).grade
+        }
     }
 
+    /// Grades `attempt` in all runs of `puzzle`.
     private init(
         _ attempt: Attempt, at puzzle: Puzzle, until end: Instant, measuring others: [Quantity],
         chapterBudget budget: WorkBudget
     ) throws {
         // The latency decides which run is shown if none fails.
         let latency = Quantity(.timeToAllNodes(1))
-        let quantities =
-            puzzle.goal.flatMap(\.quantities) + others + [latency]
-            + [puzzle.score?.quantity].compactMap(\.self)
-        let ofRun = quantities.filter(\.metric.dependsOnRun)
-        let scenes = try puzzle.scenes(for: attempt, within: budget)
-        // The graph and the moves are the same in all runs with one seed.
-        let seeds = scenes.map(\.scenario.seed)
-        let isFirst = seeds.indices.map { $0 == 0 || seeds[$0] != seeds[$0 - 1] }
-        try budget.spend(scenes.count * quantities.count)
-        let outcomes = try SceneRunner.run(
-            scenes, until: end, moves: attempt.counts, within: budget
-        ) { isFirst[$0] ? quantities : ofRun }
-        var runs: [(scene: Chapter.Scene, readings: Readings, end: Instant)] = []
-        var shared = Readings()
-        for (index, outcome) in outcomes.enumerated() {
-            if isFirst[index] { shared = outcome.readings.filter { !$0.key.metric.dependsOnRun } }
-            let readings = outcome.readings.merging(shared) { own, _ in own }
-            runs.append((scenes[index], readings, outcome.end))
-        }
-        let all = runs.map(\.readings)
-        findings = puzzle.goal.map { condition in
-            let ranks: [(Int, Double)] = all.map {
-                (condition.holds(in: $0) ? 0 : 1, condition.excess(in: $0))
-            }
-            let worst = ranks.indices.max { ranks[$0] < ranks[$1] } ?? 0
-            return Finding(
-                condition: condition, readings: all[worst], run: worst,
-                runName: runs[worst].scene.name)
-        }
-        score = puzzle.score.flatMap { score in
-            let values = all.compactMap { $0[score.quantity] }
-            return values.count < all.count ? nil : score.isMinimized ? values.max() : values.min()
-        }
+        var quantities = puzzle.goal.flatMap(\.quantities) + others
+        quantities.append(latency)
+        if let ranking = puzzle.score { quantities.append(ranking.quantity) }
+
+        let runs = try Self.runs(
+            of: attempt, at: puzzle, until: end, measuring: quantities, within: budget)
+        self.attempt = attempt
+        runCount = runs.count
+        findings = puzzle.goal.map { Self.worstFinding(for: $0, in: runs) }
+        score = puzzle.score.flatMap { Self.worstScore(by: $0, in: runs) }
+
         let failure = findings.first { !$0.isMet && $0.condition.dependsOnRun }
-        let slowest = all.indices.max { all[$0][latency] ?? 0 < all[$1][latency] ?? 0 } ?? 0
-        (sceneToShow, readings, self.end) = runs[failure?.run ?? slowest]
-        (self.attempt, runCount) = (attempt, runs.count)
+        let latencies = runs.map { $0.readings[latency] ?? 0 }
+        let slowestIndex = runs.indices.max { latencies[$0] < latencies[$1] } ?? 0
+        let runToShow = runs[failure?.runIndex ?? slowestIndex]
+        sceneToShow = runToShow.scene
+        readings = runToShow.readings
+        self.end = runToShow.end
     }
 
-    /// Returns true if this grade is a solution, and better than `other`.
-    package func beats(_ other: Grade?, in puzzle: Puzzle) -> Bool {
-        guard isSolved else { return false }
-        guard let other, other.isSolved else { return true }
-        guard let score, let rule = puzzle.score else { return false }
-        return other.score.map { rule.isBetter(score, than: $0) } ?? true
+    /// Runs `attempt` in all scenes of `puzzle`. There is at least one.
+    private static func runs(
+        of attempt: Attempt, at puzzle: Puzzle, until end: Instant,
+        measuring quantities: [Quantity], within budget: WorkBudget
+    ) throws -> [Run] {
+        let scenes = try puzzle.scenes(for: attempt, within: budget)
+        try budget.spend(scenes.count * quantities.count)
+
+        // The graph and the moves are the same in all runs with one seed. So only the first of
+        // these runs measures quantities such as the diameter.
+        let seeds = scenes.map(\.scenario.seed)
+        let isFirstOfSeed = seeds.indices.map { $0 == 0 || seeds[$0] != seeds[$0 - 1] }
+        let perRunQuantities = quantities.filter(\.metric.dependsOnRun)
+        let outcomes = try SceneRunner.run(
+            scenes, until: end, moves: attempt.counts, within: budget,
+            measuring: { isFirstOfSeed[$0] ? quantities : perRunQuantities })
+
+        // The other runs copy those readings.
+        var runs: [Run] = []
+        var readingsOfSeed = Readings()
+        for (index, outcome) in outcomes.enumerated() {
+            if isFirstOfSeed[index] {
+                readingsOfSeed = outcome.readings.filter { !$0.key.metric.dependsOnRun }
+            }
+            let readings = outcome.readings.merging(readingsOfSeed) { own, _ in own }
+            runs.append(Run(scene: scenes[index], readings: readings, end: outcome.end))
+        }
+        return runs
+    }
+
+    /// Returns `condition` in its worst run. A run that misses the condition is worse than a run
+    /// that meets it; otherwise the run with the greater `excess` is worse.
+    private static func worstFinding(for condition: Condition, in runs: [Run]) -> Finding {
+        let isMet = runs.map { condition.holds(in: $0.readings) }
+        let excess = runs.map { condition.excess(in: $0.readings) }
+        func isBetter(_ index: Int, than other: Int) -> Bool {
+            if isMet[index] != isMet[other] { return isMet[index] }
+            return excess[index] < excess[other]
+        }
+
+        let worst = runs.indices.max(by: isBetter) ?? 0
+        return Finding(
+            condition: condition, readings: runs[worst].readings, runIndex: worst,
+            runName: runs[worst].scene.name)
+    }
+
+    /// Returns the worst score of `runs`; nil if a run has none.
+    private static func worstScore(by ranking: Puzzle.Score, in runs: [Run]) -> Double? {
+        let scores = runs.compactMap { $0.readings[ranking.quantity] }
+        guard scores.count == runs.count else { return nil }
+        return ranking.isMinimized ? scores.max() : scores.min()
     }
 }
 

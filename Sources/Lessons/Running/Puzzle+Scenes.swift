@@ -3,56 +3,94 @@ import Engine
 import Formats
 import Text
 
+/// The runs in which an attempt at a puzzle must meet the goal. Each run is a `Chapter.Scene`.
+///
+/// There is a run for each combination of a seed, a fault, and an *origin*, the node at which the
+/// value starts. For example, 6 nodes with `broadcast any` and `survive: any crash` need 36 runs:
+/// 6 origins without a fault, and 5 origins for each of 6 crashes.
 extension Puzzle {
     private static let maxRunCount = 2_000
 
-    /// A fault to survive, with its description.
-    private struct Fault {
-        var words: String?
+    /// A fault to survive, or the absence of any.
+    private struct FaultCase {
+        /// The words for the name of a run: `n3 crashes`; nil if there is no fault.
+        var description: String?
         var cues: [Chapter.Cue] = []
     }
 
-    /// Returns the runs in which `attempt` must meet the goal: each seed with each fault and each
-    /// origin. There is at least one.
+    // MARK: Scenes
+
+    /// Returns the runs for `attempt`, ordered by seed, then fault, then origin. There is at least
+    /// one.
     ///
-    /// Throws a `ValidationError` if `budget` does not even suffice for building their links.
+    /// Throws a `ValidationError` if there are too many, or if `budget` does not even suffice for
+    /// building their links.
     func scenes(for attempt: Attempt, within budget: WorkBudget) throws -> [Chapter.Scene] {
         let moves = attempt.commands.map { Chapter.Cue(time: .zero, command: $0) }
-        let nodes = (0..<attempt.scenario.nodeCount).map(NodeID.init)
+        let nodeCount = attempt.scenario.nodeCount
+
         var scenes: [Chapter.Scene] = []
-        for offset in 0..<seedCount {
-            let scenario = attempt.scenario.seeded(attempt.scenario.seed &+ UInt64(offset))
-            for fault in try faults(in: scenario) {
-                let commands = moves.merging(fault.cues).merging(initialScene.cues)
-                try budget.spend(commands.count + nodes.count / 10)
-                let down = Self.nodesDown(beforeBroadcastIn: commands)
-                let live = nodes.lazy.filter { !down.contains($0) }
-                let origins: [NodeID?] = triesEveryOrigin ? live.map { $0 } : [nil]
-                for origin in origins {
-                    try budget.spend(2 * commands.count)
-                    let cues = commands.map { cue in
-                        guard let origin, case .broadcast = cue.command else { return cue }
-                        return Chapter.Cue(time: cue.time, command: .broadcast(at: origin))
-                    }
-                    let words: [String?] = [
-                        origin.map { "from \($0)" }, fault.words,
-                        seedCount > 1 ? "seed \(scenario.seed)" : nil,
-                    ]
-                    scenes.append(
-                        Chapter.Scene(
-                            name: scenario.substitutingNames(
-                                words.compactMap(\.self).joined(separator: ", ")),
-                            scenario: scenario, cues: cues))
+        for seedOffset in 0..<seedCount {
+            let scenario = attempt.scenario.seeded(attempt.scenario.seed &+ UInt64(seedOffset))
+            for fault in try faultCases(in: scenario) {
+                let cues = moves.merging(fault.cues).merging(initialScene.cues)
+                try budget.spend(cues.count + nodeCount / 10)
+
+                for origin in originsToTry(with: cues, nodeCount: nodeCount) {
+                    try budget.spend(2 * cues.count)
+                    let scene = Chapter.Scene(
+                        name: sceneName(origin: origin, fault: fault, in: scenario),
+                        scenario: scenario, cues: Self.movingBroadcasts(in: cues, to: origin))
+                    scenes.append(scene)
                     try Self.check(runCount: scenes.count)
                 }
             }
         }
         guard !scenes.isEmpty else { throw ValidationError("leave a node to get the value") }
+
         if scenes.count > 1 {
-            let work = attempt.scenario.overlay.work(nodeCount: nodes.count)
-            try budget.checkCanAfford(scenes.count * work / budget.otherWorkFactor)
+            let workForLinks = attempt.scenario.overlay.work(nodeCount: nodeCount)
+            try budget.checkCanAfford(scenes.count * workForLinks / budget.otherWorkFactor)
         }
         return scenes
+    }
+
+    /// Returns a name such as `from n0, n1 crashes, seed 2`, without the parts that do not apply.
+    private func sceneName(origin: NodeID?, fault: FaultCase, in scenario: Scenario) -> String {
+        var parts: [String] = []
+        if let origin { parts.append("from \(origin)") }
+        if let description = fault.description { parts.append(description) }
+        if seedCount > 1 { parts.append("seed \(scenario.seed)") }
+        return scenario.substitutingNames(parts.joined(separator: ", "))
+    }
+
+    private static func check(runCount: Int) throws {
+        guard runCount > maxRunCount else { return }
+        throw ValidationError(
+            "this takes more than \(maxRunCount.grouped) runs: "
+                + "use fewer nodes, links, faults or seeds")
+    }
+
+    // MARK: Origins
+
+    /// Returns the origin of each run. A single nil stands for the origins that `cues` name.
+    private func originsToTry(with cues: [Chapter.Cue], nodeCount: Int) -> [NodeID?] {
+        guard triesEveryOrigin else { return [nil] }
+
+        let down = Self.nodesDown(beforeBroadcastIn: cues)
+        let liveNodes: [NodeID] = (0..<nodeCount).map(NodeID.init).filter { !down.contains($0) }
+        return liveNodes
+    }
+
+    /// Returns `cues` with all broadcasts at `origin`; unchanged if that is nil.
+    private static func movingBroadcasts(in cues: [Chapter.Cue], to origin: NodeID?)
+        -> [Chapter.Cue]
+    {
+        guard let origin else { return cues }
+        return cues.map { cue in
+            guard case .broadcast = cue.command else { return cue }
+            return Chapter.Cue(time: cue.time, command: .broadcast(at: origin))
+        }
     }
 
     /// Returns the nodes that are down at the first broadcast, which they could not accept.
@@ -69,58 +107,75 @@ extension Puzzle {
         return down
     }
 
-    private static func check(runCount: Int) throws {
-        guard runCount > maxRunCount else { return }
-        throw ValidationError(
-            "this takes more than \(maxRunCount.grouped) runs: use fewer nodes, links, faults or seeds"
-        )
-    }
+    // MARK: Faults
 
-    /// Returns the faults to survive, after the absence of any.
-    private func faults(in scenario: Scenario) throws -> [Fault] {
-        var faults = [Fault()]
-        let origins = NodeSet(origins)
-        for adversity in faultRequirements {
-            try Self.check(runCount: faults.count)
-            switch adversity {
-            case .commands(let text, let cues): faults.append(Fault(words: text, cues: cues))
+    /// Returns the case without a fault, and then the faults to survive.
+    private func faultCases(in scenario: Scenario) throws -> [FaultCase] {
+        var cases = [FaultCase()]
+        for requirement in faultRequirements {
+            try Self.check(runCount: cases.count)
+            switch requirement {
+            case .commands(let text, let cues):
+                cases.append(FaultCase(description: text, cues: cues))
             case .crashes(let count):
-                let nodes = (0..<scenario.nodeCount).map(NodeID.init).filter {
-                    !origins.contains($0)
-                }
-                try Self.check(
-                    runCount: count == 1 ? nodes.count : nodes.count * (nodes.count - 1) / 2)
-                var choices: [[NodeID]] = [[]]
-                for _ in 0..<count {
-                    choices = choices.flatMap { chosen in
-                        nodes.filter { node in chosen.allSatisfy { $0 < node } }.map {
-                            chosen + [$0]
-                        }
-                    }
-                }
-                faults += choices.map { chosen in
-                    Fault(
-                        words: chosen.map { "\($0)" }.joined(separator: " and ")
-                            + (count == 1 ? " crashes" : " crash"),
-                        cues: chosen.map { Chapter.Cue(time: .zero, command: .kill($0)) })
-                }
-            case .cutLink: faults += try Self.cuts(in: scenario)
+                cases += try crashes(ofAny: count, in: scenario)
+            case .cutLink:
+                cases += try Self.linkFailures(in: scenario)
             }
         }
-        return faults
+        return cases
     }
 
-    private static func cuts(in scenario: Scenario) throws -> [Fault] {
+    /// Returns a case such as `n1 and n3 crash` for each choice of `count` nodes, which is 1 or 2.
+    /// An origin that the puzzle names never crashes.
+    private func crashes(ofAny count: Int, in scenario: Scenario) throws -> [FaultCase] {
+        let spared = NodeSet(origins)
+        let nodes = (0..<scenario.nodeCount).map(NodeID.init).filter { !spared.contains($0) }
+        let pairCount = nodes.count * (nodes.count - 1) / 2
+        try Self.check(runCount: count == 1 ? nodes.count : pairCount)
+
+        let verb = count == 1 ? "crashes" : "crash"
+        return Self.combinations(of: count, among: nodes).map { victims in
+            let names = victims.map(\.description).joined(separator: " and ")
+            let kills = victims.map { Chapter.Cue(time: .zero, command: .kill($0)) }
+            return FaultCase(description: "\(names) \(verb)", cues: kills)
+        }
+    }
+
+    /// Returns each choice of `count` different `nodes`, as an ascending list.
+    private static func combinations(of count: Int, among nodes: [NodeID]) -> [[NodeID]] {
+        var combinations: [[NodeID]] = [[]]
+        for _ in 0..<count {
+            var extended: [[NodeID]] = []
+            for chosen in combinations {
+                for node in nodes where chosen.allSatisfy({ $0 < node }) {
+                    extended.append(chosen + [node])
+                }
+            }
+            combinations = extended
+        }
+        return combinations
+    }
+
+    /// Returns a case such as `the link from n0 to n1 fails` for each link.
+    private static func linkFailures(in scenario: Scenario) throws -> [FaultCase] {
         let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
-        try check(runCount: neighbors.reduce(0) { $0 + $1.count } / 2)
-        return neighbors.indices.map(NodeID.init).flatMap { one in
-            neighbors[one.index].filter { one < $0 || !neighbors[$0.index].contains(one) }.map {
+        let directedLinkCount = neighbors.reduce(0) { $0 + $1.count }
+        try check(runCount: directedLinkCount / 2)
+
+        var cases: [FaultCase] = []
+        for node in neighbors.indices.map(NodeID.init) {
+            for neighbor in neighbors[node.index] {
+                // A two-way link is in the lists of both ends, and counts only at the lower end.
+                guard node < neighbor || !neighbors[neighbor.index].contains(node) else { continue }
+
                 let link = LinkGroup(
-                    from: .nodes(NodeSet([one])), to: .nodes(NodeSet([$0])), isMutual: true)
-                return Fault(
-                    words: "the link from \(one) to \($0) fails",
-                    cues: [Chapter.Cue(time: .zero, command: .strike(.cut(link)))])
+                    from: .nodes(NodeSet([node])), to: .nodes(NodeSet([neighbor])), isMutual: true)
+                let cut = Chapter.Cue(time: .zero, command: .strike(.cut(link)))
+                let description = "the link from \(node) to \(neighbor) fails"
+                cases.append(FaultCase(description: description, cues: [cut]))
             }
         }
+        return cases
     }
 }

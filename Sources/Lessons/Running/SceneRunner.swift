@@ -4,19 +4,31 @@ import Formats
 import Search
 import Text
 
-/// Runs a scene without a screen, within a budget.
+/// Runs a scene of a lesson without a screen, and measures quantities in it.
+///
+/// A *scene* is a scenario with timed commands, its *cues*, such as `broadcast n0@0.3`. The runner
+/// stops the clock at each cue, and at each time that a quantity names, as in `reached at 1.5`. It
+/// charges its work to a `WorkBudget` as it goes, so that a costly run ends early with an error.
 struct SceneRunner {
     /// The values of quantities, and the time at which the run ended.
-    typealias Outcome = (readings: Readings, end: Instant)
+    struct Outcome {
+        let readings: Readings
+        let end: Instant
+    }
 
     /// The work between two looks at the budget.
-    private static let slice = 2_000
+    private static var workPerSlice: Int { 2_000 }
 
+    private let scene: Chapter.Scene
+    /// The quantities to measure: in place of an expression, its operands.
+    private let operands: [Quantity]
     private let budget: WorkBudget
+
     private var run: MeteredRun
-    private var cues: ArraySlice<Chapter.Cue>
-    /// The work of the run that the budget has counted.
-    private var counted = 0
+    /// The cues that have not been applied yet, in order of time.
+    private var pendingCues: ArraySlice<Chapter.Cue>
+    /// The part of `run.work` that the budget has counted.
+    private var chargedWork = 0
 
     /// Runs `scenes` to `end` on all cores. `quantities` returns those to measure in the scene with
     /// an index.
@@ -28,84 +40,129 @@ struct SceneRunner {
     ) throws -> [Outcome] {
         let results = Array(scenes.indices).concurrentMap(chunkSize: 1) { index in
             Result<Outcome, any Error> {
+                // Spending nothing throws if the budget is already exhausted or cancelled.
                 try budget.spend(0)
+
                 let wanted = quantities(index)
-                let operands = wanted.flatMap(\.operands)
-                var runner = SceneRunner(scenes[index], measuring: operands, budget: budget)
-                let outcome = try runner.outcome(
-                    of: scenes[index], until: end, measuring: operands, moves: moves)
-                return (outcome.readings.deriving(wanted), outcome.end)
+                var runner = SceneRunner(
+                    scenes[index], measuring: wanted.flatMap(\.operands), budget: budget)
+                let outcome = try runner.finish(at: end, moves: moves)
+                return Outcome(readings: outcome.readings.deriving(wanted), end: outcome.end)
             }
         }
-        // This comes first, because it depends on timing which runs have noticed it.
+
+        // An exhausted budget comes before the errors of single runs, because it depends on timing
+        // which runs have noticed it.
         try budget.spend(0)
         return try results.map { try $0.get() }
     }
 
-    private init(_ scene: Chapter.Scene, measuring quantities: [Quantity], budget: WorkBudget) {
-        let namesMessages = scene.cues.contains {
-            if case .message(let command) = $0.command { command.number != nil } else { false }
-        }
+    private init(_ scene: Chapter.Scene, measuring operands: [Quantity], budget: WorkBudget) {
+        self.scene = scene
+        self.operands = operands
+        self.budget = budget
+        pendingCues = scene.cues[...]
+
         run = MeteredRun(
-            scene.scenario, measuring: quantities.map(\.metric),
-            firstCommand: scene.cues.first?.instant ?? .zero, recordsMessages: namesMessages)
+            scene.scenario, measuring: operands.map(\.metric),
+            firstCommand: scene.cues.first?.instant ?? .zero,
+            recordsMessages: scene.refersToMessageByNumber)
         run.stepCostDivisor = budget.otherWorkFactor
-        (self.budget, cues) = (budget, scene.cues[...])
     }
 
-    private mutating func outcome(
-        of scene: Chapter.Scene, until end: Instant, measuring quantities: [Quantity],
-        moves: MoveCounts
-    ) throws -> Outcome {
-        try budget.spend(quantities.count)
-        let step = run.needsMemberSampling ? Self.samplingInterval(of: scene) : nil
-        let stops = Dictionary(grouping: quantities) { $0.instant ?? end }
+    /// Runs the scene to `end`. A quantity whose time is after `end` gets no reading.
+    private mutating func finish(at end: Instant, moves: MoveCounts) throws -> Outcome {
+        try budget.spend(operands.count)
+
+        let samplingInterval = run.needsMemberSampling ? scene.memberSamplingInterval : nil
+        let operandsByTime = Dictionary(grouping: operands) { $0.instant ?? end }
+        let stops = operandsByTime.keys.filter { $0 < end }.sorted() + [end]
+
         var readings = Readings()
-        for stop in Set(Array(stops.keys) + [end]).sorted() where stop <= end {
-            repeat {
-                let next = step.map { run.now + $0 } ?? stop
-                try advance(to: min(stop, next, cues.first?.instant ?? stop))
-                try applyCues()
-                run.sampleMembers()
-            } while run.now < stop && !run.isFinished
+        for stop in stops {
+            try play(until: stop, samplingMembersEvery: samplingInterval)
+
             let sample = RunSample(of: run, moves: moves)
-            for quantity in stops[stop] ?? [] { readings[quantity] = sample[quantity.metric] }
+            for operand in operandsByTime[stop] ?? [] { readings[operand] = sample[operand.metric] }
+
+            // Measuring is work too, which the sample has counted in its own copy of the run.
             run = sample.run
-            try pay()
+            try chargeNewWork()
         }
-        if let cue = cues.first {
+
+        try checkAllCuesTookEffect()
+        return Outcome(readings: readings, end: run.now)
+    }
+
+    /// Runs to `stop`, or until the run is over, and applies the cues on the way. With an
+    /// `interval`, it also samples the member lists of the failure detectors at least that often.
+    private mutating func play(until stop: Instant, samplingMembersEvery interval: TimeSpan?) throws
+    {
+        repeat {
+            var next = stop
+            if let interval { next = min(next, run.now + interval) }
+            if let cue = pendingCues.first { next = min(next, cue.instant) }
+
+            try advance(to: next)
+            try applyDueCues()
+            run.sampleMembers()
+        } while run.now < stop && !run.isFinished
+    }
+
+    /// Runs the events up to `instant` in slices, and charges the budget before each slice.
+    private mutating func advance(to instant: Instant) throws {
+        var hasArrived = false
+        while !hasArrived {
+            try chargeNewWork()
+            hasArrived = run.run(until: instant, workLimit: chargedWork + Self.workPerSlice)
+        }
+    }
+
+    private mutating func applyDueCues() throws {
+        while let cue = pendingCues.first, cue.instant <= run.now {
+            try run.watchedRun?.check(cue.command)
+            run.apply(cue.command)
+
+            // Run the events that the command has caused at this instant.
+            try advance(to: run.now)
+            pendingCues.removeFirst()
+        }
+    }
+
+    private mutating func chargeNewWork() throws {
+        let work = run.work
+        try budget.spend(work - chargedWork)
+        chargedWork = work
+    }
+
+    /// Throws a `ValidationError` if a cue comes after the end of the run, or names a message that
+    /// was never sent.
+    private func checkAllCuesTookEffect() throws {
+        if let cue = pendingCues.first {
+            let end = run.now.sinceStart.inSeconds.compactText
             throw ValidationError(
-                "the run is over at \(run.now.sinceStart.inSeconds.compactText) s, before the command at "
+                "the run is over at \(end) s, before the command at "
                     + "\(cue.time.inSeconds.compactText) s: give it an earlier time")
         }
         try run.watchedRun?.checkHasSent(messagesOf: scene.cues.map(\.command))
-        return (readings, run.now)
     }
+}
 
-    private mutating func advance(to instant: Instant) throws {
-        repeat { try pay() } while !run.run(until: instant, workLimit: counted + Self.slice)
-    }
-
-    private mutating func applyCues() throws {
-        while let cue = cues.first, cue.instant <= run.now {
-            try run.watchedRun?.check(cue.command)
-            run.apply(cue.command)
-            try advance(to: run.now)
-            cues.removeFirst()
+extension Chapter.Scene {
+    /// True if there is a command such as `drop message 17`.
+    fileprivate var refersToMessageByNumber: Bool {
+        cues.contains { cue in
+            guard case .message(let command) = cue.command else { return false }
+            return command.number != nil
         }
     }
 
-    private mutating func pay() throws {
-        let work = run.work
-        try budget.spend(work - counted)
-        counted = work
-    }
-
-    /// Returns the time between two samples of the member lists, at the highest rate of the scene.
-    private static func samplingInterval(of scene: Chapter.Scene) -> TimeSpan {
-        let rates: [Double] = scene.cues.map {
-            if case .change(.rate(let rate)) = $0.command { rate } else { 0 }
+    /// The time between two samples of the member lists, at the highest rate of the scene.
+    fileprivate var memberSamplingInterval: TimeSpan {
+        var highestRate = scenario.workload.rate
+        for case .change(.rate(let rate)) in cues.map(\.command) {
+            highestRate = max(highestRate, rate)
         }
-        return MeteredRun.samplingInterval(at: rates.reduce(scene.scenario.workload.rate, max))
+        return MeteredRun.samplingInterval(at: highestRate)
     }
 }

@@ -4,15 +4,21 @@ import Search
 import Text
 
 /// The claims of a chapter, checked with consecutive seeds from the chapter's own seed on.
+///
+/// A claim such as `check: unreached = 3` may hold only by the luck of one seed. It is a mistake if
+/// it holds with fewer than 95 % of the seeds, unless the text has a *qualifier* such as "in this
+/// run".
 package struct SeedSensitivity: Sendable {
     /// A statement of the chapter that a run confirms or refutes, or a number in its text.
     package struct Claim: Sendable {
         package enum Kind: String, Sendable {
             /// The chapter can be run. It is listed only if that fails with some seed.
             case run
+            /// The condition of a `check:` line holds.
             case check
             /// The marked answer is right, and no other answer is.
             case answer
+            /// The sample solution of a puzzle meets the goal.
             case solution
             /// A placeholder. It shows the value of the run on the screen, so it is never wrong.
             case number
@@ -40,39 +46,39 @@ package struct SeedSensitivity: Sendable {
     /// The claims in the order of their lines.
     package let claims: [Claim]
 
-    /// A claim, and the function that judges it in the result for one seed.
-    private typealias Probe = (
-        claim: Claim, judge: @Sendable (ChapterResult) -> (holds: Bool, readings: Readings)
-    )
-
     /// Runs `chapter` with `seedCount` seeds, on all cores.
-    package init(_ chapter: Chapter, ownSeedResult own: ChapterResult, seedCount: Int) {
-        let probes = Self.probes(of: chapter, own: own)
-        let results = Array(0..<seedCount).concurrentMap(chunkSize: 1) { offset in
+    package init(_ chapter: Chapter, ownSeedResult: ChapterResult, seedCount: Int) {
+        let outcomes = Array(0..<seedCount).concurrentMap(chunkSize: 1) { offset in
             Result { () throws(LessonError) in
                 try ChapterResult(chapter.shiftingSeed(by: UInt64(offset)))
             }
         }
-        var claims = probes.map(\.claim)
+
+        var results: [ChapterResult] = []
         var errors: [LessonError] = []
-        for result in results {
-            switch result {
+        for outcome in outcomes {
+            switch outcome {
+            case .success(let result): results.append(result)
             case .failure(let error): errors.append(error)
-            case .success(let result):
-                for (index, probe) in probes.enumerated() {
-                    let (holds, readings) = probe.judge(result)
-                    claims[index].record(holds, probe.claim.quantity.flatMap { readings[$0] })
-                }
             }
         }
+
+        var claims: [Claim] = []
         if let error = errors.first {
             let claim = Claim(
-                kind: .run, line: error.line, text: error.message,
-                passingSeedCount: seedCount - errors.count, quantity: nil,
-                isLimitedToShownRun: Self.qualifies(chapter.texts))
-            claims.insert(claim, at: 0)
+                kind: .run, line: error.line, text: error.message, passingSeedCount: results.count,
+                quantity: nil, isLimitedToShownRun: Self.hasQualifier(chapter.texts))
+            claims.append(claim)
         }
-        (self.seedCount, self.claims) = (seedCount, claims.sorted { $0.line < $1.line })
+        claims += Self.checkClaims(of: chapter, in: results)
+        if let claim = Self.answerClaim(of: chapter, in: results, shownResult: ownSeedResult) {
+            claims.append(claim)
+        }
+        if let claim = Self.solutionClaim(of: chapter, in: results) { claims.append(claim) }
+        claims += Self.numberClaims(of: chapter, in: results)
+
+        self.seedCount = seedCount
+        self.claims = claims.sorted { $0.line < $1.line }
     }
 
     /// Returns true if `claim` holds with too few seeds to stand without a qualifier.
@@ -80,7 +86,10 @@ package struct SeedSensitivity: Sendable {
         claim.kind != .number && claim.passingSeedCount * 100 < seedCount * Self.requiredPercentage
     }
 
-    /// The claims that depend on the seed, and whose text does not say so.
+    /// The claims that depend on the seed, and whose text does not say so:
+    ///
+    ///     'unreached = 3' holds with 4 of 20 seeds: make that 95 %, or write 'in this run' in
+    ///     a text
     package var mistakes: [LessonError] {
         claims.filter { dependsOnSeed($0) && !$0.isLimitedToShownRun }.map { claim in
             let (subject, advice) =
@@ -90,59 +99,93 @@ package struct SeedSensitivity: Sendable {
                 case .solution: ("the solution meets the goal", "'in these runs' in a text")
                 case .check, .number: ("'\(claim.text)' holds", "'in this run' in a text")
                 }
+            let seeds = "\(claim.passingSeedCount) of \(seedCount.withNoun("seed"))"
             return LessonError(
                 line: claim.line,
-                "\(subject) with \(claim.passingSeedCount) of \(seedCount.withNoun("seed")): make that "
-                    + "\(Self.requiredPercentage) %, or write \(advice)")
+                "\(subject) with \(seeds): make that \(Self.requiredPercentage) %, or write \(advice)"
+            )
+        }
+    }
+}
+
+// MARK: - Judging each kind of claim in the results of all seeds
+
+extension SeedSensitivity {
+    private static func checkClaims(of chapter: Chapter, in results: [ChapterResult]) -> [Claim] {
+        let isQualified = hasQualifier(chapter.texts)
+        return chapter.checks.map { check in
+            var claim = Claim(
+                kind: .check, line: check.lineNumber, text: check.statement,
+                quantity: check.quantity, isLimitedToShownRun: isQualified)
+            for readings in results.map(\.readings) {
+                claim.record(holds: check.holds(in: readings), value: readings[check.quantity])
+            }
+            return claim
         }
     }
 
-    private static func probes(of chapter: Chapter, own: ChapterResult) -> [Probe] {
-        let isQualified = qualifies(chapter.texts)
-        var probes: [Probe] = chapter.checks.map { check in
-            let claim = Claim(
-                kind: .check, line: check.lineNumber, text: check.statement,
-                quantity: check.quantity,
-                isLimitedToShownRun: isQualified)
-            return (claim, { (check.holds(in: $0.readings), $0.readings) })
+    /// Returns nil if the chapter has no question with a marked answer. `shownResult` fills the
+    /// placeholders in the text of the answer.
+    private static func answerClaim(
+        of chapter: Chapter, in results: [ChapterResult], shownResult: ChapterResult
+    ) -> Claim? {
+        guard let question = chapter.question, let answerIndex = question.correctChoiceIndex else {
+            return nil
         }
-        if let question = chapter.question, let answer = question.correctChoiceIndex {
-            let choice = question.choices[answer]
-            // A learner must know it before choosing.
-            let claim = Claim(
-                kind: .answer, line: choice.text.line,
-                text: choice.text.singleLineText(own.readings),
-                quantity: choice.conditions.first?.quantity,
-                isLimitedToShownRun: qualifies([question.text, choice.text]))
-            probes.append(
-                (claim, { (question.shownChoices(in: $0.readings) == [answer], $0.readings) }))
+        let answer = question.choices[answerIndex]
+        let quantity = answer.conditions.first?.quantity
+
+        // A learner must see the qualifier before choosing, so the other texts do not count.
+        var claim = Claim(
+            kind: .answer, line: answer.text.line,
+            text: answer.text.singleLineText(shownResult.readings), quantity: quantity,
+            isLimitedToShownRun: hasQualifier([question.text, answer.text]))
+        for readings in results.map(\.readings) {
+            let isOnlyRightAnswer = question.matchingChoiceIndices(in: readings) == [answerIndex]
+            claim.record(holds: isOnlyRightAnswer, value: quantity.flatMap { readings[$0] })
         }
-        if let puzzle = chapter.puzzle, let solution = puzzle.solution {
-            let claim = Claim(
-                kind: .solution, line: puzzle.solutionLine, text: solution.clipped.terminalEscaped,
-                quantity: puzzle.score?.quantity, isLimitedToShownRun: isQualified)
-            probes.append(
-                (claim, { ($0.solutionGrade?.isSolved == true, $0.scoreReadings(of: puzzle)) }))
+        return claim
+    }
+
+    /// Returns nil if the chapter has no puzzle with a sample solution.
+    private static func solutionClaim(of chapter: Chapter, in results: [ChapterResult]) -> Claim? {
+        guard let puzzle = chapter.puzzle, let solution = puzzle.solution else { return nil }
+
+        var claim = Claim(
+            kind: .solution, line: puzzle.solutionLine, text: solution.clipped.terminalEscaped,
+            quantity: puzzle.score?.quantity, isLimitedToShownRun: hasQualifier(chapter.texts))
+        for grade in results.compactMap(\.solutionGrade) {
+            claim.record(holds: grade.isSolved, value: grade.score)
         }
+        return claim
+    }
+
+    /// Returns a claim for each distinct placeholder of each text.
+    private static func numberClaims(of chapter: Chapter, in results: [ChapterResult]) -> [Claim] {
+        var claims: [Claim] = []
         for text in chapter.texts {
-            var known = Set<Quantity>()
-            for quantity in text.quantities where known.insert(quantity).inserted {
-                let claim = Claim(
+            // A puzzle's explanation describes the sample solution.
+            let isExplanation = text.line == chapter.explanation.line
+            let readingsBySeed = results.map { result in
+                if isExplanation, let solution = result.solutionGrade { return solution.readings }
+                return result.readings
+            }
+
+            var seen = Set<Quantity>()
+            for quantity in text.quantities where seen.insert(quantity).inserted {
+                var claim = Claim(
                     kind: .number, line: text.line, text: "{\(quantity.text)}", quantity: quantity,
                     isLimitedToShownRun: false)
-                let isOfSample = text.line == chapter.explanation.line
-                let judge = { @Sendable (result: ChapterResult) -> (Bool, Readings) in
-                    let readings =
-                        (isOfSample ? result.solutionGrade?.readings : nil) ?? result.readings
-                    return (readings[quantity] != nil, readings)
+                for readings in readingsBySeed {
+                    claim.record(holds: readings[quantity] != nil, value: readings[quantity])
                 }
-                probes.append((claim, judge))
+                claims.append(claim)
             }
         }
-        return probes
+        return claims
     }
 
-    private static func qualifies(_ texts: [Prose]) -> Bool {
+    private static func hasQualifier(_ texts: [Prose]) -> Bool {
         texts.contains { text in
             let words = text.singleLineText([:]).lowercased()
             return qualifiers.contains { words.contains($0) }
@@ -151,13 +194,13 @@ package struct SeedSensitivity: Sendable {
 }
 
 extension SeedSensitivity.Claim {
-    fileprivate mutating func record(_ holds: Bool, _ value: Double?) {
+    /// Adds the result of one seed, with the `value` that the claim's quantity had.
+    fileprivate mutating func record(holds: Bool, value: Double?) {
         if holds { passingSeedCount += 1 }
+
         guard let value, !value.isNaN else { return }
-        valueRange =
-            min(
-                value, valueRange?.lowerBound ?? value)...max(
-                value, valueRange?.upperBound ?? value)
+        let range = valueRange ?? (value...value)
+        valueRange = min(value, range.lowerBound)...max(value, range.upperBound)
     }
 }
 
@@ -172,31 +215,15 @@ extension Chapter {
     }
 }
 
-extension Chapter.Question {
-    /// Returns the indices of the choices whose conditions hold.
-    fileprivate func shownChoices(in readings: Readings) -> [Int] {
-        choices.indices.filter { index in
-            let conditions = choices[index].conditions
-            return !conditions.isEmpty && conditions.allSatisfy { $0.holds(in: readings) }
-        }
-    }
-}
-
-extension ChapterResult {
-    /// Returns the score of the sample solution as a reading.
-    fileprivate func scoreReadings(of puzzle: Puzzle) -> Readings {
-        guard let quantity = puzzle.score?.quantity, let score = solutionGrade?.score else {
-            return [:]
-        }
-        return [quantity: score]
-    }
-}
-
 extension Condition {
     /// The condition without the values of a run: `max = 800 ms`.
     fileprivate var statement: String {
-        // Beside a number that is nearly the same, the limit has all its digits.
-        let number = limit(in: [:]).map { quantity.metric.text(of: $0, distinctFrom: $0 + 1e-8) }
-        return "\(quantity.text) \(relation.rawValue) \(number ?? quantities.last?.text ?? "")"
+        let boundText =
+            switch bound {
+            case .quantity(let other): other.text
+            // Beside a number that is nearly the same, the limit has all its digits.
+            case .number(let limit): quantity.metric.text(of: limit, distinctFrom: limit + 1e-8)
+            }
+        return "\(quantity.text) \(relation.rawValue) \(boundText)"
     }
 }
