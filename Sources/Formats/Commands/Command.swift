@@ -1,10 +1,11 @@
 package import Engine
 
 /// A command for the cluster, as it is written after `:`, in `--do` and `--fault`, and in lessons.
+/// Examples are `kill n3` and `cut n0-n4|eu`. `CommandSyntax.all` is the grammar.
 ///
-/// It has no time; see `TimedText`. Its nodes are references, which a `NodeResolver` looks up after
-/// parsing, because `--fault` is read before the topology is known. The syntax therefore never
-/// depends on which names exist. `CommandSyntax.all` is the grammar.
+/// A command has no time; see `TimedCommandText`. Its nodes are references, which a `NodeResolver`
+/// looks up after parsing, because `--fault` is read before the topology is known. The syntax
+/// therefore never depends on which names exist.
 package enum Command: Hashable, Sendable {
     case fault(FaultCommand)
     case message(MessageCommand.Effect, MessageReference)
@@ -17,7 +18,8 @@ package enum Command: Hashable, Sendable {
     case settings([String])
 }
 
-/// A command that begins a fault, or ends faults. An end without a place ends all that it can.
+/// A command that begins a fault, or ends faults. Without links or nodes, `heal`, `restart` and
+/// `resume` end all faults that they can.
 package enum FaultCommand: Hashable, Sendable {
     case cut(LinkReference)
     case partition(PartitionKind)

@@ -1,4 +1,7 @@
-/// A word or a sign of a command. Quotations such as `"New York"` are never split.
+/// A word or a sign of a command: the token that the parsers of commands work with.
+///
+/// With `nodeSeparators` as its signs, `cut n3|"New York"` has the words `cut`, `n3`, `|` and
+/// `"New York"`. A quotation is never split.
 package struct CommandWord: Hashable, Sendable {
     /// The signs between nodes.
     package static let nodeSeparators = "|>,"
@@ -15,21 +18,30 @@ package struct CommandWord: Hashable, Sendable {
     package static func split(_ text: String, punctuation signs: String = "") -> [CommandWord] {
         let scalars = text.unicodeScalars
         var words: [CommandWord] = []
-        var (index, isAfterSpace, isInWord) = (scalars.startIndex, false, false)
+        var isAfterSpace = false
+        var isInWord = false
+
+        var index = scalars.startIndex
         while index < scalars.endIndex {
+            // Take a whole quotation, or else a single scalar.
             let scalar = scalars[index]
-            let end = scalars.index(after: scalars.closingQuote(forOpeningAt: index) ?? index)
-            defer { index = end }
+            let lastIndex = scalars.closingQuote(forOpeningAt: index) ?? index
+            let piece = index..<scalars.index(after: lastIndex)
+            index = piece.upperBound
+
             if scalar.properties.isWhitespace {
-                (isAfterSpace, isInWord) = (true, false)
+                isAfterSpace = true
+                isInWord = false
                 continue
             }
+
             let isSign = signs.unicodeScalars.contains(scalar)
             if isSign || !isInWord {
                 words.append(CommandWord(text: "", isAfterSpace: isAfterSpace))
             }
-            words[words.count - 1].text.unicodeScalars.append(contentsOf: scalars[index..<end])
-            (isAfterSpace, isInWord) = (false, !isSign)
+            words[words.count - 1].text.unicodeScalars.append(contentsOf: scalars[piece])
+            isAfterSpace = false
+            isInWord = !isSign
         }
         return words
     }
@@ -38,6 +50,11 @@ package struct CommandWord: Hashable, Sendable {
 extension Collection<CommandWord> {
     /// The words as one text, with a space wherever whitespace was between them.
     package var text: String {
-        reduce(into: "") { $0 += ($1.isAfterSpace && !$0.isEmpty ? " " : "") + $1.text }
+        var text = ""
+        for word in self {
+            if word.isAfterSpace, !text.isEmpty { text += " " }
+            text += word.text
+        }
+        return text
     }
 }

@@ -1,21 +1,34 @@
 package import Engine
 import Text
 
+/// A note for a user who writes `cut n0-n9|*` and may expect a partition in two. But `*` includes
+/// the listed nodes, so the cut also separates them from each other.
 extension Fault {
-    /// Returns a note if this is a cut such as `n0-n9|*`, which looks like a partition in two. But
-    /// `*` includes the listed nodes, so the cut also separates them from each other.
+    /// The length of the longest `partition` command that the note quotes.
+    private static var maxQuotedLength: Int { 60 }
+
+    /// Returns the note if this is a cut between `*` and several, but not all, nodes:
+    ///
+    ///     '*' includes the list, so this cut isolates each of 10 nodes; for two sides, write
+    ///     'partition n0-n9'
     package func isolationNote(in scenario: Scenario) -> String? {
-        guard case .cut(let links) = self, links.isMutual else { return nil }
-        let ends = [links.sources, links.destinations]
-        guard ends.contains(.everyone),
-            case .nodes(let nodes)? = ends.first(where: { $0 != .everyone }),
-            nodes.count > 1, nodes.count < scenario.nodeCount
+        guard let nodes = nodesCutFromEveryone, nodes.count > 1, nodes.count < scenario.nodeCount
         else { return nil }
 
-        let halves = scenario.disambiguatingNodeNames("partition \(NodeGroup.nodes(nodes))")
-        let advice = halves.count <= 60 ? "write '\(halves)'" : "give the list to 'partition'"
-        return
-            "'*' includes the list, so this cut isolates each of \(nodes.count.groupedWithNoun("node")); for two sides, \(advice)"
+        let partition = scenario.disambiguatingNodeNames("partition \(NodeGroup.nodes(nodes))")
+        let isShort = partition.count <= Self.maxQuotedLength
+        let advice = isShort ? "write '\(partition)'" : "give the list to 'partition'"
+        return "'*' includes the list, so this cut isolates each of "
+            + "\(nodes.count.groupedWithNoun("node")); for two sides, \(advice)"
+    }
+
+    /// The nodes of `cut NODES|*` or `cut *|NODES`; nil for any other fault.
+    private var nodesCutFromEveryone: NodeSet? {
+        guard case .cut(let links) = self, links.isMutual else { return nil }
+        switch (links.sources, links.destinations) {
+        case (.nodes(let nodes), .everyone), (.everyone, .nodes(let nodes)): return nodes
+        default: return nil
+        }
     }
 }
 

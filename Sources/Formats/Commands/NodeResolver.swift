@@ -2,29 +2,37 @@ import ArgumentParser
 package import Engine
 import Text
 
-/// The nodes that the words of a command stand for in a cluster.
+/// Looks up the nodes that the words of a command stand for in a cluster.
 ///
-/// A node goes by its name, by its label if that is unique, and by its position, such as `n3`. If a
-/// name looks like the position of another node, positions are not accepted. Keywords and groups
-/// come before names, unless the name is in quotes. A share such as `20%` stands for the nodes that
-/// the scenario's seed chooses.
+///     n3            a position: the node with index 3
+///     "New York"    a name, or a label if that is unique
+///     n0-n4         a range between two positions or names
+///     eu            a group of the latency map
+///     * or all      all nodes
+///     minority      a keyword for a random choice
+///     20%           a share of the nodes, which the scenario's seed chooses
 ///
-/// Its methods throw a `ValidationError` that lists the names if a word stands for no node.
+/// Keywords and groups come before names, unless the name is in quotes. If a name looks like the
+/// position of another node, positions are not accepted.
+///
+/// The methods throw a `ValidationError` that lists the names if a word stands for no node.
 package struct NodeResolver: Sendable {
     private static let randomTargets: [NodeTarget] = [
         .one, .subset, .minorityThird, .minority, .majority,
     ]
+    private static let randomTargetWords = randomTargets.map { "\($0)" }
+    private static let wordsForAllNodes = ["*", "all"]
     /// Words that mean something else where a node may stand.
-    private static let keywords = ["*", "all", "at"] + randomTargets.map { "\($0)" }
+    private static let keywords = wordsForAllNodes + ["at"] + randomTargetWords
 
     private let nodeCount: Int
     private let groups: NamedGroups?
     /// The unique names of the nodes; empty if they are called `n0`, `n1` ….
     private let names: [String]
     /// The names on the screen, which may be labels; as many as `names`.
-    private let shown: [String]
-    /// True if a name looks like the position of another node.
-    private let hasClash: Bool
+    private let displayNames: [String]
+    /// True if a name looks like the position of another node, as when the first node is `n1`.
+    private let hasMisleadingName: Bool
     /// True if names come before keywords and groups, as those of real nodes do.
     private var prefersNames = false
     /// The seed that chooses the nodes of a share.
@@ -32,10 +40,11 @@ package struct NodeResolver: Sendable {
 
     /// Creates the resolver for the topology and the latency map of `scenario`.
     package init(_ scenario: Scenario) {
-        let (names, shown) = (scenario.overlay.names, scenario.overlay.nodeNames.list)
+        let names = scenario.overlay.names
+        let displayNames = scenario.overlay.nodeNames.list
         self.init(
             nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.namedGroups,
-            names: names.isEmpty ? shown : names, displayNames: shown)
+            names: names.isEmpty ? displayNames : names, displayNames: displayNames)
         seed = scenario.seed
     }
 
@@ -44,29 +53,32 @@ package struct NodeResolver: Sendable {
         self.init(
             nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.namedGroups,
             names: names.list, displayNames: names.list)
-        (prefersNames, seed) = (true, scenario.seed)
+        prefersNames = true
+        seed = scenario.seed
     }
 
     init(
         nodeCount: Int, groups: NamedGroups? = nil, names: [String] = [],
-        displayNames shown: [String] = []
+        displayNames: [String] = []
     ) {
-        (self.nodeCount, self.groups, self.names, self.shown) = (nodeCount, groups, names, shown)
-        hasClash = names.indices.contains { index in
-            [names[index], shown[index]].contains {
-                $0.utf8.first == UInt8(ascii: "n") && $0 != "n\(index)" && Self.isPositions($0[...])
-            }
+        self.nodeCount = nodeCount
+        self.groups = groups
+        self.names = names
+        self.displayNames = displayNames
+        hasMisleadingName = names.indices.contains { index in
+            Self.isMisleading(names[index], forNodeAt: index)
+                || Self.isMisleading(displayNames[index], forNodeAt: index)
         }
     }
 
     /// The names for messages, in place of positions.
-    var nodeNames: NodeNames { NodeNames(shown) }
+    var nodeNames: NodeNames { NodeNames(displayNames) }
 
     // MARK: Single nodes
 
     /// Returns true if `reference` names a node or a range of them, or has the form of positions.
     package func isNode(_ reference: NodeReference) -> Bool {
-        lookUp(reference) != nil || Self.isPositions(reference.text[...])
+        lookUp(reference) != nil || Self.isPositionOrRange(reference.text[...])
     }
 
     /// Returns the node of the cluster that `reference` names.
@@ -87,14 +99,23 @@ package struct NodeResolver: Sendable {
 
     /// Returns the ends of a link. A hyphen that is not part of a name separates them: `n0 - n3`.
     func endpoints(ofLink references: [NodeReference]) throws -> [NodeID] {
-        guard names.isEmpty else {
-            return try references.filter { $0.text != "-" || isNode($0) }.flatMap(endpoints)
+        if names.isEmpty {
+            let words = references.flatMap { $0.text.split(separator: "-") }
+            return try words.map { try node(NodeReference(String($0))) }
         }
-        return try references.flatMap { $0.text.split(separator: "-") }
-            .map { try node(NodeReference(String($0))) }
+
+        let ends = references.filter { $0.text != "-" || isNode($0) }
+        return try ends.flatMap(endpoints(of:))
     }
 
     // MARK: Lists of nodes
+
+    /// The nodes of a list such as `n1,n3-n5,eu`.
+    private struct NodeList {
+        let nodes: NodeGroup
+        /// True if the list names a group.
+        let hasGroup: Bool
+    }
 
     /// Returns the nodes in a list, or a random choice such as `minority`. The caller checks that
     /// positions are in the cluster, whose size may be unknown.
@@ -107,62 +128,78 @@ package struct NodeResolver: Sendable {
         return .nodes(try list(references).nodes)
     }
 
-    /// Returns the links. Opposite a group, `*` stands for the other nodes, so that `cut eu|*` cuts
-    /// no link within `eu`. The caller checks that positions are in the cluster.
+    /// Returns the links of a reference such as `n1,n2|eu`. The caller checks that positions are in
+    /// the cluster.
     func links(_ links: LinkReference) throws -> LinkGroup {
-        guard try share(links.sources) == nil || share(links.destinations) == nil else {
+        if try share(links.sources) != nil, try share(links.destinations) != nil {
             throw ValidationError("only one end of the links can be a share, as in '20%|*'")
         }
-        let (sources, destinations) = (try list(links.sources), try list(links.destinations))
+
+        let sources = try list(links.sources)
+        let destinations = try list(links.destinations)
         return LinkGroup(
-            from: side(sources.nodes, opposite: destinations),
-            to: side(destinations.nodes, opposite: sources), isMutual: links.isMutual)
+            from: nodes(of: sources, opposite: destinations),
+            to: nodes(of: destinations, opposite: sources), isMutual: links.isMutual)
     }
 
-    /// Returns all links between the nodes of `side` and the other nodes. The caller checks that
-    /// positions are in the cluster, and that there are other nodes.
+    /// Returns all links between the nodes of `side` and the other nodes, for `partition n3,n4`.
+    /// The caller checks that positions are in the cluster, and that there are other nodes.
     func links(around side: [NodeReference]) throws -> LinkGroup {
-        // A single word may be a mistyped kind. A share would need another rest for each seed.
+        // A single word must be nodes or a group. Any other may be a mistyped kind of partition, or
+        // a share, for which the other side would differ with each seed.
         if side.count == 1, !isNode(side[0]), groups?.nodes(of: side[0].text) == nil {
-            throw ValidationError(
-                "expected \(CommandSyntax.partitionArguments), found '\(side[0].text.terminalEscaped)'"
-            )
+            let word = side[0].text.terminalEscaped
+            throw ValidationError("expected \(CommandSyntax.partitionArguments), found '\(word)'")
         }
+
         guard case .nodes(let nodes) = try list(side).nodes else {
+            // The side is `*`, which leaves no other nodes.
             return LinkGroup(from: .everyone, to: .nodes(NodeSet()), isMutual: true)
         }
         let others = nodes.complement(nodeCount: nodeCount)
         return LinkGroup(from: .nodes(nodes), to: .nodes(others), isMutual: true)
     }
 
-    /// Returns the share that `references` name; nil if they name nodes in another way.
+    /// Returns the share that `references` name, such as `20%`; nil if they name nodes in another
+    /// way.
     func share(_ references: [NodeReference]) throws -> NodeShare? {
-        guard let word = references.first(where: { $0.text.hasSuffix("%") && lookUp($0) == nil }),
-            let percent = Double(word.text.dropLast())
-        else { return nil }
+        let percentage = references.first { $0.text.hasSuffix("%") && lookUp($0) == nil }
+        guard let word = percentage?.text, let percent = Double(word.dropLast()) else { return nil }
+
         guard (0...100).contains(percent) else {
-            throw ValidationError("a share of the nodes is from 0% to 100%, not \(word.text)")
+            throw ValidationError("a share of the nodes is from 0% to 100%, not \(word)")
         }
         guard references.count == 1 else {
             throw ValidationError(
-                "a share cannot be in a list: give '\(word.text)' a command of its own")
+                "a share cannot be in a list: give '\(word)' a command of its own")
         }
+
+        // `abs` turns `-0%` into `0%`.
         return NodeShare(percent: abs(percent), of: nodeCount, seed: seed)
     }
 
-    private typealias List = (nodes: NodeGroup, hasGroup: Bool)
+    /// Returns the nodes at one end of links. Opposite a group, `*` stands for the other nodes, so
+    /// that `cut eu|*` cuts no link within `eu`.
+    private func nodes(of end: NodeList, opposite otherEnd: NodeList) -> NodeGroup {
+        guard end.nodes == .everyone, otherEnd.hasGroup,
+            case .nodes(let excluded) = otherEnd.nodes, let groups
+        else { return end.nodes }
 
-    /// A group of one node has no internal links to exclude.
-    private func side(_ side: NodeGroup, opposite other: List) -> NodeGroup {
-        guard side == .everyone, other.hasGroup, case .nodes(let nodes) = other.nodes, let groups,
-            nodes.count > 1, nodes.count < groups.nodeCount
-        else { return side }
-        return .nodes(nodes.complement(nodeCount: groups.nodeCount))
+        // A group of one node has no internal links to exclude, and a group of all nodes would
+        // leave no other nodes.
+        guard excluded.count > 1, excluded.count < groups.nodeCount else { return end.nodes }
+        return .nodes(excluded.complement(nodeCount: groups.nodeCount))
     }
 
-    private func list(_ references: [NodeReference]) throws -> List {
-        if let share = try share(references) { return (share.nodes, false) }
-        var (nodes, isEveryone, hasGroup) = (NodeSet(), false, false)
+    /// Resolves a single share, or a list such as `n1,n3-n5,eu`.
+    private func list(_ references: [NodeReference]) throws -> NodeList {
+        if let share = try share(references) {
+            return NodeList(nodes: share.nodes, hasGroup: false)
+        }
+
+        var nodes = NodeSet()
+        var isEveryone = false
+        var hasGroup = false
         for reference in references {
             if let ends = lookUp(reference), let first = ends.first, let last = ends.last {
                 guard first <= last else {
@@ -170,105 +207,161 @@ package struct NodeResolver: Sendable {
                     throw ValidationError("'\(reference.text)' is backwards: write '\(forwards)'")
                 }
                 for index in first.index...last.index { nodes.insert(NodeID(index)) }
-            } else if ["*", "all"].contains(reference.text) {
+            } else if Self.wordsForAllNodes.contains(reference.text) {
                 isEveryone = true
             } else if let group = groups?.nodes(of: reference.text) {
-                (nodes, hasGroup) = (nodes.union(group), true)
+                nodes = nodes.union(group)
+                hasGroup = true
             } else {
                 throw unknown(reference, inList: true)
             }
         }
-        return (isEveryone ? .everyone : .nodes(nodes), hasGroup)
+        return NodeList(nodes: isEveryone ? .everyone : .nodes(nodes), hasGroup: hasGroup)
     }
 
-    // MARK: Words
+    // MARK: Names and positions
 
     /// Returns the node of a name or a position, or both ends of a range; nil for any other word.
     private func lookUp(_ reference: NodeReference) -> [NodeID]? {
-        guard prefersNames || !isReserved(reference.text) else { return nil }
-        // In this form, a hyphen in quotes separates nothing.
+        if !prefersNames, isReserved(reference.text) { return nil }
+
+        // 1. A name: `Bern`. Quotations are encoded, so that a hyphen in quotes separates nothing.
         let word = reference.text.withQuotationsPercentEncoded[...]
-        if let node = named(word) { return [node] }
-        // Names may have hyphens themselves.
+        if let node = node(named: word) { return [node] }
+
+        // 2. A range of names: `Bern-Genf`. Names may have hyphens themselves, so we try each.
         for hyphen in word.indices where word[hyphen] == "-" {
-            if let first = named(word[..<hyphen]), let last = named(word[hyphen...].dropFirst()) {
-                return [first, last]
-            }
+            guard let first = node(named: word[..<hyphen]),
+                let last = node(named: word[hyphen...].dropFirst())
+            else { continue }
+            return [first, last]
         }
-        guard !hasClash, Self.isPositions(word) else { return nil }
+
+        // 3. A position, or a range of positions: `n3`, `n0-n4`.
+        guard !hasMisleadingName, Self.isPositionOrRange(word) else { return nil }
         let positions = word.split(separator: "-").compactMap(Self.position)
-        return positions.contains { $0 > NodeRangeText.maxNodeIndex }
-            ? nil : positions.map(NodeID.init)
+        guard positions.allSatisfy({ $0 <= NodeRangeText.maxNodeIndex }) else { return nil }
+        return positions.map(NodeID.init)
     }
 
+    /// Returns true if `word` is a keyword or the name of a group.
     private func isReserved(_ word: String) -> Bool {
-        Self.keywords.contains(word) || groups?.names.contains(word) == true
+        if Self.keywords.contains(word) { return true }
+        return groups?.names.contains(word) ?? false
     }
 
-    private func named(_ word: Substring) -> NodeID? {
+    /// Returns the node with a name or label, which may be percent-encoded: `New%20York`.
+    private func node(named word: Substring) -> NodeID? {
         guard !names.isEmpty else { return nil }
         for name in [word.percentDecoded, String(word)] {
-            if let index = names.firstIndex(of: name) ?? shown.firstIndex(of: name) {
+            if let index = names.firstIndex(of: name) ?? displayNames.firstIndex(of: name) {
                 return NodeID(index)
             }
         }
         return nil
     }
 
-    private static func isPositions(_ word: Substring) -> Bool {
+    /// Returns true if `name` has the form of positions, but is not the node's own position.
+    private static func isMisleading(_ name: String, forNodeAt index: Int) -> Bool {
+        guard name.utf8.first == UInt8(ascii: "n") else { return false }
+        return name != "n\(index)" && isPositionOrRange(name[...])
+    }
+
+    /// Returns true for words such as `n3` and `n0-n4`.
+    private static func isPositionOrRange(_ word: Substring) -> Bool {
         let ends = word.split(separator: "-", omittingEmptySubsequences: false)
         return ends.count <= 2 && ends.allSatisfy { position($0) != nil }
     }
 
+    /// Returns 3 for `n3`; nil for any other spelling, such as `n03`.
     private static func position(_ word: Substring) -> Int? {
-        Int(digits: word.dropFirst()).flatMap { word == "n\($0)" ? $0 : nil }
+        guard let index = Int(digits: word.dropFirst()), word == "n\(index)" else { return nil }
+        return index
     }
 
+    // MARK: Errors
+
+    /// Returns the error for a word that stands for no node, such as `there is no node 'n30': nodes
+    /// are n0 to n24`. A list may also contain groups, random choices and shares.
     private func unknown(_ reference: NodeReference, inList: Bool = false) -> ValidationError {
         let name = reference.text.withQuotationsPercentEncoded.percentDecoded
-        if isReserved(reference.text), shown.contains(name) || names.contains(name) {
+        let escapedName = name.terminalEscaped
+
+        if isReserved(reference.text), displayNames.contains(name) || names.contains(name) {
             return ValidationError(
-                "'\(name.terminalEscaped)' is a keyword or a group: for the node, write \"\(name.terminalEscaped)\""
-            )
+                "'\(escapedName)' is a keyword or a group: for the node, write \"\(escapedName)\"")
         }
-        let list = shown.prefix(9).map { $0.contains(" ") ? "\"\($0)\"" : $0 }
-        var known =
-            shown.isEmpty
-            ? ": nodes are n0 to n\(nodeCount - 1)"
-            : ": nodes are called \(list.listed(atMost: 8, separator: ", "))"
-        var candidates = Array(shown.prefix(2_000))
-        if inList { candidates += Self.randomTargets.map { "\($0)" }.filter { $0 != name } }
-        if inList, let groups {
-            known += "; groups are \(groups.names.listed(atMost: 12, separator: ", "))"
-            candidates += groups.names
-        }
-        if inList, Double(name) != nil { known += "; a share of them is written like 20%" }
+
+        let advice = name.didYouMeanSuffix(
+            among: suggestions(for: name, inList: inList),
+            or: describeValidWords(insteadOf: name, inList: inList))
+        return ValidationError("there is no node '\(escapedName)'\(advice)")
+    }
+
+    /// Returns the words of which `name` may be a misspelling.
+    private func suggestions(for name: String, inList: Bool) -> [String] {
         // Every position is similar to the others.
-        if Self.isPositions(name[...]) { candidates = [] }
-        return ValidationError(
-            "there is no node '\(name.terminalEscaped)'"
-                + name.didYouMeanSuffix(among: candidates, or: known))
+        if Self.isPositionOrRange(name[...]) { return [] }
+
+        let maxComparedNames = 2_000
+        var words = Array(displayNames.prefix(maxComparedNames))
+        if inList {
+            words += Self.randomTargetWords.filter { $0 != name }
+            words += groups?.names ?? []
+        }
+        return words
+    }
+
+    /// Returns the end of an error, such as `: nodes are n0 to n24; groups are eu, us`.
+    private func describeValidWords(insteadOf name: String, inList: Bool) -> String {
+        var text: String
+        if displayNames.isEmpty {
+            text = ": nodes are n0 to n\(nodeCount - 1)"
+        } else {
+            // One further name tells `listed` that the list goes on.
+            let maxListedNames = 8
+            let firstNames = displayNames.prefix(maxListedNames + 1)
+            let quoted = firstNames.map { $0.contains(" ") ? "\"\($0)\"" : $0 }
+            text = ": nodes are called \(quoted.listed(atMost: maxListedNames, separator: ", "))"
+        }
+        guard inList else { return text }
+
+        if let groups { text += "; groups are \(groups.names.listed(atMost: 12, separator: ", "))" }
+        if Double(name) != nil { text += "; a share of them is written like 20%" }
+        return text
     }
 
     // MARK: Writing
 
-    /// Returns `line`, which has positions, so that it is read back with the same nodes.
+    /// Returns `line`, which has positions, so that it is read back with the same nodes. If the
+    /// nodes are called `n1`, `n2` …, then `kill n0` becomes `kill n1`.
     ///
     /// Stored commands refer to nodes by position, so that one text works for all graphs. They use
     /// names only where a position would be misread.
     func unambiguous(_ line: String) -> String {
-        guard hasClash else { return line }
+        guard hasMisleadingName else { return line }
+
+        // A word between spaces and node separators: `cut`, `n0-n4` and `n7` in `cut n0-n4|n7`.
         return line.replacing(#/[^\s|>,]+/#) { match in
-            guard Self.isPositions(match.output) else { return String(match.output) }
-            let ends = match.output.split(separator: "-").compactMap(Self.position)
-                .map { names.indices.contains($0) ? names[$0] : "n\($0)" }
-            let positions = ends.compactMap { Self.position($0[...]) }
-            // Version 0.7.0 refuses a range that looks descending.
-            let isDescending = positions.count == 2 && positions[0] > positions[1]
-            return ends.map { name in
-                isDescending || isReserved(name)
-                    ? name.percentEncodedAsLiteral : name.percentEncoded()
-            }.joined(separator: "-")
+            let word = match.output
+            return Self.isPositionOrRange(word) ? replacingPositions(in: word) : String(word)
         }
+    }
+
+    /// Returns `n3` or `n0-n4` with percent-encoded names in place of the positions.
+    private func replacingPositions(in word: Substring) -> String {
+        let indices = word.split(separator: "-").compactMap(Self.position)
+        let endNames = indices.map { names.indices.contains($0) ? names[$0] : "n\($0)" }
+
+        // Version 0.7.0 refuses a range that looks descending, so the names `n3-n2` are written as
+        // `%6E3-%6E2`.
+        let apparentIndices = endNames.compactMap { Self.position($0[...]) }
+        let looksDescending = apparentIndices.count == 2 && apparentIndices[0] > apparentIndices[1]
+
+        let encodedNames = endNames.map { name in
+            looksDescending || isReserved(name)
+                ? name.percentEncodedAsLiteral : name.percentEncoded()
+        }
+        return encodedNames.joined(separator: "-")
     }
 }

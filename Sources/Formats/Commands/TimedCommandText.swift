@@ -4,6 +4,9 @@ package import Engine
 /// The text of a command, and the time that follows it:
 ///
 ///     COMMAND@TIME | COMMAND at TIME    [for DURATION | until TIME]
+///
+/// For example, `kill n3 at 2s for 4s` has the command `kill n3`, which starts at 2 s and ends at
+/// 6 s. The command itself is not parsed here.
 package struct TimedCommandText: Hashable, Sendable {
     /// The times of a command, since the start of the run.
     package struct Time: Hashable, Sendable {
@@ -21,20 +24,29 @@ package struct TimedCommandText: Hashable, Sendable {
 
     private static let signs = "@,"
 
-    /// Splits a single command from its time. The last `at` begins the time, or else the last `@`,
-    /// so that names may contain either.
+    /// Splits a single command from its time: `kill n3@2`. The last `at` begins the time, or else
+    /// the last `@`, so that names may contain either.
     ///
     /// Throws a `ValidationError` if the time is malformed.
     package init(_ text: String) throws {
         let words = CommandWord.split(text, punctuation: Self.signs)[...]
-        let mark = words.indices.last(where: words.hasAt) ?? words.lastIndex { $0.text == "@" }
-        var reader = CommandReader(words[(mark ?? words.endIndex)...])
-        command = words[..<(mark ?? words.endIndex)].text
-        time = mark == nil ? nil : try Time(reading: &reader)
+        let lastAt = words.indices.last(where: words.hasKeywordAt)
+        guard let timeIndex = lastAt ?? words.lastIndex(where: { $0.text == "@" }) else {
+            command = words.text
+            time = nil
+            return
+        }
+
+        var reader = CommandReader(words[timeIndex...])
+        command = words[..<timeIndex].text
+        time = try Time(reading: &reader)
         try reader.expectEnd()
     }
 
-    private init(command: String, time: Time?) { (self.command, self.time) = (command, time) }
+    private init(command: String, time: Time?) {
+        self.command = command
+        self.time = time
+    }
 
     /// Splits a series of commands such as `heap@2 kill n3 at 5s`. Each ends with its time, after
     /// which a comma may follow; only the last can lack a time.
@@ -43,36 +55,43 @@ package struct TimedCommandText: Hashable, Sendable {
     package static func parseSeries(_ text: String) throws -> [TimedCommandText] {
         var words = CommandWord.split(text, punctuation: signs)[...]
         var series: [TimedCommandText] = []
-        while let mark = words.indices.first(where: { words[$0].text == "@" || words.hasAt($0) }) {
-            let command = words[..<mark].text
-            var reader = CommandReader(words[mark...])
+        while let timeIndex = words.indices.first(where: words.beginsTime) {
+            let command = words[..<timeIndex].text
+            var reader = CommandReader(words[timeIndex...])
             do {
                 series.append(TimedCommandText(command: command, time: try Time(reading: &reader)))
             } catch {
                 throw ValidationError("after '\(command)', \(error)")
             }
+
             _ = reader.skip(",")
             words = reader.remainingWords
         }
-        return series + (words.isEmpty ? [] : [TimedCommandText(command: words.text, time: nil)])
+
+        if !words.isEmpty { series.append(TimedCommandText(command: words.text, time: nil)) }
+        return series
     }
 }
 
 extension TimedCommandText.Time {
-    /// Reads a time, from its `@` or `at` on.
+    /// Reads `@2`, `at 2s for 4s` or `at 2s until 6s`. The first word must be the `@` or the `at`.
     fileprivate init(reading reader: inout CommandReader) throws {
         let words = reader.remainingWords
         _ = reader.readWord()
         start = try reader.read(beforeCommand: .time)
-        if reader.remainingWords.first?.text == "to" {
-            throw ValidationError("write 'until' in place of 'to'")
-        }
+
         if reader.skip("for") {
-            end = start + (try reader.read(.duration(in: .seconds)))
+            let duration = try reader.read(.duration(in: .seconds))
+            end = start + duration
+        } else if reader.skip("until") {
+            end = try reader.read(.time)
+        } else if reader.remainingWords.first?.text == "to" {
+            throw ValidationError("write 'until' in place of 'to'")
         } else {
-            end = reader.skip("until") ? try reader.read(.time) : nil
+            end = nil
         }
         text = words.dropLast(reader.remainingWords.count).text
+
         if let end, end <= start {
             throw ValidationError("it begins at \(start) and must end later, not at \(end)")
         }
@@ -80,9 +99,15 @@ extension TimedCommandText.Time {
 }
 
 extension ArraySlice<CommandWord> {
-    /// Returns true if the word at `index` is `at` between spaces. Next to a sign, it is a name.
-    fileprivate func hasAt(_ index: Int) -> Bool {
-        self[index].text == "at" && self[index].isAfterSpace && index + 1 < endIndex
-            && self[index + 1].isAfterSpace
+    /// Returns true if the word at `index` is `@` or the keyword `at`.
+    fileprivate func beginsTime(_ index: Int) -> Bool {
+        self[index].text == "@" || hasKeywordAt(index)
+    }
+
+    /// Returns true if the word at `index` is `at` between spaces. Next to a sign, as in
+    /// `kill n1,at@2`, it is a name.
+    fileprivate func hasKeywordAt(_ index: Int) -> Bool {
+        guard self[index].text == "at", index + 1 < endIndex else { return false }
+        return self[index].isAfterSpace && self[index + 1].isAfterSpace
     }
 }
