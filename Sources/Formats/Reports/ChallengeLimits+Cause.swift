@@ -1,6 +1,10 @@
 package import Engine
 import Text
 
+/// Explains why a run has exceeded a challenge's limit on messages or on latency, such as
+/// `The farthest nodes are 8 hops of 100 ms apart.`
+///
+/// The explanation follows from the scenario's settings, and not from measurements.
 extension ChallengeLimits.Excess {
     /// Returns the cause of the excess in a run of `scenario`, or advice, in a sentence or two.
     package func cause(in scenario: Scenario) -> String {
@@ -8,35 +12,46 @@ extension ChallengeLimits.Excess {
             ? Self.causeOfMessages(in: scenario) : Self.causeOfLatency(in: scenario)
     }
 
+    /// Explains too many messages by the batch interval, if there is one. A flood without
+    /// anti-entropy is explained by its number of links. Any other protocol gets general advice.
     private static func causeOfMessages(in scenario: Scenario) -> String {
-        let spreading = scenario.broadcastProtocol
-        if let interval = spreading.batching.interval {
+        let broadcastProtocol = scenario.broadcastProtocol
+        if let interval = broadcastProtocol.batching.interval {
             return "Every \(interval.spaced), each node sends a batch over each of its links."
         }
-        guard spreading.rule.floods, spreading.antiEntropy == nil else {
-            return "Batches or fewer receivers need fewer messages."
-        }
-        let graph = TopologyGraph(
-            neighbors: scenario.overlay.neighbors(nodeCount: scenario.nodeCount))
+
+        let isPlainFlood = broadcastProtocol.rule.floods && broadcastProtocol.antiEntropy == nil
+        guard isPlainFlood else { return "Batches or fewer receivers need fewer messages." }
+
+        let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
+        let linkCount = TopologyGraph(neighbors: neighbors).linkCount
         return scenario.overlay.isUndirected
-            ? "Each value crosses each of the \(graph.linkCount) links once or twice."
-            : "Each value crosses up to \(graph.linkCount) links, in messages of its own."
+            ? "Each value crosses each of the \(linkCount) links once or twice."
+            : "Each value crosses up to \(linkCount) links, in messages of its own."
     }
 
+    /// Explains the high latency of a flood by the topology's diameter and the time per hop. Any
+    /// other protocol gets a general explanation.
     private static func causeOfLatency(in scenario: Scenario) -> String {
-        let hop = scenario.network.latencyPhrase
-        guard scenario.broadcastProtocol.rule.floods else {
+        let broadcastProtocol = scenario.broadcastProtocol
+        guard broadcastProtocol.rule.floods else {
             return "Values take too many hops, or wait too long at each."
         }
-        guard let hops = scenario.overlay.diameter(nodeCount: scenario.nodeCount) else {
+        guard let diameter = scenario.overlay.diameter(nodeCount: scenario.nodeCount) else {
             return "Some nodes cannot reach each other over the links."
         }
-        let spreading = scenario.broadcastProtocol
-        let wait = spreading.batching.interval.map {
-            spreading.hasPoissonBatches ? "\($0.spaced) on average" : "up to \($0.spaced)"
+
+        let linkLatency = scenario.network.latencyPhrase
+        var cause = "The farthest nodes are \(diameter) hops of \(linkLatency) apart"
+        if let interval = broadcastProtocol.batching.interval {
+            let wait =
+                broadcastProtocol.hasPoissonBatches
+                ? "\(interval.spaced) on average" : "up to \(interval.spaced)"
+            cause += ", and a value waits \(wait) at each"
         }
-        return "The farthest nodes are \(hops) hops of \(hop) apart"
-            + (wait.map { ", and a value waits \($0) at each" } ?? "") + "."
-            + (scenario.network.hasBandwidthLimit ? " Each hop adds its time in an uplink." : "")
+        cause += "."
+
+        if scenario.network.hasBandwidthLimit { cause += " Each hop adds its time in an uplink." }
+        return cause
     }
 }

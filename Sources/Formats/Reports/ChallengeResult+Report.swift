@@ -1,24 +1,29 @@
 package import Engine
 package import JSON
 
+/// The verdict on the runs of a Gossip Glomers challenge, as reports give it in text and in JSON:
+/// `in 3 of 4 runs, not passed: 21.00 to 25.00 msgs/op, limit 20`.
 extension ChallengeResult {
     /// The words after "passed" if these runs cannot show all that the challenge asks for.
     package var proviso: String? {
-        overallVerdict == .passed && limits?.needsSecondRun == true ? "without partitions" : nil
+        guard overallVerdict == .passed, let limits, limits.needsSecondRun else { return nil }
+        return "without partitions"
     }
 
-    /// The runs that have the same word as the verdict on all runs.
+    /// The verdicts that have the same label as the overall verdict, such as "not passed".
     private var agreeingVerdicts: [ChallengeVerdict] {
-        let word = overallVerdict.label
-        return verdicts.filter { $0.label == word }
+        let overallLabel = overallVerdict.label
+        return verdicts.filter { $0.label == overallLabel }
     }
 
     private var reasons: [String] { overallVerdict.reasons(in: agreeingVerdicts) }
 
-    /// The verdict with its proviso or its reasons.
+    /// The verdict with its proviso or its reasons: `passed without partitions`, or
+    /// `not passed: 23.51 msgs/op, limit 20`.
     package var verdictText: String {
-        var text = [overallVerdict.text(with: reasons), proviso].compactMap(\.self).joined(
-            separator: " ")
+        var text = overallVerdict.text(with: reasons)
+        if let proviso { text += " \(proviso)" }
+
         // Some protocols choose a longer recovery period, unless a challenge is named.
         for case .recovery in overallVerdict.gaps {
             text += " (try --challenge \(name), without --recovery)"
@@ -26,17 +31,18 @@ extension ChallengeResult {
         return text
     }
 
-    /// The `statement` and, for several runs, the number of runs for which it holds.
+    /// The `verdictText` and, for several runs, the number of runs for which it holds:
+    /// `in 3 of 3 runs, passed`.
     package var verdictTextWithRunCount: String {
         guard verdicts.count > 1 else { return verdictText }
-        let verdict = overallVerdict
-        var text = verdictText
+        let agreeingCount = agreeingVerdicts.count
+        var text = "in \(agreeingCount) of \(verdicts.count) runs, \(verdictText)"
 
-        let count = agreeingVerdicts.count
-        if verdict == .passed, count < verdicts.count {
+        // An overall pass ignores the runs that lack only a partition, and no others.
+        if overallVerdict == .passed, agreeingCount < verdicts.count {
             text += "; in the rest, no lasting partition separated nodes"
         }
-        return "in \(count) of \(verdicts.count) runs, \(text)"
+        return text
     }
 
     /// The key of `json` in a report.
@@ -44,10 +50,12 @@ extension ChallengeResult {
 
     package var json: JSONValue {
         [
-            "name": .string(name), "verdict": .string(overallVerdict.label),
+            "name": .string(name),
+            "verdict": .string(overallVerdict.label),
             "reasons": .array(reasons.map { .string($0) }),
             "proviso": proviso.map { .string($0) } ?? .null,
-            "run-count": JSONValue(verdicts.count), "passed-count": JSONValue(passedCount),
+            "run-count": JSONValue(verdicts.count),
+            "passed-count": JSONValue(passedCount),
         ]
     }
 }
@@ -55,7 +63,8 @@ extension ChallengeResult {
 extension JSONValue {
     /// The challenge in which this stored report was judged; nil if there is none.
     package var challenge: BroadcastChallenge? {
-        value(at: ChallengeResult.jsonKey).flatMap { BroadcastChallenge.named($0.text(at: "name")) }
+        guard let result = value(at: ChallengeResult.jsonKey) else { return nil }
+        return BroadcastChallenge.named(result.text(at: "name"))
     }
 
     /// Returns this report with the verdict on `runs`; unchanged if `challenge` is nil.

@@ -1,6 +1,11 @@
 package import Engine
 import Text
 
+/// A verdict in a Gossip Glomers challenge as text, which is a label and its reasons:
+/// `not passed: median 545 ms, limit 400; max 848 ms, limit 600`.
+///
+/// A reason is a *failure*, a condition that the run has missed, or a *gap*, which has kept the run
+/// from checking a condition.
 extension ChallengeVerdict {
     /// The verdict without its reasons.
     package var label: String {
@@ -14,38 +19,39 @@ extension ChallengeVerdict {
     /// The reasons as clauses, the most important first; empty if the run has passed.
     package var reasons: [String] { reasons(in: [self]) }
 
-    /// Returns the reasons of `runs`, which all have the same word as this verdict, one of them.
-    ///
-    /// A missed limit has the range of the runs that missed it. A reason that only some runs have
-    /// says how many they are.
-    func reasons(in runs: [ChallengeVerdict]) -> [String] {
-        let clause = { (text: String, count: Int) in
-            count < runs.count ? "\(text) (in \(count.groupedWithNoun("run")))" : text
-        }
-        var kinds: [[Failure]] = []
-        for failure in runs.flatMap(\.failures) {
-            if let index = kinds.firstIndex(where: { $0[0].isSameKind(as: failure) }) {
-                kinds[index].append(failure)
-            } else {
-                kinds.append([failure])
-            }
-        }
-
-        // Most other gaps are the reason why nothing was measured.
-        let stated = gaps.enumerated().filter { $0 == 0 || $1 != .unmeasured }.map(\.element.text)
-        var reasons = kinds.map { clause(Failure.text(of: $0), $0.count) }
-        reasons += stated.map { text in
-            clause(text, runs.count { $0.gaps.contains { $0.text == text } })
-        }
-        if case .notPassed(_, let doubt?) = self { reasons.append("not judged: \(doubt.text)") }
-        return reasons
-    }
-
     /// The verdict with its reasons.
     package var text: String { text(with: reasons) }
 
     func text(with reasons: [String]) -> String {
         self == .passed ? label : "\(label): \(reasons.joined(separator: "; "))"
+    }
+
+    /// Returns the reasons for the verdicts on several `runs`. They must all have the same label,
+    /// and this verdict must be one of them.
+    ///
+    /// The failures are collected from all runs; the gaps and the doubt are this verdict's. A
+    /// reason that only some runs have says how many they are: `the run is not valid (in 1 run)`.
+    func reasons(in runs: [ChallengeVerdict]) -> [String] {
+        func reason(_ text: String, runCount: Int) -> String {
+            runCount < runs.count ? "\(text) (in \(runCount.groupedWithNoun("run")))" : text
+        }
+
+        var reasons: [String] = []
+        for group in Failure.groupedByKind(runs.flatMap(\.failures)) {
+            reasons.append(reason(Failure.text(of: group), runCount: group.count))
+        }
+
+        for (index, gap) in gaps.enumerated() {
+            // Most other gaps are the reason why nothing was measured.
+            if gap == .unmeasured && index > 0 { continue }
+
+            let text = gap.text
+            let runCount = runs.count { run in run.gaps.contains { $0.text == text } }
+            reasons.append(reason(text, runCount: runCount))
+        }
+
+        if case .notPassed(_, let doubt?) = self { reasons.append("not judged: \(doubt.text)") }
+        return reasons
     }
 }
 
@@ -54,40 +60,65 @@ extension ChallengeVerdict.Failure {
         if case .excess(let excess) = self { excess } else { nil }
     }
 
+    /// Returns `failures` in groups of the same kind, in the order of their first appearance.
+    fileprivate static func groupedByKind(_ failures: [Self]) -> [[Self]] {
+        var groups: [[Self]] = []
+        for failure in failures {
+            if let index = groups.firstIndex(where: { $0[0].isSameKind(as: failure) }) {
+                groups[index].append(failure)
+            } else {
+                groups.append([failure])
+            }
+        }
+        return groups
+    }
+
     /// Returns true if both failures differ at most in a measured value.
-    fileprivate func isSameKind(as other: Self) -> Bool {
-        self == other || (excess != nil && excess?.metric == other.excess?.metric)
+    private func isSameKind(as other: Self) -> Bool {
+        if self == other { return true }
+        guard let excess, let otherExcess = other.excess else { return false }
+        return excess.metric == otherExcess.metric
     }
 
     /// Returns the clause for one or more `failures` of the same kind.
     fileprivate static func text(of failures: [Self]) -> String {
         switch failures[0] {
-        case .invalid: return "the run is not valid"
-        case .defect: return "the nodes have a defect"
-        case .missingValues: return "values are missing"
-        case .excess(let excess):
-            let values = failures.compactMap(\.excess?.value)
-            let digits = excess.metric.isTime ? 0 : 2
-            let low = values.reduce(excess.value, min).fixed(digits)
-            let high = values.reduce(excess.value, max).fixed(digits)
-            let range = low == high ? low : "\(low) to \(high)"
-            let name = excess.metric.limitName
-            let value = excess.metric.isTime ? "\(name) \(range) ms" : "\(range) \(name)"
-            return "\(value), limit \(excess.limit.fixed(0))"
+        case .invalid: "the run is not valid"
+        case .defect: "the nodes have a defect"
+        case .missingValues: "values are missing"
+        case .excess(let excess): excess.text(spanning: failures.compactMap(\.excess?.value))
         }
     }
 }
 
+extension ChallengeLimits.Excess {
+    /// Returns the missed limit as a clause: `median 545 ms, limit 400`. With the `values` of other
+    /// runs that missed it, the clause has their range: `21.00 to 25.00 msgs/op, limit 20`.
+    fileprivate func text(spanning values: [Double] = []) -> String {
+        let decimalCount = metric.isTime ? 0 : 2
+        let lowest = values.reduce(value, min).fixed(decimalCount)
+        let highest = values.reduce(value, max).fixed(decimalCount)
+        let range = lowest == highest ? lowest : "\(lowest) to \(highest)"
+
+        let name = metric.limitName
+        let measured = metric.isTime ? "\(name) \(range) ms" : "\(range) \(name)"
+        return "\(measured), limit \(limit.fixed(0))"
+    }
+}
+
 extension ChallengeVerdict.Gap {
+    /// The gap as a clause: `it needs --node-count 25, and the run had 5 nodes`.
     fileprivate var text: String {
         switch self {
         case .nodeCount(let count, let required):
             "it needs --node-count \(required), and the run had \(count.groupedWithNoun("node"))"
         case .rate(let rate, let required):
             "it needs --rate \(required.compactText), not \(rate.compactText)"
-        case .duration(let duration, let required):
+        case .duration(nil, let required):
             "it needs --time-limit \(required.inSeconds.compactText)"
-                + (duration.map { ", and clients worked for \($0.spaced)" } ?? "")
+        case .duration(let duration?, let required):
+            "it needs --time-limit \(required.inSeconds.compactText)"
+                + ", and clients worked for \(duration.spaced)"
         case .recovery(let time, let required):
             "the recovery period is \(time.spaced), not \(required.spaced)"
         case .option(let name): "--\(name) is not as in the challenge"
@@ -97,8 +128,8 @@ extension ChallengeVerdict.Gap {
             "it needs random partitions that separate nodes for at least "
                 + ChallengeRules.minSeparation.spaced
         case .busyMachine(let lateness, let excesses):
-            excesses.map { ChallengeVerdict.Failure.text(of: [.excess($0)]) }
-                .joined(separator: ", and ") + ", but \(lateness.text), which can explain a miss"
+            excesses.map { $0.text() }.joined(separator: ", and ")
+                + ", but \(lateness.text), which can explain a miss"
         case .doubtfulPass(let lateness, let metrics):
             metrics.map(\.limitName).joined(separator: " and ")
                 + " within the limit, but \(lateness.text), which can hide a miss"

@@ -2,20 +2,31 @@ package import Engine
 import JSON
 import Text
 
+/// The value of a field in which a protocol reports its own state, as text and as JSON. For
+/// example, a flag is `yes` in text and `true` in JSON.
 extension ProtocolField {
     /// Returns the value as text, with the nodes under their `names`.
     package func text(names: NodeNames) -> String {
         switch value {
         case .number(nil): "–"
-        case .number(let number?):
-            number == number.rounded() || !(abs(number) < 1e12)
-                ? number.compactText : number.fixed(abs(number) < 0.01 ? 6 : 3)
+        case .number(let number?): Self.text(of: number)
         case .flag(let isOn): isOn ? "yes" : "no"
         case .text(let text): text
         case .nodes(let nodes):
             nodes.isEmpty ? "none" : nodes.map { names[$0] }.joined(separator: " ")
         case .values(let values): values.setNotation()
         }
+    }
+
+    /// Returns a fraction with three decimals, or with six if it is tiny: `2.500`, `0.001250`.
+    /// Whole and huge numbers are not rounded.
+    private static func text(of number: Double) -> String {
+        let isWhole = number == number.rounded()
+        let isModerate = abs(number) < 1e12
+        guard !isWhole, isModerate else { return number.compactText }
+
+        let isTiny = abs(number) < 0.01
+        return number.fixed(isTiny ? 6 : 3)
     }
 
     var json: JSONValue {
@@ -30,13 +41,13 @@ extension ProtocolField {
 }
 
 extension ProtocolReport {
-    /// The members, or else the metrics, as JSON; nil if the protocol has neither.
+    /// The `jsonFields`, or else the metrics, as a JSON object; nil if the protocol has neither.
     var json: JSONValue? {
-        let pairs =
+        let members =
             jsonFields.isEmpty
             ? metrics.entries.map { ($0.metric.name, JSONValue($0.value)) }
             : jsonFields.map { ($0.name, $0.json) }
         // A plain `nil` would be JSON's null.
-        return pairs.isEmpty ? .none : JSONValue(members: pairs)
+        return members.isEmpty ? .none : JSONValue(members: members)
     }
 }

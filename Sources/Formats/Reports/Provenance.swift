@@ -2,7 +2,8 @@ import ArgumentParser
 package import Engine
 package import JSON
 
-/// The program that stored a run.
+/// The versions of the program and of the simulation engine that stored a run. They are the first
+/// members of the run's JSON: `"version":"0.14.0","engine":4`.
 package struct Provenance: Hashable, Sendable {
     /// The version of the program.
     package let version: String
@@ -12,14 +13,13 @@ package struct Provenance: Hashable, Sendable {
     /// This program.
     package static let current = Provenance(version: Release.version, engine: .current)
 
-    /// Creates an origin.
     package init(version: String, engine: EngineVersion) {
         self.version = version
         self.engine = engine
     }
 
-    /// Creates the origin from the members of a stored run. Throws a `ValidationError` if they are
-    /// missing or wrong.
+    /// Reads the members of a stored run, such as `{"version":"0.14.0","engine":4}`. Throws a
+    /// `ValidationError` if they are missing or wrong.
     package init(of json: JSONValue) throws {
         guard case .string(let version) = json.value(at: "version") else {
             throw ValidationError("'version' is missing or wrong")
@@ -37,19 +37,19 @@ package struct Provenance: Hashable, Sendable {
 }
 
 extension EngineVersion {
-    private static let name = "engine"
+    private static let jsonKey = "engine"
     /// The engine of files and commands that name no engine, as in version 0.4.0.
     private static let unnamed = EngineVersion(1)
 
-    /// Creates the version from the `engine` member of a stored run. Throws a `ValidationError`
-    /// unless it is a positive integer or missing.
+    /// Reads the `engine` member of a stored run, such as `{"engine":4}`. Throws a
+    /// `ValidationError` unless it is a positive integer or missing.
     package init(of json: JSONValue) throws {
-        guard let member = json.value(at: Self.name) else {
+        guard let member = json.value(at: Self.jsonKey) else {
             self = .unnamed
             return
         }
         guard let number = member.integer, number > 0 else {
-            throw ValidationError("'\(Self.name)' must be a whole number from 1")
+            throw ValidationError("'\(Self.jsonKey)' must be a whole number from 1")
         }
         self.init(number)
     }
@@ -64,6 +64,6 @@ extension EngineVersion {
     /// The `engine` member of a stored run. It is omitted for the first engine, whose files and
     /// commands stay unchanged.
     package var jsonMembers: [(String, JSONValue)] {
-        self == .unnamed ? [] : [(Self.name, JSONValue(number))]
+        self == .unnamed ? [] : [(Self.jsonKey, JSONValue(number))]
     }
 }

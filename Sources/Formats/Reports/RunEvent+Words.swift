@@ -2,6 +2,9 @@ package import Engine
 import Text
 
 /// The words for an event in the dashboard's log, in explanations and in exports.
+///
+/// They continue a sentence whose subject is the event's node or link: `suspects n7` follows the
+/// name of the node that suspects.
 extension RunEvent {
     /// Returns the words that follow the event's node or link. `object` follows the verb, and may
     /// be empty. The content of a message is left out.
@@ -49,6 +52,7 @@ extension DropReason {
 }
 
 extension ClientOperation.Action {
+    /// The words for a node that gets this request from its client.
     fileprivate var request: (verb: String, object: String) {
         switch self {
         case .broadcast(let value): ("is asked to broadcast", "\(value)")
@@ -57,6 +61,7 @@ extension ClientOperation.Action {
         }
     }
 
+    /// The words for a node that replies to this request.
     fileprivate var reply: (verb: String, object: String) {
         switch self {
         case .broadcast(let value): ("acknowledges", "\(value)")
@@ -69,13 +74,13 @@ extension ClientOperation.Action {
 extension LiveChange {
     /// The settings that the change covers, such as `rate 50`.
     fileprivate var words: String {
-        loggedSettings.filter { $0.value != .absent }
-            .map { "\($0.setting.name) \($0.value.text)" }.joined(separator: ", ")
+        let present = loggedSettings.filter { $0.value != .absent }
+        return present.map { "\($0.setting.name) \($0.value.text)" }.joined(separator: ", ")
     }
 }
 
 extension Fault {
-    /// The effect of the fault as a clause.
+    /// The effect of the fault as a clause: `30 % of the messages between all nodes get lost`.
     fileprivate var words: String {
         switch self {
         case .clog(let links, let delay): "messages \(links.words) take \(delay.spaced) longer"
@@ -91,14 +96,17 @@ extension Fault {
 extension LinkGroup {
     /// The ends of the links, such as `from n0 to all others`.
     fileprivate var words: String {
-        let all = NodeGroup.everyone
-        if sources == all && destinations == all { return "between all nodes" }
-        let end = destinations == all ? "all others" : "\(destinations)"
-        return isMutual ? "between \(sources) and \(end)" : "from \(sources) to \(end)"
+        if sources == .everyone && destinations == .everyone { return "between all nodes" }
+
+        let farEnd = destinations == .everyone ? "all others" : "\(destinations)"
+        return isMutual ? "between \(sources) and \(farEnd)" : "from \(sources) to \(farEnd)"
     }
 }
 
 extension Double {
     /// The fraction as a percentage, without trailing zeros: `30 %`, `0.1 %`.
-    fileprivate var percentage: String { "\(((self * 1e8).rounded() / 1e6).compactText) %" }
+    fileprivate var percentage: String {
+        let percentWithSixDecimals = (self * 1e8).rounded() / 1e6
+        return "\(percentWithSixDecimals.compactText) %"
+    }
 }

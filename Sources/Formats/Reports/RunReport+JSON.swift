@@ -2,61 +2,84 @@ package import Engine
 package import JSON
 import Text
 
+/// The report on a run as JSON, which `gossip-lab run --format json` prints:
+///
+///     {"version": "0.14.0", "engine": 4, "scenario": {…}, "digest": "…",
+///      "net": {…}, "workload": {…}, "propagation": {…}, "valid?": true}
+///
+/// `net` counts the messages, and `workload` has the checker's results on the clients' reads. Both
+/// use the names of Maelstrom, the test bench of Gossip Glomers. `propagation` says how far and how
+/// fast the values have spread.
 extension RunReport {
     /// The member that tells a run that its script has ended from one that was interrupted.
     package static let earlyEndKey = "ended-early"
 
-    /// The report as JSON, with Maelstrom's names. Latencies are in milliseconds, and unmeasured
-    /// metrics are null.
+    /// The report as JSON. Latencies are in milliseconds, and unmeasured metrics are null.
     package var json: JSONValue {
         let results: JSONObject = [
-            "scenario": scenario.json, "digest": .string(digest.digestText),
+            "scenario": scenario.json,
+            "digest": .string(digest.digestText),
             "net": traffic.json(
                 messagesPerSecond: messagesPerSecond, listsKinds: true, outcomes: traffic.outcomes),
-            "workload": workload.json(isPartial: isPartial), "propagation": propagationJSON,
+            "workload": workload.json(isPartial: isPartial),
+            "propagation": propagationJSON,
             "valid?": isPartial ? "unknown" : .bool(isValid),
         ]
-        return .report(by: Provenance.current.jsonMembers, results, isPartial: isPartial)
-            .appendingMember(
-                Self.earlyEndKey,
-                endsEarly ? .some(["stopped-count": JSONValue(stoppedValueCount)]) : .none
-            )
-            .appendingMember(protocolReport.name, protocolReport.json)
+        var report = JSONValue.report(
+            by: Provenance.current.jsonMembers, results, isPartial: isPartial)
+
+        if endsEarly {
+            let earlyEnd: JSONValue = ["stopped-count": JSONValue(stoppedValueCount)]
+            report = report.appendingMember(Self.earlyEndKey, earlyEnd)
+        }
+        return report.appendingMember(protocolReport.name, protocolReport.json)
     }
 
     private var propagationJSON: JSONValue {
-        let hasRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
-        let json = propagation.json.appendingMember(
-            "reached-share", JSONValue(epidemic.reachedShare)
-        )
-        .appendingMember("rounds", hasRounds ? .some(JSONValue(epidemic.rounds)) : .none)
-        .appendingMember("ending", epidemic.ending.map { .string($0.rawValue) })
-        .appendingMember(
-            "down-count", epidemic.downCount > 0 ? .some(JSONValue(epidemic.downCount)) : .none
-        )
-        .appendingMember("delivered-share", JSONValue(deliveredShare))
-        .appendingMember("delivery-latencies", deliveriesJSON)
-        .appendingMember("duplicates-per-node", JSONValue(Metric.duplicatesPerNode.value(in: self)))
-        return Coverage.Level.allCases.reduce(json) {
-            $0.appendingMember(Metric.time(to: $1).jsonPath[1], coverageJSON($1))
+        var object = propagation.jsonObject
+
+        // The course of the epidemic.
+        object.append("reached-share", JSONValue(epidemic.reachedShare))
+        let spreadsInRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
+        if spreadsInRounds { object.append("rounds", JSONValue(epidemic.rounds)) }
+        if let ending = epidemic.ending { object.append("ending", .string(ending.rawValue)) }
+        if epidemic.downCount > 0 { object.append("down-count", JSONValue(epidemic.downCount)) }
+
+        // The deliveries of values to single nodes.
+        object.append("delivered-share", JSONValue(deliveredShare))
+        object.append("delivery-latencies", deliveryLatenciesJSON)
+        object.append("duplicates-per-node", JSONValue(Metric.duplicatesPerNode.value(in: self)))
+
+        for level in Coverage.Level.allCases {
+            object.append(Metric.time(to: level).groupKey, coverageJSON(level))
         }
+        return .object(object)
     }
 
-    /// Returns the metrics of `level`. Null means never, so unmeasured metrics are left out.
+    /// Returns the metrics of `level`, such as the time until 90 % of the nodes have a value. Null
+    /// means never, so unmeasured metrics are left out.
     private func coverageJSON(_ level: Coverage.Level) -> JSONValue {
-        let count: JSONValue = ["reached-count": JSONValue(coverage(level).reachedCount)]
-        return Metric.coverage(level).reduce(count) { json, metric in
-            let value = metric.value(in: self).map { $0.isFinite ? JSONValue($0) : JSONValue.null }
-            return json.appendingMember(metric.jsonPath[2], value)
+        var object: JSONObject = ["reached-count": JSONValue(coverage(level).reachedCount)]
+        for metric in Metric.coverage(level) {
+            guard let value = metric.value(in: self) else { continue }
+            object.append(metric.keyInGroup, value.isFinite ? JSONValue(value) : .null)
         }
+        return .object(object)
     }
 
-    private var deliveriesJSON: JSONValue {
+    /// The mean and the quantiles of the latency per delivery; null if nothing was delivered.
+    private var deliveryLatenciesJSON: JSONValue {
         guard deliveryLatencies.count > 0 else { return .null }
         let metrics =
             [Metric.meanDeliveryLatency] + Quantiles<Int>.shares.map(Metric.deliveryLatency)
-        return JSONValue(members: metrics.map { ($0.jsonPath[2], JSONValue($0.value(in: self))) })
+        return JSONValue(members: metrics.map { ($0.keyInGroup, JSONValue($0.value(in: self))) })
     }
+}
+
+/// The parts of a JSON path such as `["propagation", "delivery-latencies", "mean"]`.
+extension Metric {
+    fileprivate var groupKey: String { jsonPath[1] }
+    fileprivate var keyInGroup: String { jsonPath[2] }
 }
 
 extension JSONValue {
@@ -65,8 +88,10 @@ extension JSONValue {
     package static func report(
         by origin: [(String, JSONValue)], _ results: JSONObject, isPartial: Bool = false
     ) -> JSONValue {
-        JSONValue(members: origin + results.members.map { ($0.key, $0.value) })
-            .appendingMember("partial", isPartial ? .bool(true) : .none)
+        var report = JSONObject(origin)
+        for member in results.members { report.append(member.key, member.value) }
+        if isPartial { report.append("partial", .bool(true)) }
+        return .object(report)
     }
 
     /// Returns the object with a member appended; unchanged if `value` is nil.
@@ -77,9 +102,11 @@ extension JSONValue {
     }
 }
 
+// MARK: - Messages
+
 extension TrafficCounts {
-    /// Returns the traffic as JSON. Messages between clients and nodes cannot be lost, so each
-    /// counts as received, even by a node that is down.
+    /// Returns the traffic as JSON. Nodes are `servers` there. Messages between clients and nodes
+    /// cannot be lost, so each counts as received, even by a node that is down.
     ///
     /// `forwardCount` is the number of messages that nodes forwarded on behalf of clients.
     /// `outcomes` is nil if they are unknown.
@@ -89,10 +116,11 @@ extension TrafficCounts {
     ) -> JSONValue {
         let clientSendCount = clientSendCount + forwardCount
         let allSendCount = clientSendCount + serverSendCount
-        let kinds = byKind.map { entry -> (String, JSONValue) in
-            let (messages, bytes) = (JSONValue(entry.messageCount), JSONValue(entry.byteCount))
-            return (entry.kind, ["send-count": messages, "byte-count": bytes])
-        }
+
+        var servers = serverCounts(messagesPerSecond: messagesPerSecond)
+        if listsKinds { servers.append("by-kind", kindsJSON) }
+        if let outcomes { servers.append("by-outcome", outcomes.json) }
+
         return [
             "all": [
                 "send-count": JSONValue(allSendCount),
@@ -106,25 +134,41 @@ extension TrafficCounts {
                 "msg-count": JSONValue(clientSendCount),
                 "timeout-count": JSONValue(timeOutCount),
             ],
-            "servers": JSONValue.object([
-                "send-count": JSONValue(serverSendCount),
-                "recv-count": JSONValue(serverReceiveCount),
-                "msg-count": JSONValue(serverSendCount),
-                "msgs-per-op": JSONValue(messagesPerOperation),
-                "msgs-per-broadcast": JSONValue(messagesPerBroadcast),
-                "msgs-per-second": JSONValue(messagesPerSecond),
-                "byte-count": JSONValue(sentBytes),
-                "bytes-per-op": JSONValue(bytesPerOperation),
-                "bytes-per-msg": JSONValue(bytesPerMessage),
-                "value-count": JSONValue(sentCopies),
-                "values-per-msg": JSONValue(valuesPerMessage),
-                "cut-count": JSONValue(cutCount),
-                "lost-count": JSONValue(lostCount),
-                "down-count": JSONValue(downCount),
-                "duplicate-count": JSONValue(duplicateCount),
-            ]).appendingMember("by-kind", listsKinds ? .some(JSONValue(members: kinds)) : .none)
-                .appendingMember("by-outcome", outcomes?.json),
+            "servers": .object(servers),
         ]
+    }
+
+    /// Returns the counts of the messages between nodes.
+    private func serverCounts(messagesPerSecond: Double?) -> JSONObject {
+        [
+            "send-count": JSONValue(serverSendCount),
+            "recv-count": JSONValue(serverReceiveCount),
+            "msg-count": JSONValue(serverSendCount),
+            "msgs-per-op": JSONValue(messagesPerOperation),
+            "msgs-per-broadcast": JSONValue(messagesPerBroadcast),
+            "msgs-per-second": JSONValue(messagesPerSecond),
+            "byte-count": JSONValue(sentBytes),
+            "bytes-per-op": JSONValue(bytesPerOperation),
+            "bytes-per-msg": JSONValue(bytesPerMessage),
+            "value-count": JSONValue(sentCopies),
+            "values-per-msg": JSONValue(valuesPerMessage),
+            "cut-count": JSONValue(cutCount),
+            "lost-count": JSONValue(lostCount),
+            "down-count": JSONValue(downCount),
+            "duplicate-count": JSONValue(duplicateCount),
+        ]
+    }
+
+    private var kindsJSON: JSONValue {
+        var object = JSONObject()
+        for entry in byKind {
+            let counts: JSONValue = [
+                "send-count": JSONValue(entry.messageCount),
+                "byte-count": JSONValue(entry.byteCount),
+            ]
+            object.append(entry.kind, counts)
+        }
+        return .object(object)
     }
 }
 
@@ -134,12 +178,15 @@ extension OutcomeCounts {
     }
 }
 
+// MARK: - Values
+
 extension SetFullResults {
     /// Returns the results as JSON. If the run `isPartial`, missing values may have been in flight,
     /// so its validity is unknown.
     fileprivate func json(isPartial: Bool) -> JSONValue {
-        [
-            "valid?": isPartial || validity == .unknown ? "unknown" : .bool(validity == .valid),
+        let isUndecided = isPartial || validity == .unknown
+        return [
+            "valid?": isUndecided ? "unknown" : .bool(validity == .valid),
             "attempt-count": JSONValue(attemptCount),
             "stable-count": JSONValue(stableCount),
             "lost-count": JSONValue(lostCount),
@@ -153,7 +200,7 @@ extension SetFullResults {
 }
 
 extension RunReport.Propagation {
-    fileprivate var json: JSONValue {
+    fileprivate var jsonObject: JSONObject {
         [
             "complete-count": JSONValue(completeCount),
             "incomplete-count": JSONValue(incomplete.count),
@@ -180,34 +227,7 @@ extension Quantiles {
     }
 }
 
-extension Metric {
-    /// The metric's name in JSON and CSV: its `jsonPath` without `net`, joined by dots.
-    package var exportKey: String { jsonPath.drop { $0 == "net" }.joined(separator: ".") }
-
-    /// Returns the value in the JSON `report` on a run; nil if there is none, or if it is no
-    /// possible value.
-    package func value(inReport report: JSONValue) -> Double? {
-        guard case .number(let number) = report.value(at: jsonPath) else {
-            // A report counts the nodes that are down only if there are any.
-            if self == .down { return 0 }
-            // The same holds for a kind of message.
-            if jsonPath.starts(with: Self.kindsPath),
-                case .object? = report.value(at: Self.kindsPath)
-            {
-                return 0
-            }
-            // The time or the cost until nodes have a value is null if they never do.
-            let isWait = jsonPath.count > 1 && jsonPath[1].hasPrefix("until-")
-            return isWait && isNull(inReport: report) ? .infinity : nil
-        }
-        return Double(number.text).flatMap { (0...1e15).contains($0) ? $0 : nil }
-    }
-
-    /// Returns true if `report` has a null at the metric's path, or at a prefix of it.
-    package func isNull(inReport report: JSONValue) -> Bool {
-        jsonPath.indices.contains { report.value(at: Array(jsonPath[...$0])) == .null }
-    }
-}
+// MARK: - Digest
 
 extension UInt64 {
     /// The digest of a run as text: sixteen hexadecimal digits.

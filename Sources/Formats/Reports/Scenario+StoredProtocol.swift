@@ -3,47 +3,70 @@ package import Engine
 package import Files
 import ProtocolFiles
 
-/// A stored scenario only names its protocol file. These methods give it the code of a file that
-/// the user has typed.
+/// Gives a stored scenario the code of its protocol file.
+///
+/// Stored data never starts code, so such a scenario has only the file's path and a hash of its
+/// code. To run the scenario again, the user must type the file, as in `--protocol gossip.py`.
 extension Scenario {
     /// Returns the scenario with the protocol file that `given` names, in any version.
     ///
     /// Throws unless either both or neither have a protocol file.
     func loadingProtocol(from given: GivenSettings) throws -> Scenario {
-        let isGiven = given.contains(Setting.protocolFile.name)
+        let isFileGiven = given.contains(Setting.protocolFile.name)
         guard let stored = protocolFile else {
-            guard isGiven else { return self }
+            guard isFileGiven else { return self }
             throw ValidationError("the run has a built-in protocol: leave '--protocol' out.")
         }
-        let base = Scenario().seeded(seed)
-        guard isGiven, let file = try given.protocolOnly.scenario(base: base).protocolFile else {
-            return try withProtocolCode(from: [])
-        }
+        guard isFileGiven else { throw Self.missingCodeFailure(for: stored) }
+
+        let loaded = try given.protocolOnly.scenario(base: Scenario().seeded(seed))
+        guard let file = loaded.protocolFile else { throw Self.missingCodeFailure(for: stored) }
         return swappingProtocolFile(stored, with: file)
     }
 
-    /// Returns the scenario with the one of `files` that it ran. Throws if there is none.
+    /// Returns the scenario with the one of `files` that it ran, which is recognized by its hash.
+    /// Throws if there is none.
     package func withProtocolCode(from files: [ProtocolFile]) throws(InputFailure) -> Scenario {
         guard let stored = protocolFile else { return self }
-        if var file = files.first(where: { $0.keepingSettings(of: stored).hash == stored.hash }) {
-            file.path = stored.path
-            return swappingProtocolFile(stored, with: file)
-        }
-        guard let other = files.first(where: { $0.name == stored.name }) ?? files.first else {
-            throw InputFailure(ProtocolFile.missingCodeMessage(for: stored.path.shellQuoted) + ".")
-        }
-        throw InputFailure(
-            other.name == stored.name
-                ? "\(other.path) has changed since the run was saved: give the version that it ran."
-                : "the run's protocol is \(stored.path), and \(other.path) has other code: give that file."
-        )
+
+        let match = files.first { $0.keepingSettings(of: stored).hash == stored.hash }
+        guard var file = match else { throw Self.mismatchFailure(for: stored, among: files) }
+
+        file.path = stored.path
+        return swappingProtocolFile(stored, with: file)
     }
 
     /// Returns the scenario with the code of `file` in place of its `stored` file.
     func swappingProtocolFile(_ stored: ProtocolFile, with file: ProtocolFile) -> Scenario {
         var scenario = self
         scenario.broadcastProtocol.rule = DisseminationRule(file.keepingSettings(of: stored))
+
         // The commands of a script name the file, too.
-        return script.flatMap { try? scenario.withScript($0.text) } ?? scenario
+        guard let script, let rescripted = try? scenario.withScript(script.text) else {
+            return scenario
+        }
+        return rescripted
+    }
+
+    /// Returns the error that explains why none of `files` is the `stored` file.
+    private static func mismatchFailure(for stored: ProtocolFile, among files: [ProtocolFile])
+        -> InputFailure
+    {
+        if let namesake = files.first(where: { $0.name == stored.name }) {
+            return InputFailure(
+                "\(namesake.path) has changed since the run was saved: "
+                    + "give the version that it ran.")
+        }
+        if let other = files.first {
+            return InputFailure(
+                "the run's protocol is \(stored.path), and \(other.path) has other code: "
+                    + "give that file.")
+        }
+        return missingCodeFailure(for: stored)
+    }
+
+    /// Returns the error that asks the user to add `--protocol`.
+    private static func missingCodeFailure(for stored: ProtocolFile) -> InputFailure {
+        InputFailure(ProtocolFile.missingCodeMessage(for: stored.path.shellQuoted) + ".")
     }
 }

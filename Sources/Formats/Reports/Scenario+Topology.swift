@@ -1,7 +1,10 @@
 package import Engine
 import Text
 
-/// The remarks of reports on the topology and its nodes.
+/// The warnings that are printed before a run, most of which are about the topology:
+/// `'~n0-n24' has no effect on grid of 25 nodes: n0 has links only to n1 n5`.
+///
+/// An *edit* changes a topology, as `~n0-n1` in `grid~n0-n1` removes a link.
 extension Scenario {
     /// Returns `text` with the names of groups and nodes in place of `n0`, `n1` ….
     package func substitutingNames(_ text: String) -> String {
@@ -13,29 +16,47 @@ extension Scenario {
 
     /// The warnings about settings that do not take effect as given.
     package var settingWarnings: [String] {
-        let isolations = faults.filter { $0.share == nil }.map { $0.fault.isolationNote(in: self) }
-        let adjustment = broadcastProtocol.traits.wording.adjustedSettingWarning?(
-            broadcastProtocol.rule)
-        return ([adjustment] + isolations).compactMap(\.self) + (script?.notes(in: self) ?? [])
+        var warnings: [String] = []
+
+        let wording = broadcastProtocol.traits.wording
+        if let adjustment = wording.adjustedSettingWarning?(broadcastProtocol.rule) {
+            warnings.append(adjustment)
+        }
+
+        let faultsWithoutPercentage = faults.filter { $0.share == nil }
+        warnings += faultsWithoutPercentage.compactMap { $0.fault.isolationNote(in: self) }
+
+        if let script { warnings += script.notes(in: self) }
+        return warnings
     }
 
     /// The warnings about the topology's file, its edits, and a graph that is not connected.
     package var topologyWarnings: [String] {
-        let ofFile = overlay.metadata.warnings
-        let isTold = overlay.edits.isEmpty && ofFile.contains { $0.contains("connected") }
-        return ofFile + latencyWarnings
-            + [editWarning, isTold ? nil : connectivityWarning].compactMap(\.self)
+        let fileWarnings = overlay.metadata.warnings
+        var warnings = fileWarnings + latencyWarnings
+        if let editWarning { warnings.append(editWarning) }
+
+        // The file's warnings describe the graph before any edits.
+        let hasWarnedOfConnectivity =
+            overlay.edits.isEmpty && fileWarnings.contains { $0.contains("connected") }
+        if !hasWarnedOfConnectivity, let connectivityWarning {
+            warnings.append(connectivityWarning)
+        }
+        return warnings
     }
 
     /// The warnings about latencies in the topology's file or the latency map: those that are
     /// missing, or not used.
     package var latencyWarnings: [String] {
-        let ofLinks = LinkLatencyReader(overlay)?.warnings(in: network) ?? []
-        return ofLinks + [network.latencyMap?.warning].compactMap(\.self)
+        var warnings = LinkLatencyReader(overlay)?.warnings(in: network) ?? []
+        if let mapWarning = network.latencyMap?.warning { warnings.append(mapWarning) }
+        return warnings
     }
 
     /// The values of `--link-latency` that the topology's file allows.
     package var linkLatencyChoices: [String] { LinkLatencyReader(overlay)?.choices ?? [] }
+
+    // MARK: Edits
 
     /// A warning about the first edit of a link that changes nothing; otherwise nil. O(links).
     ///
@@ -43,60 +64,91 @@ extension Scenario {
     package var editWarning: String? {
         let edits = overlay.ineffectiveEdits(nodeCount: nodeCount)
         guard let (edit, neighbors) = edits.first else { return nil }
-        let node = "n\(edit.editNumbers[0])"
-        let others = neighbors.map { "n\($0)" }.listed(atMost: 6)
-        let reason =
-            if case .link = edit {
-                "the link exists, and '~\(edit.description.dropFirst())' would remove it"
-            } else if neighbors.isEmpty {
-                "\(node) has no links"
-            } else {
-                "\(node) has links only to \(others)"
-            }
-        let size =
-            overlay.requiredNodeCount == nil ? " of \(nodeCount.groupedWithNoun("node"))" : ""
-        let base = overlay.givenGraph == nil ? overlay.base.name : overlay.base.title
-        let name = base + size + (overlay.isRandom ? " with seed \(seed)" : "")
-        let more = (edits.count - 1).groupedWithNoun("more edit has", plural: "more edits have")
-        return "'\(edit)' has no effect on \(name): \(reason)"
-            + (edits.count > 1 ? "; \(more) no effect" : "")
+
+        let reason = Self.reasonForNoEffect(of: edit, neighbors: neighbors)
+        var warning = "'\(edit)' has no effect on \(uneditedTopologyPhrase): \(reason)"
+
+        let otherCount = edits.count - 1
+        if otherCount > 0 {
+            let othersHave = otherCount.groupedWithNoun("more edit has", plural: "more edits have")
+            warning += "; \(othersHave) no effect"
+        }
+        return warning
     }
+
+    /// Returns a clause such as `n0 has links only to n1 n5`. `neighbors` are those of the first
+    /// node that `edit` names.
+    private static func reasonForNoEffect(of edit: TopologyEdit, neighbors: [Int]) -> String {
+        if case .link = edit {
+            let removal = "~\(edit.description.dropFirst())"
+            return "the link exists, and '\(removal)' would remove it"
+        }
+
+        let node = "n\(edit.editNumbers[0])"
+        if neighbors.isEmpty { return "\(node) has no links" }
+
+        let neighborList = neighbors.map { "n\($0)" }.listed(atMost: 6)
+        return "\(node) has links only to \(neighborList)"
+    }
+
+    /// The topology without its edits, with the size and the seed if its links depend on them:
+    /// `grid of 25 nodes`.
+    private var uneditedTopologyPhrase: String {
+        var phrase = overlay.givenGraph == nil ? overlay.base.name : overlay.base.title
+        if overlay.requiredNodeCount == nil { phrase += " of \(nodeCount.groupedWithNoun("node"))" }
+        return phrase + seedSuffixIfRandom
+    }
+
+    private var seedSuffixIfRandom: String { overlay.isRandom ? " with seed \(seed)" : "" }
+
+    // MARK: Connectivity
 
     /// A warning if the links do not lead from every node to every other; otherwise nil. O(links).
     package var connectivityWarning: String? {
-        guard overlay.isRandom || overlay.givenGraph != nil || !overlay.edits.isEmpty else {
-            return nil
-        }
-        let targets = overlay.neighbors(nodeCount: nodeCount)
-        var sources = targets
-        if !overlay.isUndirected {
-            sources = Array(repeating: [], count: targets.count)
-            for (index, list) in targets.enumerated() {
-                for node in list { sources[node.index].append(NodeID(index)) }
-            }
-        }
-        let name = overlay.title + (overlay.isRandom ? " with seed \(seed)" : "")
-        let count = Self.searchCount(along: [targets, sources])
-        if count > 1 { return "\(name) has \(count) parts that are not connected" }
-        guard !overlay.isUndirected,
-            Self.searchCount(along: [targets]) > 1 || Self.searchCount(along: [sources]) > 1
-        else { return nil }
+        let mayBeDisconnected =
+            overlay.isRandom || overlay.givenGraph != nil || !overlay.edits.isEmpty
+        guard mayBeDisconnected else { return nil }
+
+        let outgoing = overlay.neighbors(nodeCount: nodeCount)
+        let incoming = overlay.isUndirected ? outgoing : Self.reversingLinks(outgoing)
+        let name = overlay.title + seedSuffixIfRandom
+
+        // A search that follows links in both directions visits one whole part of the graph.
+        let partCount = Self.searchCount(along: [outgoing, incoming])
+        if partCount > 1 { return "\(name) has \(partCount) parts that are not connected" }
+        if overlay.isUndirected { return nil }
+
+        // Every node reaches every other if the first node reaches all, and all reach the first.
+        let isStronglyConnected =
+            Self.searchCount(along: [outgoing]) <= 1 && Self.searchCount(along: [incoming]) <= 1
+        if isStronglyConnected { return nil }
         return "the one-way links of \(name) do not lead from every node to every other"
     }
 
     /// The `connectivityWarning`, if the protocol sends values along the links.
     package var unreachableNodesWarning: String? {
-        let spreading = broadcastProtocol
-        return spreading.routing == .scenarioTopology || spreading.gossipsWithNeighbors
-            ? connectivityWarning : nil
+        let followsLinks =
+            broadcastProtocol.routing == .scenarioTopology || broadcastProtocol.gossipsWithNeighbors
+        return followsLinks ? connectivityWarning : nil
     }
 
-    /// Returns the number of depth-first searches that it takes to visit all nodes.
+    /// Returns for each node the nodes that have a link to it.
+    private static func reversingLinks(_ outgoing: [[NodeID]]) -> [[NodeID]] {
+        var incoming = [[NodeID]](repeating: [], count: outgoing.count)
+        for (source, targets) in outgoing.enumerated() {
+            for target in targets { incoming[target.index].append(NodeID(source)) }
+        }
+        return incoming
+    }
+
+    /// Returns the number of depth-first searches that it takes to visit all nodes. A search may
+    /// follow the links of any of `graphs`, each of which has a list of neighbours per node.
     private static func searchCount(along graphs: [[[NodeID]]]) -> Int {
         var isVisited = [Bool](repeating: false, count: graphs[0].count)
         var count = 0
         for start in isVisited.indices where !isVisited[start] {
             count += 1
+
             isVisited[start] = true
             var stack = [start]
             while let node = stack.popLast() {

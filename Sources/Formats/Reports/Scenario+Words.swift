@@ -1,111 +1,233 @@
 package import Engine
 import Text
 
-/// Descriptions of a scenario, with a phrase for each of its parts.
+/// Describes a scenario in words, with a phrase for each of its parts. There are two forms: the
+/// phrases of the dashboard's header, and the one-line summary of a report.
+///
+///     header    grid, flood, no anti-entropy, links 100 ms, 100 requests/s, seed 42
+///     summary   grid of 25, flood, no anti-entropy, 100 ms, 100 op/s for 20 s, seed 42
+///
+/// *Dissemination* is how nodes pass on a new value. *Repair*, such as anti-entropy, brings them
+/// the values that they have missed.
 extension Scenario {
+    // MARK: Header
+
     /// Returns the phrases for a running cluster, without its size: `grid`, `flood`, `links 100 ms`
     /// …. If `isBrief`, they have only the number of faults.
     package func phrases(isBrief: Bool) -> [ScenarioPhrase] {
-        [ScenarioPhrase(hasOwnPeers ? .other : .topology, links)]
-            + phrases(faults: isBrief ? faultCounts : faultPhrases)
+        let protocolPhrases = [
+            ScenarioPhrase(hasOwnPeers ? .other : .topology, linksPhrase),
+            ScenarioPhrase(.dissemination, disseminationPhrase),
+            repairPhrase(isForHeader: true),
+        ]
+        return protocolPhrases + environmentPhrases(isBrief: isBrief)
     }
 
     /// Returns the phrases that do not depend on how nodes spread values.
     package func nonProtocolPhrases(isBrief: Bool) -> [String] {
-        phrases(isBrief: isBrief).dropFirst(3).map(\.text)
+        environmentPhrases(isBrief: isBrief).map(\.text)
     }
 
-    /// The whole scenario in one line:
-    /// `grid of 25, flood, no anti-entropy, 100 ms, 100 op/s for 20 s, seed 42`.
+    /// Returns the header's phrases for the faults, the network, the load and the seed.
+    private func environmentPhrases(isBrief: Bool) -> [ScenarioPhrase] {
+        // Faults come early in a header, because its end may be truncated.
+        let faultTexts = isBrief ? briefFaultPhrases : faultPhrases
+        var phrases = faultTexts.map { ScenarioPhrase(.other, $0) }
+
+        phrases.append(ScenarioPhrase(.latency, "links \(delayPhrase)"))
+        if let bandwidthPhrase { phrases.append(ScenarioPhrase(.bandwidth, bandwidthPhrase)) }
+        if let lossPhrase { phrases.append(ScenarioPhrase(.other, lossPhrase)) }
+        phrases.append(ScenarioPhrase(.load, loadPhrase(rateUnit: "requests/s")))
+        phrases.append(ScenarioPhrase(.seed, "seed \(seed)"))
+        return phrases
+    }
+
+    // MARK: Summary
+
+    /// The whole scenario in one line.
     package var summary: String { "\(summaryWithoutSeed), seed \(seed)" }
 
     /// The same line without the seed, for scenarios that differ only in their seeds.
     package var summaryWithoutSeed: String {
-        let limit = workload.timeLimit.map { endsAtConvergence ? "" : " for \($0.spaced)" } ?? ""
-        let phrases = phrases(faults: faultPhrases, beforeNetwork: false).dropLast().map(\.text)
-        var cluster = "\(overlay.title) of \(nodeCount)"
-        let isPhrase = overlay.title.contains(" ") || overlay.givenGraph != nil
-        if links != overlay.title || isPhrase { cluster = "\(nodeCount) nodes, \(links)" }
-        if case .fixedTopology = broadcastProtocol.routing, unusedTopologyRemark != nil {
-            cluster = nodeCount.withNoun("node")
-        }
-        return ([cluster] + phrases).joined(separator: ", ") + limit
+        var phrases = [
+            clusterPhrase, disseminationPhrase, repairPhrase(isForHeader: false).text, delayPhrase,
+        ]
+        if let longBandwidthPhrase { phrases.append(longBandwidthPhrase) }
+        if let lossPhrase { phrases.append(lossPhrase) }
+        phrases += faultPhrases
+
+        var load = loadPhrase(rateUnit: "op/s")
+        if let limit = workload.timeLimit, !endsAtConvergence { load += " for \(limit.spaced)" }
+        phrases.append(load)
+
+        return phrases.joined(separator: ", ")
     }
 
     /// The protocol with its batches and its repair: `flood, batches every 50 ms, no anti-entropy`.
     package var protocolSummary: String {
-        let name = broadcastProtocol.rule.name
-        let isBatchedFlood = broadcastProtocol.rule.floods && broadcastProtocol.batching != .eager
-        let isNamed = broadcastProtocol.rule.fanout == nil && !isBatchedFlood
-        let phrases = [disseminationPhrase, repairPhrase(isForHeader: false).text]
-        return ((isNamed ? [] : [name]) + phrases).joined(separator: ", ")
+        let rule = broadcastProtocol.rule
+        let text = "\(disseminationPhrase), \(repairPhrase(isForHeader: false).text)"
+
+        // In these cases, the dissemination phrase has a setting in place of the rule's name.
+        let isBatchedFlood = rule.floods && broadcastProtocol.batching != .eager
+        let lacksName = rule.fanout != nil || isBatchedFlood
+        return lacksName ? "\(rule.name), \(text)" : text
     }
+
+    // MARK: Topology
 
     /// A remark that the topology has no effect, and on what would give it one; nil if values
     /// follow its links, or if it makes no difference that they do not.
     package var unusedTopologyRemark: String? {
-        let spreading = broadcastProtocol
-        guard spreading.routing != .scenarioTopology, spreading.routing != .fixedTopology(overlay),
-            !spreading.usesTopology
-        else { return nil }
-        guard spreading.routing == .random, spreading.canGossipWithNeighbors else {
-            return "the topology has no effect on '--protocol \(spreading.rule.name)'; a "
+        let routing = broadcastProtocol.routing
+        let followsLinks = routing == .scenarioTopology || routing == .fixedTopology(overlay)
+        if followsLinks || broadcastProtocol.usesTopology { return nil }
+
+        let couldDrawNeighbors = routing == .random && broadcastProtocol.canGossipWithNeighbors
+        guard couldDrawNeighbors else {
+            return "the topology has no effect on '--protocol \(broadcastProtocol.rule.name)'; a "
                 + "flood follows its links, and so does random gossip with '--gossip-peers neighbors'"
         }
-        return overlay == .total
-            ? nil
-            : "the topology has no effect, because random peers are drawn from all nodes: add "
-                + "'--gossip-peers neighbors'"
+
+        // In the total topology, all other nodes are neighbours anyway.
+        if overlay == .total { return nil }
+        return "the topology has no effect, because random peers are drawn from all nodes: add "
+            + "'--gossip-peers neighbors'"
     }
 
-    /// The name of the topology, or of the protocol if it picks random peers regardless of the
-    /// topology.
-    private var links: String { hasOwnPeers ? broadcastProtocol.traits.name : overlay.title }
+    /// The size and the topology: `grid of 25`. Anything but a built-in topology's one-word name
+    /// follows `25 nodes, `. A topology that the protocol replaces with its own is left out.
+    private var clusterPhrase: String {
+        if case .fixedTopology = broadcastProtocol.routing, unusedTopologyRemark != nil {
+            return nodeCount.withNoun("node")
+        }
 
+        let title = overlay.title
+        let isSimpleName = !title.contains(" ") && overlay.givenGraph == nil
+        if isSimpleName && linksPhrase == title { return "\(title) of \(nodeCount)" }
+        return "\(nodeCount) nodes, \(linksPhrase)"
+    }
+
+    /// The name of the topology, or of the protocol if it `hasOwnPeers`.
+    private var linksPhrase: String { hasOwnPeers ? broadcastProtocol.traits.name : overlay.title }
+
+    /// True if the protocol picks random peers regardless of the topology.
     private var hasOwnPeers: Bool {
         broadcastProtocol.traits.routing == .random
             && broadcastProtocol.traits.sending.knowsAllNodes
     }
 
-    /// Returns the phrases after the topology. Faults come early in a header, because its end may
-    /// be truncated.
-    private func phrases(faults: [String], beforeNetwork isEarly: Bool = true) -> [ScenarioPhrase] {
-        let distribution =
-            network.latency.distribution == .constant ? "" : " \(network.latency.distribution)"
-        let delivery = network.delivery == .ideal ? ", ideal" : ""
-        var phrases = [
-            ScenarioPhrase(.dissemination, disseminationPhrase), repairPhrase(isForHeader: isEarly),
-        ]
-        func add(_ topic: ScenarioPhrase.Topic, _ text: String?) {
-            if let text { phrases.append(ScenarioPhrase(topic, text)) }
+    // MARK: Protocol
+
+    /// The way in which new values spread: `flood`, `fan-out 3`, `batches every 50 ms`.
+    private var disseminationPhrase: String {
+        let rule = broadcastProtocol.rule
+        if rule.sendsNothing {
+            return broadcastProtocol.antiEntropy == nil ? "no dissemination" : "gossip only"
         }
-        for fault in faults where isEarly { add(.other, fault) }
-        add(
-            .latency, "\(isEarly ? "links " : "")\(network.latencyPhrase)\(distribution)\(delivery)"
-        )
-        add(.bandwidth, isEarly ? bandwidthPhrase : longBandwidthPhrase)
-        add(.other, network.loss > 0 ? "loss \(network.loss.compactText)" : nil)
-        for fault in faults where !isEarly { add(.other, fault) }
-        add(.load, requestPhrase(isBrief: !isEarly))
-        add(.seed, "seed \(seed)")
-        return phrases
+
+        var rulePhrase = rule.fanout.map { "fan-out \($0)" } ?? rule.name
+        rulePhrase += rule.traits.wording.settingsPhrase(rule)
+        let drawsPeersFromNeighbors = broadcastProtocol.routing != rule.traits.routing
+        if drawsPeersFromNeighbors { rulePhrase += " among neighbours" }
+
+        if let round = rule.roundInterval { return "\(rulePhrase) in rounds of \(round.spaced)" }
+        guard let batchingPhrase else { return rulePhrase }
+        return rule.floods ? batchingPhrase : "\(rulePhrase), \(batchingPhrase)"
+    }
+
+    /// The timing of batches, `batches every 50 ms, empty ones too`; nil without batches.
+    private var batchingPhrase: String? {
+        guard case .every(let interval, let sendsEmpty) = broadcastProtocol.batching else {
+            return nil
+        }
+
+        // The clock is a setting of the node's batch timer, which some strategies do not use.
+        let hasBatchTimer = broadcastProtocol.batchTimerInterval != nil
+        let clock = hasBatchTimer ? broadcastProtocol.batchClock : .periodic
+
+        let phrase = "batches \(clock.preposition) \(interval.spaced)"
+        return sendsEmpty ? "\(phrase), empty ones too" : phrase
+    }
+
+    /// Returns the first that applies: the anti-entropy, the rule's own words for its repair, the
+    /// name of its repair, or `no anti-entropy`.
+    private func repairPhrase(isForHeader: Bool) -> ScenarioPhrase {
+        if let antiEntropy = broadcastProtocol.antiEntropy {
+            // In the dashboard's statistics, "push" is the message that spreads a new value.
+            let saysGossip = isForHeader && !broadcastProtocol.rule.sendsNothing
+            return ScenarioPhrase(.antiEntropy, phrase(for: antiEntropy, saysGossip: saysGossip))
+        }
+        if let ownWords = broadcastProtocol.traits.wording.ownRepair {
+            return ScenarioPhrase(.antiEntropy, ownWords)
+        }
+        if let repair = broadcastProtocol.repair {
+            return ScenarioPhrase(.ownRepair, "repair by \(repair.name)")
+        }
+        return .noRepair
+    }
+
+    /// Returns a phrase such as `push to 2 peers every 1 s`, or `gossip to …` if `saysGossip`.
+    private func phrase(for antiEntropy: AntiEntropy, saysGossip: Bool) -> String {
+        let peerNoun = broadcastProtocol.gossipsWithNeighbors ? "neighbour" : "peer"
+        let peers = antiEntropy.fanout.withNoun(peerNoun)
+        if antiEntropy.usesVectors {
+            let verb = saysGossip ? "gossip" : "compare vectors"
+            return "\(verb) with \(peers) every \(antiEntropy.interval.spaced)"
+        }
+
+        let exchange =
+            switch antiEntropy.mode {
+            case .push: saysGossip ? "gossip to" : "push to"
+            case .pull: "pull from"
+            case .pushPull: "push-pull with"
+            case .pushPullDigest: "digests with"
+            }
+
+        // memberlist scales the push-pull interval with the cluster size.
+        let interval =
+            broadcastProtocol.exchangeInterval(nodeCount: nodeCount) ?? antiEntropy.interval
+        let isStrict = antiEntropy.clock == .synchronous && antiEntropy.hasStrictRounds
+        let preposition = isStrict ? "in strict rounds of" : antiEntropy.clock.preposition
+
+        let phrase = "\(exchange) \(peers) \(preposition) \(interval.spaced)"
+        return antiEntropy.relays ? phrase : "\(phrase), not relayed"
+    }
+
+    // MARK: Network
+
+    /// The latency, with its distribution and the delivery model unless they are the defaults:
+    /// `100 ms`, `100 ms exponential, ideal`.
+    private var delayPhrase: String {
+        var phrase = network.latencyPhrase
+        let distribution = network.latency.distribution
+        if distribution != .constant { phrase += " \(distribution)" }
+        if network.delivery == .ideal { phrase += ", ideal" }
+        return phrase
     }
 
     /// The size of values with the bandwidth, `128 kB at 50 Mbit/s`; nil without a limit.
     package var bandwidthPhrase: String? {
-        guard workload.valueSize > 0 else { return longBandwidthPhrase }
-        return network.bandwidthPhrase.map {
-            "\(workload.valueSize.withSIPrefix("B")) at \($0.replacing(" per node", with: ""))"
-        }
+        guard let limits = network.bandwidthPhrase else { return nil }
+        guard workload.valueSize > 0 else { return limits }
+
+        let shortLimits = limits.replacing(" per node", with: "")
+        return "\(workload.valueSize.withSIPrefix("B")) at \(shortLimits)"
     }
 
+    /// The same for the summary: `values of 128 kB, 50 Mbit/s per node`.
     private var longBandwidthPhrase: String? {
-        let size =
-            workload.valueSize > 0 ? "values of \(workload.valueSize.withSIPrefix("B")), " : ""
-        return network.bandwidthPhrase.map { size + $0 }
+        guard let limits = network.bandwidthPhrase else { return nil }
+        guard workload.valueSize > 0 else { return limits }
+        return "values of \(workload.valueSize.withSIPrefix("B")), \(limits)"
     }
 
-    private func requestPhrase(isBrief: Bool) -> String {
+    private var lossPhrase: String? { network.loss > 0 ? "loss \(network.loss.compactText)" : nil }
+
+    // MARK: Load and faults
+
+    /// Returns the pace of the clients: `100 op/s`, `a value every 2 s`, `one value at a time`.
+    private func loadPhrase(rateUnit: String) -> String {
         if endsAtConvergence { return "until converged" }
         if let interval = workload.valueInterval, workload.rate > 0 {
             return "a value every \(interval.spaced)"
@@ -115,82 +237,32 @@ extension Scenario {
                 ? "one value at a time"
                 : "\(Workload.burstSize) values at a time"
         }
-        return "\(workload.rate.compactText) \(isBrief ? "op" : "requests")/s"
+        return "\(workload.rate.compactText) \(rateUnit)"
     }
 
-    private var disseminationPhrase: String {
-        let rule = broadcastProtocol.rule
-        var way = broadcastProtocol.rule.fanout.map { "fan-out \($0)" } ?? rule.name
-        way += rule.traits.wording.settingsPhrase(rule)
-        if rule.sendsNothing {
-            return broadcastProtocol.antiEntropy == nil ? "no dissemination" : "gossip only"
-        }
-        if broadcastProtocol.routing != rule.traits.routing { way += " among neighbours" }
-        if let round = rule.roundInterval { return "\(way) in rounds of \(round.spaced)" }
-        guard case .every(let interval, let sendsEmpty) = broadcastProtocol.batching else {
-            return way
-        }
-        let clock =
-            broadcastProtocol.batchTimerInterval == nil ? .periodic : broadcastProtocol.batchClock
-        let batches =
-            "batches \(clock.preposition) \(interval.spaced)"
-            + (sendsEmpty ? ", empty ones too" : "")
-        return rule.floods ? batches : "\(way), \(batches)"
-    }
-
-    private func repairPhrase(isForHeader: Bool) -> ScenarioPhrase {
-        // In the dashboard's statistics, "push" is the message that spreads a new value.
-        let saysGossip = isForHeader && !broadcastProtocol.rule.sendsNothing
-        if let text = broadcastProtocol.antiEntropy.map({ phrase(for: $0, saysGossip: saysGossip) })
-            ?? broadcastProtocol.traits.wording.ownRepair
-        {
-            return ScenarioPhrase(.antiEntropy, text)
-        }
-        return broadcastProtocol.repair.map { ScenarioPhrase(.ownRepair, "repair by \($0.name)") }
-            ?? .noRepair
-    }
-
-    private func phrase(for antiEntropy: AntiEntropy, saysGossip: Bool) -> String {
-        let peers = antiEntropy.fanout.withNoun(
-            broadcastProtocol.gossipsWithNeighbors ? "neighbour" : "peer")
-        if antiEntropy.usesVectors {
-            let verb = saysGossip ? "gossip" : "compare vectors"
-            return "\(verb) with \(peers) every \(antiEntropy.interval.spaced)"
-        }
-        let exchange =
-            switch antiEntropy.mode {
-            case .push: saysGossip ? "gossip to" : "push to"
-            case .pull: "pull from"
-            case .pushPull: "push-pull with"
-            case .pushPullDigest: "digests with"
-            }
-        // memberlist scales the push-pull interval with the cluster size.
-        let interval =
-            broadcastProtocol.exchangeInterval(nodeCount: nodeCount) ?? antiEntropy.interval
-        let isStrict = antiEntropy.clock == .synchronous && antiEntropy.hasStrictRounds
-        let clock = isStrict ? "in strict rounds of" : antiEntropy.clock.preposition
-        return
-            "\(exchange) \(peers) \(clock) \(interval.spaced)"
-            + (antiEntropy.relays ? "" : ", not relayed")
-    }
-
-    private var faultCounts: [String] {
-        let count = faults.count
-        return (nemesis.families.isEmpty ? [] : ["nemesis"])
-            + (count == 0 ? [] : [count.withNoun("fault")])
-    }
-
+    /// The random faults of the nemesis, and then the scheduled faults: a single one in full, or
+    /// else their number.
     private var faultPhrases: [String] {
-        var words: [String] = []
+        var phrases: [String] = []
         if !nemesis.families.isEmpty {
             let families = nemesis.families.map(\.rawValue).joined(separator: ",")
-            words.append("\(families) about every \(nemesis.interval.spaced)")
+            phrases.append("\(families) about every \(nemesis.interval.spaced)")
         }
-        if let fault = faults.first {
-            words.append(
-                faults.count == 1 ? substitutingNames("\(fault)") : "\(faults.count) faults")
+
+        if faults.count == 1 {
+            phrases.append(substitutingNames("\(faults[0])"))
+        } else if faults.count > 1 {
+            phrases.append("\(faults.count) faults")
         }
-        return words
+        return phrases
+    }
+
+    /// The same without details: `nemesis`, `1 fault`.
+    private var briefFaultPhrases: [String] {
+        var phrases: [String] = []
+        if !nemesis.families.isEmpty { phrases.append("nemesis") }
+        if !faults.isEmpty { phrases.append(faults.count.withNoun("fault")) }
+        return phrases
     }
 }
 
@@ -202,51 +274,5 @@ extension AntiEntropy.Clock {
         case .poisson: "about every"
         case .synchronous: "in rounds of"
         }
-    }
-}
-
-extension NetworkModel {
-    /// Returns `text` with the names of groups in the latency map, such as `pause asia` for
-    /// `pause n17-n24`.
-    package func substitutingGroupNames(_ text: String) -> String {
-        var names = NodeNames()
-        names.groups = latencyMap?.namedGroups
-        return names.naming(text)
-    }
-
-    /// The bandwidth limits, `50 Mbit/s per node, 10 Mbit/s per link`; nil if there is none.
-    package var bandwidthPhrase: String? {
-        let limits = [(nodeBandwidth, "node"), (linkBandwidth, "link")].compactMap { limit, scope in
-            limit.map { "\($0.withSIPrefix("bit/s")) per \(scope)" }
-        }
-        return limits.isEmpty ? nil : limits.joined(separator: ", ")
-    }
-
-    /// The mean latency with its source: `100 ms`, or `1 to 160 ms one way by clouds.map`.
-    package var latencyPhrase: String {
-        if let linkLatencies {
-            let (range, name) = (linkLatencies.range, linkLatencies.name.terminalEscaped)
-            let ends = [range.lowerBound, range.upperBound].map(\.inMilliseconds).map {
-                ($0 < 10 ? ($0 * 100).rounded() / 100 : $0.rounded()).compactText
-            }
-            return (ends[0] == ends[1] ? ends[0] : "\(ends[0]) to \(ends[1])")
-                + " ms by \(linkLatencies.isRoundTrip ? "half of " : "")\(name)"
-        }
-        guard let latencyMap else { return "\(latency.meanMilliseconds) ms" }
-        let name = latencyMap.name
-        let source = latencyMap.isRoundTrip ? "(half of a round trip in \(name))" : "by \(name)"
-        return "\(latencyMap.meansText) ms one way \(source)"
-    }
-}
-
-extension Int {
-    /// Returns the quantity in at most three digits, with a prefix before `unit`: `1.5 kB`.
-    package func withSIPrefix(_ unit: String) -> String {
-        var (number, prefixes) = (Double(self), ["", "k", "M", "G", "T"][...])
-        while number >= 999.5, prefixes.count > 1 {
-            (number, prefixes) = (number / 1_000, prefixes.dropFirst())
-        }
-        let scale: Double = number < 10 ? 100 : number < 100 ? 10 : 1
-        return "\(((number * scale).rounded() / scale).compactText) \(prefixes.first ?? "")\(unit)"
     }
 }

@@ -1,4 +1,6 @@
-/// A few words about one part of a scenario. Code selects phrases by their topic.
+/// A few words about one part of a scenario, such as `links 100 ms` with the topic `latency`.
+///
+/// The dashboard's header is a list of phrases. It finds those to shorten or omit by their topic.
 package struct ScenarioPhrase: Hashable, Sendable {
     package enum Topic: Hashable, Sendable {
         /// The flawed model of an earlier release.

@@ -1,0 +1,47 @@
+package import Engine
+package import JSON
+
+/// Finds a metric in the JSON report on a run. The metric's `jsonPath` has the keys that lead to
+/// its value, such as `["net", "servers", "msgs-per-op"]`.
+extension Metric {
+    /// The metric's name in JSON and CSV, which is its `jsonPath` without `net`, joined by dots:
+    /// `servers.msgs-per-op`.
+    package var exportKey: String { jsonPath.drop { $0 == "net" }.joined(separator: ".") }
+
+    /// Returns the value in the JSON `report` on a run; nil if there is none, or if it is no
+    /// possible value.
+    package func value(inReport report: JSONValue) -> Double? {
+        guard case .number(let number) = report.value(at: jsonPath) else {
+            return impliedValue(inReport: report)
+        }
+
+        let possibleValues = 0...1e15
+        guard let value = Double(number.text), possibleValues.contains(value) else { return nil }
+        return value
+    }
+
+    /// Returns true if `report` has a null at the metric's path, or at a prefix of it.
+    package func isNull(inReport report: JSONValue) -> Bool {
+        jsonPath.indices.contains { lastIndex in
+            let prefix = Array(jsonPath[...lastIndex])
+            return report.value(at: prefix) == .null
+        }
+    }
+
+    /// Returns the value that `report` implies by having no number for the metric; nil if it
+    /// implies none.
+    private func impliedValue(inReport report: JSONValue) -> Double? {
+        // A report counts the nodes that are down only if there are any.
+        if self == .down { return 0 }
+
+        // The same holds for a kind of message, if the report lists kinds at all.
+        let isAboutKind = jsonPath.starts(with: Self.kindsPath)
+        if isAboutKind, case .object? = report.value(at: Self.kindsPath) { return 0 }
+
+        // The time or the cost until nodes have a value is null if they never do.
+        let isUntilNodesHaveValue = jsonPath.count > 1 && jsonPath[1].hasPrefix("until-")
+        if isUntilNodesHaveValue && isNull(inReport: report) { return .infinity }
+
+        return nil
+    }
+}

@@ -1,0 +1,201 @@
+import ArgumentParser
+package import Engine
+import Files
+package import JSON
+import ProtocolFiles
+
+/// Reads a scenario from the JSON object that `json` writes, which has a member for each
+/// command-line option:
+///
+///     {"node-count":25,"topology":"grid","latency":100,"latency-map":null,"fault":[]}
+///
+/// Each member becomes a `GivenSetting`, as an option on a command line does. A missing or null
+/// option has its default. A stored scenario reads no file: an option that names a file has an
+/// *attachment*, another member with the file's contents or its hash.
+extension Scenario {
+    /// Creates the scenario from its JSON. For that of a file, use `init(storedIn:)`.
+    ///
+    /// Throws a `ValidationError` if `json` has an unknown or duplicate option, or an invalid
+    /// value. A null time limit is an error too, unless `allowsNoTimeLimit` is true.
+    package init(_ json: JSONValue, allowsNoTimeLimit: Bool = false) throws {
+        guard case .object(let object) = json else {
+            throw ValidationError("the scenario must be an object with a member for each option")
+        }
+        try Self.checkNames(in: object)
+
+        self = try GivenSettings(Self.givenSettings(in: object)).scenario()
+
+        // Unlike other options, a null time limit means that there is none.
+        if object["time-limit"] == .null { workload.timeLimit = nil }
+        if case .string(let text)? = object[JSONKey.script] { self = try withScript(text) }
+
+        guard allowsNoTimeLimit || plannedDuration != nil else {
+            throw ValidationError(
+                "the scenario has no time limit: only the dashboard runs without end")
+        }
+    }
+
+    /// Throws if a member is neither an option nor an attachment, or if it occurs twice.
+    private static func checkNames(in object: JSONObject) throws {
+        var seenNames: Set<String> = []
+        for name in object.members.map(\.key) {
+            let isKnown = JSONKey.attachments.contains(name) || Setting.named(name) != nil
+            guard isKnown else {
+                throw ValidationError(
+                    "the scenario has '\(name)', which is no option of version "
+                        + "\(Release.version): use the version that wrote it, or correct the name")
+            }
+            guard seenNames.insert(name).inserted else {
+                throw ValidationError("the scenario has '\(name)' twice: leave one out")
+            }
+        }
+    }
+
+    /// Returns the settings in `object`: first the plain options, then those that may name files.
+    private static func givenSettings(in object: JSONObject) throws -> [GivenSetting] {
+        let overlay = try storedOverlay(in: object)
+
+        // Parsed as plain options, the topology and the latency map could open files.
+        var plainOptions = object
+        plainOptions[JSONKey.latencyMap] = .none
+        if overlay != nil {
+            plainOptions[JSONKey.topology] = .none
+            plainOptions[Setting.topologyFormat.name] = .none
+        }
+        var settings = try plainOptions.members.flatMap(givenSettings(of:))
+
+        if let latencies = try storedLinkLatencies(in: object) {
+            settings.append(GivenSetting(latencies))
+        }
+        if let overlay { settings.append(GivenSetting(overlay)) }
+        if let file = try storedProtocolFile(in: object) { settings.append(GivenSetting(file)) }
+        if let latencyMap = try storedLatencyMap(in: object) { settings.append(latencyMap) }
+        return settings
+    }
+
+    /// Returns the settings that a member such as `"latency":100` gives: none if it is null or an
+    /// attachment, and any number if it may be repeated, as in `"fault":["kill n12 at 5s"]`.
+    private static func givenSettings(of member: JSONObject.Member) throws -> [GivenSetting] {
+        guard let setting = Setting.named(member.key), member.value != .null else { return [] }
+
+        // `storedProtocolFile` reads this member, without loading the file.
+        if setting.name == Setting.protocolFile.name, case .string = member.value { return [] }
+
+        if case .array(let elements) = member.value, setting.isRepeatable {
+            return try elements.map(setting.read(json:))
+        }
+
+        var given = try setting.read(json: member.value)
+        // The failure detector may be off until a command switches it on.
+        if Setting.membership.contains(where: { $0.name == setting.name }) { given.isStored = true }
+        return [given]
+    }
+
+    // MARK: Options with attachments
+
+    /// Reads `"topology":"grid"`, and the graph in `topology-graph` if there is one; nil unless the
+    /// topology is a string.
+    private static func storedOverlay(in object: JSONObject) throws -> Overlay? {
+        guard case .string(let name)? = object[JSONKey.topology] else { return nil }
+        do {
+            guard case .string(let graph)? = object[JSONKey.topologyGraph] else {
+                return try Overlay.parse(name)
+            }
+            let overlay = try Overlay.parse(graph)
+            guard overlay.name == name else {
+                throw ValidationError(
+                    "it must be the name in '\(JSONKey.topologyGraph)', \(overlay.name)")
+            }
+            return overlay
+        } catch {
+            throw ValidationError(
+                "the scenario: '\(name)' is invalid for '\(JSONKey.topology)': \(error)")
+        }
+    }
+
+    /// Reads the name in `link-latency` and the latencies in `link-latency-text`; nil unless both
+    /// are strings.
+    private static func storedLinkLatencies(in object: JSONObject) throws -> LinkLatencies? {
+        guard case .string(let name)? = object[Setting.linkLatency.name],
+            case .string(let text)? = object[JSONKey.linkLatencyText]
+        else { return nil }
+        return try LinkLatencies(text, called: name)
+    }
+
+    /// Reads the path in `protocol` and the hash in `protocol-hash`; nil if there is no path. The
+    /// result has no code.
+    private static func storedProtocolFile(in object: JSONObject) throws -> ProtocolFile? {
+        guard case .string(let path)? = object[Setting.protocolFile.name] else { return nil }
+        guard case .string(let hash)? = object[JSONKey.protocolHash] else {
+            throw ValidationError("the scenario has a 'protocol', but no '\(JSONKey.protocolHash)'")
+        }
+        return ProtocolFile(absent: path, hash: hash)
+    }
+
+    /// Reads the name in `latency-map` and the map in `latency-map-text`; nil if there is neither.
+    private static func storedLatencyMap(in object: JSONObject) throws -> GivenSetting? {
+        let name: JSONValue = object[JSONKey.latencyMap] ?? .null
+        let text: JSONValue = object[JSONKey.latencyMapText] ?? .null
+        switch (name, text) {
+        case (.null, .null): return nil
+        case (.string(let name), .string(let text)):
+            return try Setting.latencyMap(text, called: name)
+        default:
+            throw ValidationError(
+                "the scenario must have both '\(JSONKey.latencyMap)', a name, and "
+                    + "'\(JSONKey.latencyMapText)', the groups and latencies")
+        }
+    }
+}
+
+extension Setting {
+    /// Parses a single value in a file, such as `100`, `"constant"`, or `true` for a flag. Throws a
+    /// `ValidationError` that says what is expected.
+    func read(json value: JSONValue) throws -> GivenSetting {
+        let text: String
+        switch value {
+        case .bool(let isSet) where isFlag: text = isSet ? "on" : "off"
+        case .number(let number) where !isFlag: text = number.text
+        case .string(let string) where !isFlag: text = string
+        case .array, .object:
+            throw ValidationError("the scenario: '\(name)' must be a single value")
+        default:
+            let must = isFlag ? "must" : "must not"
+            throw ValidationError("the scenario: '\(name)' \(must) be true or false")
+        }
+
+        do {
+            return try parse(text)
+        } catch {
+            throw ValidationError("the scenario: '\(text)' is invalid for '\(name)': \(error)")
+        }
+    }
+}
+
+extension JSONValue {
+    /// Reads the object with a scenario at the start of a file: of a session, the report of a run,
+    /// or a trace. For example, a trace begins with
+    /// `{"trace":1,"version":"0.14.0","engine":4,"scenario":{…}}`.
+    ///
+    /// Throws a `SystemFailure` if the file cannot be read, and a `ValidationError` if it does not
+    /// begin with such an object.
+    init(scenarioFileAt path: String) throws {
+        let text = try TextFile(path: path, truncatesIfTooLong: true).text
+        let advice =
+            "give a file that the dashboard exported, or one that 'gossip-lab run --format json' "
+            + "or 'gossip-lab trace' writes."
+
+        do {
+            // A trace is not one JSON value, but its first line is.
+            let firstLine = text.prefix { !$0.isNewline }
+            let valueOfFirstLine = try? JSONValue(parsing: Array(firstLine.utf8)[...])
+            self = try valueOfFirstLine ?? JSONValue(parsing: Array(text.utf8)[...])
+        } catch {
+            throw ValidationError("it is not JSON, \(error): \(advice)")
+        }
+
+        guard value(at: "scenario") != nil else {
+            throw ValidationError("it has no scenario: \(advice)")
+        }
+    }
+}
