@@ -2,6 +2,13 @@ import Engine
 import Text
 
 /// The answers of the subcommands `list` and `help`.
+///
+/// `list presets` prints the names of one kind. `help star` describes one name:
+///
+///     star: a topology that links n0 to all other nodes
+///
+///       gossip-tui star
+///       gossip-lab run star
 extension BuiltInNames {
     /// The subcommands that print these names, as the help lists them.
     static let subcommandEntries: KeyValuePairs<String, HelpEntry> = [
@@ -15,23 +22,26 @@ extension BuiltInNames {
     /// for none.
     static func list(requestedBy words: [String]) -> String? {
         guard let first = words.first else { return nil }
-        let isCommand = ["list", "ls"].contains(first)
-        guard isCommand || Kind(rawValue: first) != nil, BareWord.option(for: first) == nil else {
-            return nil
-        }
+        let isListCommand = ["list", "ls"].contains(first)
+        guard isListCommand || Kind(rawValue: first) != nil else { return nil }
 
-        let subjects = words.dropFirst(isCommand ? 1 : 0).prefix { !$0.hasPrefix("-") }
+        // A file called 'presets' is meant as a scenario or a topology.
+        guard BareWord.option(for: first) == nil else { return nil }
+
+        let subjects = words.dropFirst(isListCommand ? 1 : 0).prefix { !$0.hasPrefix("-") }
         if subjects.isEmpty { return wrapped(allLists) }
-        return subjects.map { helpText(for: $0) ?? missingList(of: $0) }.joined(separator: "\n")
+        return subjects.map { helpText(for: $0) ?? missingListText(of: $0) }.joined(separator: "\n")
     }
 
     /// Returns the list of the kind that `word` means, or the description of that name; nil for any
     /// other word.
     static func helpText(for word: String) -> String? {
-        (Kind(word: word)?.list ?? description(of: word)).map(wrapped)
+        if let kind = Kind(word: word) { return wrapped(kind.list) }
+        return description(of: word).map(wrapped)
     }
 
-    private static func missingList(of word: String) -> String {
+    /// Returns a text such as "There is no list of 'preests'; did you mean 'presets'?"
+    private static func missingListText(of word: String) -> String {
         let kinds = Kind.allCases.map(\.rawValue)
         let advice = word.didYouMeanSuffix(among: kinds + allNames, or: ".")
         return wrapped(
@@ -72,9 +82,12 @@ extension BuiltInNames {
 
         let listed = Setting.builtInProtocols.first {
             $0.name.normalizedName == name.normalizedName
-        }?.summary
-        let summary = listed ?? Setting.rule(called: name).map { "another name for \($0.name)" }
-        return summary.map { "a protocol (\($0))" }
+        }
+        if let listed { return "a protocol (\(listed.summary))" }
+        if let rule = Setting.rule(called: name) {
+            return "a protocol (another name for \(rule.name))"
+        }
+        return nil
     }
 
     private static func wrapped(_ text: String) -> String {

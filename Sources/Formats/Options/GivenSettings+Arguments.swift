@@ -1,18 +1,23 @@
 import ArgumentParser
 package import Engine
 
+/// The conversion between settings and the arguments of a command line, such as
+/// `--rate 5 --no-gossip-relay`.
 extension GivenSettings {
     /// Creates the settings from options such as `--rate 5`. Throws a `ValidationError`.
     package init(arguments: [String]) throws {
-        // The parser answers its own options with a whole text.
-        let own = ["-h", "--help", "--generate-completion", "--experimental"]
         if let plain = GivenSettings(plainArguments: arguments) {
             self = plain
-        } else if let word = arguments.first(where: { own.contains(where: $0.hasPrefix) }) {
-            throw ValidationError("'\(word)' is not a setting: leave it out")
-        } else {
-            self = try ScenarioOptions.parse(reading: arguments).given
+            return
         }
+
+        // The parser would answer one of its own options with a whole text, such as the help.
+        let parserOptions = ["-h", "--help", "--generate-completion", "--experimental"]
+        let isParserOption = { (word: String) in parserOptions.contains(where: word.hasPrefix) }
+        if let word = arguments.first(where: isParserOption) {
+            throw ValidationError("'\(word)' is not a setting: leave it out")
+        }
+        self = try ScenarioOptions.parse(reading: arguments).given
     }
 
     /// Creates the settings from valid options of the form `--rate 5`; nil for anything else.
@@ -26,8 +31,8 @@ extension GivenSettings {
 
     /// The arguments that give these settings, with their values as they were typed.
     package var arguments: [String] {
-        var arguments = Setting.allOptions.compactMap { settingsByName[$0.name] }.flatMap(
-            \.arguments)
+        let settings = Setting.allOptions.compactMap { settingsByName[$0.name] }
+        var arguments = settings.flatMap(\.arguments)
         arguments += SettingValue.texts(faultTexts).arguments(of: Setting.fault.name)
         arguments += SettingValue.texts(assignments).arguments(of: Setting.assignments.name)
         return arguments
@@ -39,11 +44,9 @@ extension GivenSettings {
     /// before the detector has dealt with it. Stored sessions and `--do` lines keep the limit.
     package func interactiveScenario(base: Scenario) throws -> Scenario {
         var scenario = try scenario(base: base)
-        if contains("preset") && scenario.detectsFailures && !contains("time-limit")
-            && challenge == nil
-        {
-            scenario.workload.timeLimit = nil
-        }
+        let isDetectorPreset = contains("preset") && scenario.detectsFailures
+        let hasChosenTimeLimit = contains("time-limit") || challenge != nil
+        if isDetectorPreset, !hasChosenTimeLimit { scenario.workload.timeLimit = nil }
         return scenario
     }
 }
@@ -54,17 +57,24 @@ extension GivenSetting {
         self.init(name: Setting.preset.name, text: preset.name) { $0 = preset.scenario }
     }
 
-    /// Returns the settings in valid options of the form `--rate 5`, in order; nil for anything
-    /// else.
+    /// Returns the settings in valid options of the form `--rate 5 --no-gossip-relay`, in order;
+    /// nil for anything else.
     static func parseAll(in arguments: [String]) -> [GivenSetting]? {
         var settings: [GivenSetting] = []
         var rest = arguments[...]
         while let option = rest.popFirst() {
+            guard let setting = Setting(option: option) else { return nil }
+
             let isNegated = option.hasPrefix("--no-")
-            guard let setting = Setting(option: option), setting.isFlag || !isNegated,
-                let text = setting.isFlag ? (isNegated ? "off" : "on") : rest.popFirst(),
-                let given = try? setting.parse(text)
-            else { return nil }
+            let text: String
+            if setting.isFlag {
+                text = isNegated ? "off" : "on"
+            } else {
+                guard !isNegated, let value = rest.popFirst() else { return nil }
+                text = value
+            }
+
+            guard let given = try? setting.parse(text) else { return nil }
             settings.append(given)
         }
         return settings

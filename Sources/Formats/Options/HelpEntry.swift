@@ -1,7 +1,9 @@
 import JSON
 import Text
 
-/// An option, an argument or a subcommand in the help.
+/// An option, an argument or a subcommand in the help: its label, and its summary beside it.
+///
+///     list [<kind>]             List topologies, protocols, presets or courses.
 package struct HelpEntry: Sendable {
     /// All spellings, such as `--runs` and `--seeds`; empty unless it is an option.
     var optionNames: [String] = []
@@ -10,12 +12,24 @@ package struct HelpEntry: Sendable {
     package var summary: String
     /// Further paragraphs, which only the full help has.
     package var details = ""
+    /// False if the command accepts the entry, but the help leaves it out.
     var isShown = true
     /// An argument as the usage line shows it: `[<file> ...]`. Nil for an option.
     var usage: String?
 
+    /// The width of the help, in columns.
+    fileprivate static let pageWidth = 80
     /// The column at which the summary begins.
-    private static let indent = 28
+    private static let summaryColumn = 28
+    private static let detailsColumn = 6
+
+    /// True if the label ends with a value, as `--runs <n>` does.
+    var takesValue: Bool { label.hasSuffix(">") }
+
+    /// Returns true if this is the option `--format`, and takes the value `format`.
+    func offers(format: String) -> Bool {
+        optionNames.contains("--format") && summary.contains(" " + format)
+    }
 
     /// Adds the flag `other` to this entry if it is the inverse, as `--no-intro` is of `--intro`.
     /// Returns true if it is.
@@ -26,75 +40,117 @@ package struct HelpEntry: Sendable {
         return true
     }
 
-    /// Returns the entry in lines of at most 80 columns.
+    /// Returns the entry in lines of at most 80 columns. A long label gets a line of its own.
     func lines(hasDetails: Bool) -> [String] {
-        let margin = "".padded(to: Self.indent)
-        var lines = summary.wrapped(to: 80 - Self.indent).map { margin + $0 }
-        if label.displayWidth + 3 > Self.indent || lines.isEmpty { lines.insert(margin, at: 0) }
-        lines[0] = ("  " + label).padded(to: Self.indent) + lines[0].dropFirst(Self.indent)
-        return lines.map(\.trimmingTrailingBlanks)
-            + (hasDetails && !details.isEmpty ? details.helpLines(indent: 6) : [])
+        let column = Self.summaryColumn
+        let margin = "".padded(to: column)
+        var lines = summary.wrapped(to: Self.pageWidth - column).map { margin + $0 }
+
+        // The label replaces the margin of the first line. It needs two spaces before it, and at
+        // least one after it.
+        let fitsInMargin = label.displayWidth + 3 <= column
+        if !fitsInMargin || lines.isEmpty { lines.insert(margin, at: 0) }
+        lines[0] = ("  " + label).padded(to: column) + lines[0].dropFirst(column)
+        lines = lines.map(\.trimmingTrailingBlanks)
+
+        if hasDetails, !details.isEmpty { lines += details.helpLines(indent: Self.detailsColumn) }
+        return lines
     }
 }
 
 extension HelpEntry {
+    /// Creates the entry for the option of a scenario's setting.
     init(_ setting: Setting) {
-        let name = setting.name
+        let option = "--\(setting.name)"
+        let names = setting.isFlag ? [option, "--no-\(setting.name)"] : [option]
+        let label =
+            setting.isFlag ? names.joined(separator: ", ") : "\(option) <\(setting.placeholder)>"
         self.init(
-            optionNames: ["--\(name)"] + (setting.isFlag ? ["--no-\(name)"] : []),
-            label: setting.isFlag
-                ? "--\(name), --no-\(name)" : "--\(name) <\(setting.placeholder)>",
-            summary: setting.help, details: setting.discussion,
-            isShown: Setting.usualName(of: name) == name)
+            optionNames: names, label: label, summary: setting.help, details: setting.discussion,
+            isShown: Setting.usualName(of: setting.name) == setting.name)
     }
 
-    /// Creates the entry from the argument parser's description. A second long name is an alias.
+    /// Creates the entry from the argument parser's description of an argument, which is like:
+    ///
+    ///     {"kind": "option", "names": [{"kind": "long", "name": "runs"}], "valueName": "n"}
     init(argument json: JSONValue) {
-        let names = json.list(at: "names").map {
-            ($0.text(at: "kind") == "long" ? "--" : "-") + $0.text(at: "name")
+        let names = json.list(at: "names").map { name in
+            let dashes = name.text(at: "kind") == "long" ? "--" : "-"
+            return dashes + name.text(at: "name")
         }
-        let shown = names.filter { $0.count == 2 } + names.filter { $0.hasPrefix("--") }.prefix(1)
         let isFlag = json.text(at: "kind") == "flag"
-        let value = isFlag ? "" : " <\(json.text(at: "valueName"))>"
+
+        // A second long name is an alias, which the label leaves out.
+        let shortNames = names.filter { $0.count == 2 }
+        let firstLongName = names.filter { $0.hasPrefix("--") }.prefix(1)
+        var label = (shortNames + firstLongName).joined(separator: ", ")
+        if !isFlag { label += " <\(json.text(at: "valueName"))>" }
+
+        self.init(
+            optionNames: names, label: label.trimmed,
+            summary: Self.summary(ofArgument: json, isFlag: isFlag),
+            details: json.text(at: "discussion"), isShown: json.isTrue(at: "shouldDisplay"))
+
+        let isPositional = names.isEmpty
+        if isPositional {
+            let words = json.isTrue(at: "isRepeating") ? "\(self.label) ..." : self.label
+            usage = json.isTrue(at: "isOptional") ? "[\(words)]" : words
+        }
+    }
+
+    /// Returns the argument's abstract, with an ending like "(values: text, csv) (default: text)".
+    private static func summary(ofArgument json: JSONValue, isFlag: Bool) -> String {
         var summary = json.text(at: "abstract")
+
         let choices = json.list(at: "allValues").compactMap {
             if case .string(let text) = $0 { text } else { nil }
         }
         if !choices.isEmpty { summary += " (values: \(choices.joined(separator: ", ")))" }
-        if case let standard = json.text(at: "defaultValue"), !standard.isEmpty, !isFlag,
-            !summary.contains("(default")
-        {
-            summary += " (default: \(standard))"
-        }
-        self.init(
-            optionNames: names, label: (shown.joined(separator: ", ") + value).trimmed,
-            summary: summary,
-            details: json.text(at: "discussion"), isShown: json.value(at: "shouldDisplay") == true)
 
-        guard names.isEmpty else { return }
-        let words = json.value(at: "isRepeating") == true ? "\(label) ..." : label
-        usage = json.value(at: "isOptional") == true ? "[\(words)]" : words
+        let defaultValue = json.text(at: "defaultValue")
+        if !isFlag, !defaultValue.isEmpty, !summary.contains("(default") {
+            summary += " (default: \(defaultValue))"
+        }
+        return summary
     }
 }
 
+extension [HelpEntry] {
+    /// Returns the first entry that has the spelling `option`, such as `--runs`.
+    func entry(ofOption option: String) -> HelpEntry? {
+        first { $0.optionNames.contains(option) }
+    }
+
+    func hasOption(_ option: String) -> Bool { entry(ofOption: option) != nil }
+}
+
 extension JSONValue {
+    /// Returns the string at `key`; empty if there is none.
     func text(at key: String) -> String {
         if case .string(let text)? = value(at: key) { text } else { "" }
     }
 
+    /// Returns the array at `key`; empty if there is none.
     func list(at key: String) -> [JSONValue] {
         if case .array(let list)? = value(at: key) { list } else { [] }
     }
+
+    fileprivate func isTrue(at key: String) -> Bool { value(at: key) == true }
 }
 
 extension String {
-    /// Returns the text in lines of at most 80 columns. A line that fits keeps its spaces.
+    /// Returns the text in lines of at most 80 columns. A line that fits keeps its spaces, and a
+    /// wrapped line keeps its indentation.
     func helpLines(indent: Int = 0) -> [String] {
-        split(separator: "\n", omittingEmptySubsequences: false).flatMap { line -> [String] in
-            let margin = "".padded(to: indent)
-            guard indent + line.count > 80 else { return [line.isEmpty ? "" : margin + line] }
-            let start = margin + line.prefix { $0 == " " }
-            return String(line).wrapped(to: 80 - start.count).map { start + $0 }
+        let margin = "".padded(to: indent)
+        return split(separator: "\n", omittingEmptySubsequences: false).flatMap {
+            line -> [String] in
+            let fits = indent + line.count <= HelpEntry.pageWidth
+            if fits { return [line.isEmpty ? "" : margin + line] }
+
+            let indentation = margin + line.prefix { $0 == " " }
+            let wrapped = String(line).wrapped(to: HelpEntry.pageWidth - indentation.count)
+            return wrapped.map { indentation + $0 }
         }
     }
 }

@@ -2,7 +2,8 @@ package import ArgumentParser
 import JSON
 import Text
 
-/// The part of a command's help that the argument parser does not know.
+/// The part of a command's help that the argument parser does not know: its examples, the
+/// options that are worth showing first, and its own wording for shared options.
 package struct ShortHelp: Sendable {
     /// Whole commands, which must work as they stand.
     package let examples: [String]
@@ -41,82 +42,87 @@ package protocol DocumentedCommand: ParsableCommand {
 /// The help of a command: a short page for `--help`, and all options by subject for `--help-all`.
 ///
 /// It lays out the argument parser's description of the command, because that library has no short
-/// help.
+/// help. A page has the command's abstract, its examples, the usage line, and then sections of
+/// entries, such as "ARGUMENTS:" and "OPTIONS:".
 package struct HelpPage {
-    package typealias Section = (title: String, entries: [HelpEntry])
+    /// The entries under one heading.
+    package struct Section {
+        package let title: String
+        package fileprivate(set) var entries: [HelpEntry]
+    }
 
     /// The words that start the command, such as `gossip-lab run`.
     package let name: String
     package let configuration: CommandConfiguration
-    private let short: ShortHelp
-    /// The command's own arguments and options, including hidden ones.
-    private var own: [Section] = []
+    private let shortHelp: ShortHelp
+    /// The command's own arguments and options, including hidden ones, but without the options of
+    /// a scenario.
+    private var ownSections: [Section] = []
 
     /// The options of a scenario, by subject.
     package static var scenarioSections: [Section] {
-        shown(Setting.bySubject.map { ($0.title, $0.settings.map(HelpEntry.init)) })
+        let sections = Setting.bySubject.map { subject in
+            Section(title: subject.title, entries: subject.settings.map(HelpEntry.init))
+        }
+        return removingHiddenEntries(from: sections)
     }
 
     package init(_ command: any ParsableCommand.Type, called name: String) {
-        (self.name, configuration) = (name, command.configuration)
-        short = (command as? any DocumentedCommand.Type)?.shortHelp ?? ShortHelp([])
-        let json = try? JSONValue(parsing: Array(command._dumpHelp().utf8)[...])
-        for argument in json?.value(at: "command")?.list(at: "arguments") ?? [] {
+        self.name = name
+        configuration = command.configuration
+        shortHelp = (command as? any DocumentedCommand.Type)?.shortHelp ?? ShortHelp([])
+
+        let description = try? JSONValue(parsing: Array(command._dumpHelp().utf8)[...])
+        let arguments = description?.value(at: "command")?.list(at: "arguments") ?? []
+        for argument in arguments {
             let entry = HelpEntry(argument: argument)
-            if entry.optionNames.contains("--help") { continue }
-            if short.takesScenario, entry.optionNames.first.flatMap(Setting.init(option:)) != nil {
-                continue
-            }
-            let group = argument.text(at: "sectionTitle")
-            let title = entry.optionNames.isEmpty ? "Arguments" : group.isEmpty ? "Options" : group
-            if !own.contains(where: { $0.title == title }) {
-                own.insert((title, []), at: entry.optionNames.isEmpty ? 0 : own.count)
-            }
-            guard let index = own.firstIndex(where: { $0.title == title }) else { continue }
-            if let last = own[index].entries.indices.last,
-                own[index].entries[last].absorb(inverse: entry)
-            {
-                continue
-            }
-            own[index].entries.append(entry)
+            guard !entry.optionNames.contains("--help"), !isScenarioOption(entry) else { continue }
+            add(entry, inGroup: argument.text(at: "sectionTitle"))
         }
     }
 
-    private static func shown(_ sections: [Section]) -> [Section] {
-        sections.map { ($0.title, $0.entries.filter(\.isShown)) }.filter { !$0.entries.isEmpty }
+    private func isScenarioOption(_ entry: HelpEntry) -> Bool {
+        guard takesScenario, let option = entry.optionNames.first else { return false }
+        return Setting(option: option) != nil
     }
 
-    package var takesScenario: Bool { short.takesScenario }
+    /// Adds `entry` to its section. `group` is the title of its option group, or empty.
+    private mutating func add(_ entry: HelpEntry, inGroup group: String) {
+        let isPositional = entry.optionNames.isEmpty
+        let optionsTitle = group.isEmpty ? "Options" : group
+        let title = isPositional ? "Arguments" : optionsTitle
+
+        guard let index = ownSections.firstIndex(where: { $0.title == title }) else {
+            let section = Section(title: title, entries: [entry])
+            ownSections.insert(section, at: isPositional ? 0 : ownSections.count)
+            return
+        }
+
+        // The parser describes '--intro' and '--no-intro' one after the other. They share an entry.
+        let last = ownSections[index].entries.count - 1
+        let isAbsorbed = ownSections[index].entries[last].absorb(inverse: entry)
+        if !isAbsorbed { ownSections[index].entries.append(entry) }
+    }
+
+    // MARK: Entries
+
+    package var takesScenario: Bool { shortHelp.takesScenario }
 
     /// The command's own arguments and options.
-    package var sections: [Section] { Self.shown(own) }
+    package var sections: [Section] { Self.removingHiddenEntries(from: ownSections) }
 
     /// Everything that the command accepts.
     var entries: [HelpEntry] {
-        own.flatMap(\.entries) + (takesScenario ? Setting.allOptions.map(HelpEntry.init) : [])
+        let scenarioEntries = takesScenario ? Setting.allOptions.map(HelpEntry.init) : []
+        return ownSections.flatMap(\.entries) + scenarioEntries
     }
 
-    var shortText: String {
-        let entries = entries.filter(\.isShown)
-        let options = short.shownOptionNames?.compactMap { name in
-            entries.first { $0.optionNames.contains("--\(name)") }
-        }
-        let arguments = entries.filter(\.optionNames.isEmpty)
-        let sections = [
-            ("Arguments", arguments), subcommands,
-            ("Options", options ?? entries.filter { !$0.optionNames.isEmpty }),
-        ]
-        let more =
-            configuration.discussion.isEmpty
-            ? "'\(name) <subcommand> --help' introduces each subcommand."
-            : "'\(name) --help-all' explains more\(options == nil ? "" : ", and lists all options")."
-        return text(sections, hasDetails: false) + "\n\n" + more.helpLines().joined(separator: "\n")
-    }
-
-    var fullText: String {
-        text(
-            [subcommands] + sections + (takesScenario ? Self.scenarioSections : []),
-            hasDetails: true)
+    /// The subcommands, including those that `runAndExit` answers itself.
+    package var subcommands: Section {
+        let shown = configuration.subcommands.map { $0.configuration }.filter(\.shouldDisplay)
+        var entries = shown.map { HelpEntry(label: $0.commandName ?? "", summary: $0.abstract) }
+        if !entries.isEmpty { entries += BuiltInNames.subcommandEntries.map(\.value) }
+        return Section(title: "Subcommands", entries: entries)
     }
 
     /// The options that this command shares with others, but with its own meaning or default.
@@ -126,47 +132,86 @@ package struct HelpPage {
 
     /// Returns `entry` with the command's own summary and default.
     private func adapted(_ entry: HelpEntry) -> HelpEntry {
-        guard let name = entry.optionNames.first.map({ String($0.dropFirst(2)) }) else {
-            return entry
-        }
+        guard let option = entry.optionNames.first else { return entry }
+        let name = String(option.dropFirst(2))
 
         var adapted = entry
-        adapted.summary = short.summaryOverrides[name] ?? entry.summary
-        if let value = short.defaultOverrides[name] {
+        adapted.summary = shortHelp.summaryOverrides[name] ?? entry.summary
+        if let value = shortHelp.defaultOverrides[name] {
+            // Remove the shared default, such as ' (default: 100)'.
             adapted.summary.replace(/\ \(default: [^)]*\)/, with: "")
             adapted.summary += " (default: \(value))"
         }
         return adapted
     }
 
-    /// The subcommands, including those that `runAndExit` answers itself.
-    package var subcommands: Section {
-        let shown = configuration.subcommands.map { $0.configuration }.filter(\.shouldDisplay)
-        let entries = shown.map { HelpEntry(label: $0.commandName ?? "", summary: $0.abstract) }
-        return (
-            "Subcommands",
-            entries.isEmpty ? [] : entries + BuiltInNames.subcommandEntries.map(\.value)
-        )
+    /// Returns `sections` without their hidden entries. A section that becomes empty is left out.
+    private static func removingHiddenEntries(from sections: [Section]) -> [Section] {
+        sections.map { Section(title: $0.title, entries: $0.entries.filter(\.isShown)) }
+            .filter { !$0.entries.isEmpty }
     }
 
-    private func text(_ sections: [Section], hasDetails: Bool) -> String {
-        let arguments = entries.filter(\.isShown).compactMap(\.usage)
-        let usage =
-            configuration.usage ?? ([name, "[<options>]"] + arguments).joined(separator: " ")
-        var parts: [[String]] = [
-            configuration.abstract.helpLines(),
-            short.examples.isEmpty ? [] : ["EXAMPLES:"] + short.examples.map { "  " + $0 },
-            "USAGE: \(usage)".helpLines(),
+    // MARK: Text
+
+    /// The answer to `--help`.
+    var shortText: String {
+        let shown = entries.filter(\.isShown)
+        let arguments = shown.filter(\.optionNames.isEmpty)
+        let allOptions = shown.filter { !$0.optionNames.isEmpty }
+        let chosenOptions = shortHelp.shownOptionNames?.compactMap {
+            shown.entry(ofOption: "--\($0)")
+        }
+
+        let sections = [
+            Section(title: "Arguments", entries: arguments),
+            subcommands,
+            Section(title: "Options", entries: chosenOptions ?? allOptions),
         ]
+        let footer = pointerToMoreHelp.helpLines().joined(separator: "\n")
+        return text(with: sections, hasDetails: false) + "\n\n" + footer
+    }
+
+    /// The last sentence of the short page.
+    private var pointerToMoreHelp: String {
+        if configuration.discussion.isEmpty {
+            return "'\(name) <subcommand> --help' introduces each subcommand."
+        }
+        let showsAllOptions = shortHelp.shownOptionNames == nil
+        if showsAllOptions { return "'\(name) --help-all' explains more." }
+        return "'\(name) --help-all' explains more, and lists all options."
+    }
+
+    /// The answer to `--help-all`.
+    var fullText: String {
+        var allSections = [subcommands] + sections
+        if takesScenario { allSections += Self.scenarioSections }
+        return text(with: allSections, hasDetails: true)
+    }
+
+    /// The form of a command line, such as `gossip-lab report [<options>] <file> ...`.
+    private var usage: String {
+        if let usage = configuration.usage { return usage }
+        let arguments = entries.filter(\.isShown).compactMap(\.usage)
+        return ([name, "[<options>]"] + arguments).joined(separator: " ")
+    }
+
+    private func text(with sections: [Section], hasDetails: Bool) -> String {
+        var paragraphs = [configuration.abstract.helpLines()]
+        if !shortHelp.examples.isEmpty {
+            paragraphs.append(["EXAMPLES:"] + shortHelp.examples.map { "  " + $0 })
+        }
+        paragraphs.append("USAGE: \(usage)".helpLines())
         if hasDetails, !configuration.discussion.isEmpty {
-            parts.append(configuration.discussion.helpLines())
+            paragraphs.append(configuration.discussion.helpLines())
         }
+
         for section in sections where !section.entries.isEmpty {
-            parts.append(
-                [section.title.uppercased() + ":"]
-                    + section.entries.flatMap { adapted($0).lines(hasDetails: hasDetails) })
+            let heading = section.title.uppercased() + ":"
+            let lines = section.entries.flatMap { adapted($0).lines(hasDetails: hasDetails) }
+            paragraphs.append([heading] + lines)
         }
-        return parts.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }.joined(
-            separator: "\n\n")
+
+        let texts = paragraphs.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
+        return texts.joined(separator: "\n\n")
     }
 }

@@ -2,104 +2,134 @@ import Text
 
 /// An option that a command does not have, with the rest of its command line. Its value often
 /// shows which task was meant.
+///
+/// For example, `run --kill n5` gets the advice "Write it as a fault: --fault 'kill n5 at 5s'".
 struct MistakenOption {
+    /// The option as it was typed, without a value: `--kill`.
     private let option: String
+    /// The text after `=`, or else the next word if it may be a value.
     private let value: String?
-    /// The other arguments, beginning with the subcommand.
-    private var others: [String]
+    /// The arguments without the option and its value, beginning with the subcommand.
+    private let otherArguments: [String]
     /// The options that the command has.
     private let entries: [HelpEntry]
 
-    /// Creates the option at `index` of `arguments`.
+    /// Creates the option at `index` of `arguments`: `--kill n5`, `--kill=n5` or just `--kill`.
     init(at index: Int, in arguments: [String], among entries: [HelpEntry]) {
-        self.entries = entries
-        others = arguments
-        let parts = others.remove(at: index).split(separator: "=", maxSplits: 1).map(String.init)
+        var rest = arguments
+        let parts = rest.remove(at: index).split(separator: "=", maxSplits: 1).map(String.init)
         option = parts[0]
 
-        let hasNext = option != "--csv" && index < others.count && !others[index].hasPrefix("-")
-        value = parts.count > 1 ? parts[1] : hasNext ? others.remove(at: index) : nil
+        let isFollowedByBareWord = index < rest.count && !rest[index].hasPrefix("-")
+        if parts.count > 1 {
+            value = parts[1]
+        } else if isFollowedByBareWord, option != "--csv" {
+            value = rest.remove(at: index)
+        } else {
+            value = nil
+        }
+
+        otherArguments = rest
+        self.entries = entries
     }
 
     /// The way to do what was meant; nil if that is not known.
     var advice: String? { faultAdvice ?? outputAdvice ?? nodeAdvice }
 
+    /// The option without its dashes: `kill`.
     private var word: String { String(option.drop { $0 == "-" }) }
-
-    private func has(_ name: String) -> Bool { entries.contains { $0.optionNames.contains(name) } }
 
     // MARK: Faults
 
+    /// The advice for a fault that is written as an option, such as `--partition n3,n4`.
     private var faultAdvice: String? {
-        guard has("--fault") else { return nil }
-        let nodes = value.flatMap { $0.contains(/^(n\d|\d+%)/) ? $0 : nil }
+        guard entries.hasOption("--fault") else { return nil }
+        if word == "loss" {
+            let fault = "loss \(value ?? "0.1") *|* at 0s"
+            return "Write it as a fault: --fault \(fault.shellQuoted), or use '--nemesis loss'."
+        }
+
+        let nodes = typedNodes ?? "n3"
         let fault: String
         switch word {
-        case "kill", "crash", "fail": fault = "kill \(nodes ?? "n3") at 5s"
-        case "pause": fault = "pause \(nodes ?? "n3") at 5s for 3s"
-        case "partition" where nodes != nil, "cut", "isolate":
-            fault = "\(Self.cut(around: nodes ?? "n3")) at 5s for 3s"
-        case "loss":
-            let rule = "loss \(value ?? "0.1") *|* at 0s"
-            return "Write it as a fault: --fault \(rule.shellQuoted), or use '--nemesis loss'."
+        case "kill", "crash", "fail": fault = "kill \(nodes) at 5s"
+        case "pause": fault = "pause \(nodes) at 5s for 3s"
+        case "partition" where typedNodes != nil, "cut", "isolate":
+            fault = "\(Self.cut(around: nodes)) at 5s for 3s"
         default: return nil
         }
-        return "Write it as a fault: --fault \(fault.shellQuoted)"
-            + (nodes == nil ? ". Several nodes are written like n0-n2." : "")
+
+        let advice = "Write it as a fault: --fault \(fault.shellQuoted)"
+        return typedNodes == nil ? advice + ". Several nodes are written like n0-n2." : advice
+    }
+
+    /// The value if it begins with a node or a share of the nodes, as `n3,n4` and `20%` do.
+    private var typedNodes: String? {
+        guard let value, value.contains(/^(n\d|\d+%)/) else { return nil }
+        return value
     }
 
     /// Returns the fault that cuts `nodes` off, which may also be links or a share of the nodes.
     private static func cut(around nodes: String) -> String {
-        if nodes.contains(/[|>]/) { return "cut \(nodes)" }
-        // Opposite several nodes, '*' would also separate them from each other. But 'partition'
-        // takes no share.
-        return nodes.contains(/[-,]/) ? "partition \(nodes)" : "cut \(nodes)|*"
+        // 'n1|n2' or 'n1>n2'.
+        let isLink = nodes.contains(/[|>]/)
+        if isLink { return "cut \(nodes)" }
+
+        // Opposite several nodes, as in 'n0-n2' or 'n3,n4', '*' would also separate them from each
+        // other. But 'partition' takes no share.
+        let hasSeveralNodes = nodes.contains(/[-,]/)
+        return hasSeveralNodes ? "partition \(nodes)" : "cut \(nodes)|*"
     }
 
     // MARK: Files
 
+    /// The advice for `--csv` or `--output result.json`, if the command has only `--format`.
     private var outputAdvice: String? {
-        guard has("--format"), !has("--output") else { return nil }
-        let isFile = ["output", "o", "out", "save"].contains(word)
-        let file = isFile ? value ?? "FILE" : nil
-        let format = file?.split(separator: ".").last.map(String.init) ?? word
-        let redirection = file.map { " > \($0.shellQuoted)" } ?? ""
+        guard entries.hasOption("--format"), !entries.hasOption("--output") else { return nil }
+        let asksForFile = ["output", "o", "out", "save"].contains(word)
+        guard asksForFile else { return word == "csv" ? sweepAdvice(redirection: "") : nil }
 
-        if format == "csv", others.first == "race" {
+        let file = value ?? "FILE"
+        let format = file.split(separator: ".").last.map(String.init) ?? word
+        let redirection = " > \(file.shellQuoted)"
+        if format == "csv", let advice = sweepAdvice(redirection: redirection) { return advice }
+        if entries.contains(where: { $0.offers(format: format) }) {
+            return "To keep the result, add: --format \(format)\(redirection)"
+        }
+        return "To keep the text, add '> FILE'."
+    }
+
+    /// Returns the advice to get CSV from a sweep; nil unless the command is `race` or `run`.
+    private func sweepAdvice(redirection: String) -> String? {
+        if otherArguments.first == "race" {
             return "A sweep writes CSV, as in: gossip-lab sweep grid heap --format csv"
         }
-        if format == "csv", others.first == "run" {
-            // A sweep takes bare words only before its options.
-            let names = others.dropFirst().prefix { !$0.hasPrefix("-") }
-            let rest = Array(others[names.endIndex...])
-            var command = ["gossip-lab", "sweep"] + Array(names)
-            command += (try? BareWord.insertingOptions(rest)) ?? rest
-            command += ["--format", "csv"]
-            return "A sweep writes CSV. Try: \(command.shellCommand)\(redirection)"
-        }
-        guard isFile else { return nil }
-        let isKnown = entries.contains { $0.offers(format: format) }
-        return isKnown
-            ? "To keep the result, add: --format \(format)\(redirection)"
-            : "To keep the text, add '> FILE'."
+        guard otherArguments.first == "run" else { return nil }
+
+        // A sweep takes bare words only before its options.
+        let leadingWords = otherArguments.dropFirst().prefix { !$0.hasPrefix("-") }
+        let rest = Array(otherArguments[leadingWords.endIndex...])
+        var command = ["gossip-lab", "sweep"] + Array(leadingWords)
+        command += (try? BareWord.insertingOptions(rest)) ?? rest
+        command += ["--format", "csv"]
+        return "A sweep writes CSV. Try: \(command.shellCommand)\(redirection)"
     }
 
     // MARK: Real nodes
 
+    /// The advice for an option of the protocol, such as `--batch-interval 50ms`, if it is given to
+    /// a command that starts real nodes.
     private var nodeAdvice: String? {
-        guard has("--bin"), let setting = Setting(option: option),
+        guard entries.hasOption("--bin"), let setting = Setting(option: option) else { return nil }
+        let isForNode =
             [.spreading, .repair].contains(setting.group) || setting.name == Setting.preset.name
-        else { return nil }
-        let hasNode = others.contains { $0.hasPrefix("--bin") || $0.hasPrefix("--protocol") }
-        let node = hasNode ? "" : #"--bin "$(command -v maelstrom-broadcast)" "#
-        let words = [option, value].compactMap(\.self).shellCommand
-        return "Options for the node stand at the end, after '--': \(node)-- \(words)"
-    }
-}
+        guard isForNode else { return nil }
 
-extension HelpEntry {
-    /// Returns true if this is the option `--format`, and takes the value `format`.
-    func offers(format: String) -> Bool {
-        optionNames.contains("--format") && summary.contains(" " + format)
+        let hasNode = otherArguments.contains {
+            $0.hasPrefix("--bin") || $0.hasPrefix("--protocol")
+        }
+        let missingNode = hasNode ? "" : #"--bin "$(command -v maelstrom-broadcast)" "#
+        let nodeOptions = [option, value].compactMap(\.self).shellCommand
+        return "Options for the node stand at the end, after '--': \(missingNode)-- \(nodeOptions)"
     }
 }

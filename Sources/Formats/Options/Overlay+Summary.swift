@@ -1,8 +1,10 @@
 import Engine
 
+/// The description that `help` prints for a topology, such as "a topology that links n0 to all
+/// other nodes" for `star`.
 extension Overlay {
     /// The links of each topology that has a name, apart from the trees.
-    private static let links = [
+    private static let linksByFamily = [
         "grid": "each node to the nodes above, below and beside it",
         "line": "each node to the one before and the one after it",
         "ring": "each node to the one before and the one after it, and the last to the first",
@@ -28,9 +30,14 @@ extension Overlay {
 
     /// The words of `help` about this topology.
     var summary: String {
-        let family = String(base.name.prefix { $0 != ":" })
-        let ofTree = isTree ? "each node to its parent and its children, with n0 as the root" : nil
-        guard let links = Self.links[family] ?? ofTree else { return "a topology" }
+        guard let links = linkDescription else { return "a topology" }
         return "a topology that links \(links)" + (edits.isEmpty ? "" : ", before the edits")
+    }
+
+    private var linkDescription: String? {
+        // The family of 'small-world:4:0.1' is 'small-world'.
+        let family = String(base.name.prefix { $0 != ":" })
+        if let links = Self.linksByFamily[family] { return links }
+        return isTree ? "each node to its parent and its children, with n0 as the root" : nil
     }
 }

@@ -2,6 +2,8 @@ package import ArgumentParser
 import Files
 import Platform
 
+/// The start and the end of a program: `runAndExit` runs the command, and turns its outcome into an
+/// error message and an exit code.
 extension ParsableCommand {
     /// Runs the program, and ends it with the exit codes that all our programs use.
     ///
@@ -12,81 +14,28 @@ extension ParsableCommand {
         _ arguments: [String]? = nil, usageError: ExitCode = .usageError
     ) -> Never {
         let arguments = arguments ?? Array(CommandLine.arguments.dropFirst())
-        exit(
-            after: {
-                if let text = help(requestedBy: arguments) {
-                    return try StandardOutput.writeLine(text)
-                }
-                if !subcommandNames.isEmpty, let text = BuiltInNames.list(requestedBy: arguments) {
-                    return try StandardOutput.writeLine(text)
-                }
-                try checkCommand(arguments)
-                var command: any ParsableCommand
-                do {
-                    command = try parseAsRoot(arguments)
-                } catch let error where exitCode(for: error) == .validationFailure {
-                    throw InputFailure(explanation(of: error, in: arguments))
-                }
-                try command.run()
-            }, usageError: usageError)
+        exit(after: { try answerOrRun(arguments) }, usageError: usageError)
     }
 
-    /// Throws an `InputFailure` if the first word was meant as a command, but is none.
-    private static func checkCommand(_ arguments: [String]) throws {
-        guard !subcommandNames.isEmpty, let word = arguments.first else { return }
-        if let advice = CommandHints.advice(forVersusLine: arguments, program: programName) {
-            throw InputFailure(advice)
+    /// Prints the help or the list that `arguments` ask for, or else runs their command.
+    private static func answerOrRun(_ arguments: [String]) throws {
+        if let text = help(requestedBy: arguments) {
+            try StandardOutput.writeLine(text)
+            return
+        }
+        if !subcommandNames.isEmpty, let text = BuiltInNames.list(requestedBy: arguments) {
+            try StandardOutput.writeLine(text)
+            return
         }
 
-        guard !subcommandNames.contains(word) else { return }
-        if word.hasPrefix("-") ? Setting(option: word) != nil : BareWord.option(for: word) != nil {
-            guard needsSubcommand else { return }
-            throw InputFailure(
-                "the subcommand is missing. Try: \(([programName, "run"] + arguments).shellCommand)"
-            )
+        try checkCommandWord(in: arguments)
+        var command: any ParsableCommand
+        do {
+            command = try parseAsRoot(arguments)
+        } catch let error where exitCode(for: error) == .validationFailure {
+            throw InputFailure(usageErrorText(for: error, in: arguments))
         }
-        let advice = CommandHints.advice(
-            forCommand: arguments, program: programName, commandNames: subcommandNames)
-        guard !word.hasPrefix("-"), advice != nil || needsSubcommand else { return }
-        throw InputFailure(
-            "there is no command '\(word)'" + (advice ?? ": '\(programName) --help' lists them."))
-    }
-
-    /// Returns the text for a wrong command line.
-    private static func explanation(of error: any Error, in arguments: [String]) -> String {
-        let (own, text) = (helpPage(for: arguments.first), message(for: error))
-        // The value of an unknown option causes other errors first. 'advise' has its own errors for
-        // memberlist's names.
-        let isMemberlist = { (word: String) in
-            let name = word.prefix { $0 != "=" }
-            return arguments.first == "advise"
-                && (MemberlistNames.settingName(of: name) != nil
-                    || MemberlistNames.isOtherMemberlistOption(name)
-                    || name.contains("config"))
-        }
-        let isMisplaced = !needsSubcommand && arguments.contains(where: subcommandNames.contains)
-        let unknown =
-            isMisplaced
-            ? nil
-            : CommandHints.unknownOptionError(
-                in: arguments.filter { !isMemberlist($0) }, among: own.entries
-            ) {
-                subcommandNames.map(helpPage).filter {
-                    CommandHints.unknownOptionError(in: arguments, among: $0.entries) == nil
-                }
-            }
-        let misplaced =
-            own.takesScenario
-            ? CommandHints.misplacedNameAdvice(in: arguments)
-                ?? CommandHints.misplacedListAdvice(in: arguments)
-            : nil
-        // '--format csv' means the same as the unknown '--csv'.
-        let csv = arguments.firstRange(of: ["--format", "csv"]).flatMap { range in
-            let words = arguments.replacing(arguments[range], with: ["--csv"])
-            return MistakenOption(at: range.lowerBound, in: words, among: own.entries).advice
-        }
-        let reason = unknown ?? misplaced ?? csv ?? text
-        return "\(reason)\n  See '\(own.name) --help' for more information."
+        try command.run()
     }
 
     /// Runs `work` as the whole program, and exits as `runAndExit` does.
@@ -104,8 +53,10 @@ extension ParsableCommand {
             StandardError.writeLine("Error: \(failure)")
             exit(withError: usageError)
         } catch {
+            // The argument parser also throws its answer to '--version'.
             let code = exitCode(for: error)
             if code.isSuccess { exit(withError: error) }
+
             StandardError.writeLine(fullMessage(for: error))
             let isUsage = code == .validationFailure
             exit(withError: isUsage ? usageError : ExitCode.internalError)

@@ -1,6 +1,9 @@
 package import ArgumentParser
 
 /// The answers to `--help`, `--help-all` and the subcommand `help`.
+///
+/// `gossip-lab help run` prints the same `HelpPage` as `gossip-lab run --help`. After `help`, the
+/// word may also be a built-in name, as in `gossip-lab help heap`.
 extension ParsableCommand {
     /// The name of the program, such as `gossip-lab`.
     static var programName: String { configuration.commandName ?? "" }
@@ -23,45 +26,56 @@ extension ParsableCommand {
 
     /// Returns the help that `arguments` ask for; nil if they ask for none.
     static func help(requestedBy arguments: [String]) -> String? {
+        let fullHelpOptions = ["--help-all", "--help-hidden"]
+        let helpOptions = fullHelpOptions + ["--help", "-h"]
         let words = arguments.prefix { $0 != "--" }
-        let isCommand = words.first == "help" && !subcommandNames.isEmpty
-        let fullOptions = ["--help-all", "--help-hidden"]
-        let helpOptions = fullOptions + ["--help", "-h"]
-        let isAsked = isCommand || words.contains(where: helpOptions.contains)
-        guard isAsked || (arguments.isEmpty && needsSubcommand) else { return nil }
+        let hasSubcommands = !subcommandNames.isEmpty
 
+        let isHelpCommand = hasSubcommands && words.first == "help"
+        let hasHelpOption = words.contains(where: helpOptions.contains)
+        let hasNothingToDo = arguments.isEmpty && needsSubcommand
+        guard isHelpCommand || hasHelpOption || hasNothingToDo else { return nil }
+
+        let otherWords = words.dropFirst(isHelpCommand ? 1 : 0).filter { !helpOptions.contains($0) }
+        var subject = otherWords.first { !$0.hasPrefix("-") }
         // After 'help', even an option is a word to answer.
-        let rest = words.dropFirst(isCommand ? 1 : 0).filter { !helpOptions.contains($0) }
-        let subject = rest.first { !$0.hasPrefix("-") } ?? (isCommand ? rest.first : nil)
-        if !subcommandNames.isEmpty,
+        if isHelpCommand, subject == nil { subject = otherWords.first }
+
+        // 'list' and 'help' are not among the declared subcommands, so they have no page.
+        if hasSubcommands,
             let entry = BuiltInNames.subcommandEntries.first(where: { $0.key == subject })?.value
         {
             return "\(entry.summary)\n\nUSAGE: \(programName) \(entry.label)"
         }
-        if isCommand, let subject, !subcommandNames.contains(subject) {
+        if isHelpCommand, let subject, !subcommandNames.contains(subject) {
             return BuiltInNames.helpText(for: subject) ?? help(onUnknown: subject)
         }
 
         let page = helpPage(for: subject)
-        return words.contains(where: fullOptions.contains) ? page.fullText : page.shortText
+        return words.contains(where: fullHelpOptions.contains) ? page.fullText : page.shortText
     }
 
     /// Returns the answer of `help` to a `word` that names nothing: what may have been meant, and
-    /// all choices.
+    /// all choices. It begins like "There is no help on 'haep'; did you mean 'heap'?"
     private static func help(onUnknown word: String) -> String {
-        let commands = helpPage().subcommands.entries.map { String($0.label.prefix { $0 != " " }) }
+        let commandNames = helpPage().subcommands.entries.map { entry in
+            String(entry.label.prefix { $0 != " " })
+        }
+
         // The first of two equally near words is suggested, and 'heep' hardly means 'help'.
-        let names = BuiltInNames.allNames + commands
+        let names = BuiltInNames.allNames + commandNames
         let advice =
             BareWord.advice(for: word)
             ?? CommandHints.advice(forCommand: [word], program: programName, commandNames: names)
-        let command = needsSubcommand ? "\(programName) run" : programName
-        let choices = [
-            "'\(command) --help-all' explains the options, such as --fault.",
-            "The subcommands are \(commands.joined(separator: ", ")).",
+
+        let scenarioCommand = needsSubcommand ? "\(programName) run" : programName
+        let lines = [
+            "There is no help on '\(word)'\(advice ?? ".")",
+            "",
+            "'\(scenarioCommand) --help-all' explains the options, such as --fault.",
+            "The subcommands are \(commandNames.joined(separator: ", ")).",
             BuiltInNames.allLists,
         ]
-        let lines = ["There is no help on '\(word)'\(advice ?? ".")", ""] + choices
         return lines.flatMap { $0.helpLines() }.joined(separator: "\n")
     }
 }

@@ -1,10 +1,12 @@
 import ArgumentParser
 package import Engine
 
-/// The options that describe a scenario, the same for all programs.
+/// The options that describe a scenario, such as `--topology heap --loss 0.1`, the same for all
+/// programs.
 ///
 /// The argument parser finds options in the mirror of a type, and decodes their values by the same
-/// labels. Here both come from `Setting.options`.
+/// labels. Instead of a property for each option, `customMirror` and `init(from:)` both go through
+/// the table of all `Setting`s.
 ///
 /// The parser thus sees ordinary options. A parser of our own would lose the library's manual pages
 /// and completions.
@@ -20,7 +22,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
 
     /// The settings given on the command line.
     package internal(set) var given = GivenSettings()
-    /// True if a bare word stood for one of the settings.
+    /// True if a bare word, such as `heap` for `--topology heap`, stood for one of the settings.
     private(set) var hasBareWords = false
 
     /// Creates an empty set of options.
@@ -29,34 +31,49 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// Creates the options that the argument parser has read.
     package init(from decoder: any Decoder) throws {
         let values = try decoder.container(keyedBy: Label.self)
-        let settings = try Setting.allOptions.flatMap { setting -> [GivenSetting] in
-            let label = Label(stringValue: setting.name)
-            if setting.isRepeatable {
-                return try values.decode(Option<[GivenSetting]>.self, forKey: label).wrappedValue
-            }
-            if setting.name == "nemesis" {
-                // Several lists add up, from the last 'none' on.
-                let lists = try values.decode(Option<[GivenSetting]>.self, forKey: label)
-                    .wrappedValue
-                guard lists.count > 1 else { return lists }
-                var kinds: [Substring] = []
-                for kind in lists.map(\.text).joined(separator: ",").split(separator: ",")
-                where !kinds.contains(kind) {
-                    kinds = kind == "none" ? [] : kinds + [kind]
-                }
-                return [try setting.parse(kinds.isEmpty ? "none" : kinds.joined(separator: ","))]
-            }
-            if setting.isFlag {
-                let isSet = try values.decode(Flag<Bool?>.self, forKey: label).wrappedValue
-                return try isSet.map { [try setting.parse($0 ? "on" : "off")] } ?? []
-            }
-            let value = try values.decode(Option<GivenSetting?>.self, forKey: label).wrappedValue
-            return value.map { [$0] } ?? []
-        }
+        let settings = try Setting.allOptions.flatMap { try Self.decode($0, from: values) }
         guard settings.count(where: { $0.name == "dissemination" }) < 2 else {
             throw GivenSettings.twoProtocolsError
         }
         given = GivenSettings(settings).markedAsTyped(true)
+    }
+
+    /// Returns the values that the command line gives to `setting`; empty if it gives none. Each
+    /// case decodes the wrapper that `Setting.declaration` has declared.
+    private static func decode(_ setting: Setting, from values: KeyedDecodingContainer<Label>)
+        throws -> [GivenSetting]
+    {
+        let label = Label(stringValue: setting.name)
+        if setting.isRepeatable {
+            return try values.decode(Option<[GivenSetting]>.self, forKey: label).wrappedValue
+        }
+        if setting.isNemesis {
+            let lists = try values.decode(Option<[GivenSetting]>.self, forKey: label).wrappedValue
+            guard lists.count > 1 else { return lists }
+            return [try setting.parse(mergedNemesisList(lists.map(\.text)))]
+        }
+        if setting.isFlag {
+            let flag = try values.decode(Flag<Bool?>.self, forKey: label)
+            guard let isOn = flag.wrappedValue else { return [] }
+            return [try setting.parse(isOn ? "on" : "off")]
+        }
+        let option = try values.decode(Option<GivenSetting?>.self, forKey: label)
+        guard let value = option.wrappedValue else { return [] }
+        return [value]
+    }
+
+    /// Returns the values of several `--nemesis` options as one list. They add up, from the last
+    /// `none` on: `kill`, `none`, `pause` and `loss,pause` give `pause,loss`.
+    private static func mergedNemesisList(_ lists: [String]) -> String {
+        var kinds: [Substring] = []
+        for kind in lists.joined(separator: ",").split(separator: ",") {
+            if kind == "none" {
+                kinds.removeAll()
+            } else if !kinds.contains(kind) {
+                kinds.append(kind)
+            }
+        }
+        return kinds.isEmpty ? "none" : kinds.joined(separator: ",")
     }
 
     /// Adds the option for which the user has typed a bare word, `value`. Throws a
@@ -65,18 +82,29 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         _ option: String, _ value: String, raceCommand race: String = "race"
     ) throws {
         let new = try Self.parse(reading: [option, value], isTyped: true).given
-        if let other = new.settingsByName.keys.compactMap({ given.settingsByName[$0] }).first {
-            let words = [other.text, value]
-            let advice =
-                words.first(where: Setting.challenge.choices.contains)
-                .map { "for the challenge, write '--challenge \($0)'" }
-                ?? "leave one out, or compare them with '\(race) \(words.shellCommand)'"
-            throw ValidationError(
-                "'\(other.text)' and '\(value)' both choose the "
-                    + "\(Setting.usualName(of: other.name)): \(advice).")
+        for name in new.settingsByName.keys {
+            guard let earlier = given.settingsByName[name] else { continue }
+            throw Self.conflictError(between: earlier, and: value, raceCommand: race)
         }
         given = given.adding(new)
         hasBareWords = true
+    }
+
+    /// Returns an error such as "'grid' and 'heap' both choose the topology: leave one out, or
+    /// compare them with 'race grid heap'."
+    private static func conflictError(
+        between earlier: GivenSetting, and word: String, raceCommand: String
+    ) -> ValidationError {
+        let words = [earlier.text, word]
+        let advice =
+            if let challenge = words.first(where: Setting.challenge.choices.contains) {
+                "for the challenge, write '--challenge \(challenge)'"
+            } else {
+                "leave one out, or compare them with '\(raceCommand) \(words.shellCommand)'"
+            }
+        let subject = Setting.usualName(of: earlier.name)
+        return ValidationError(
+            "'\(earlier.text)' and '\(word)' both choose the \(subject): \(advice).")
     }
 
     /// A synthesized mirror that declares the options, instead of a property for each.
@@ -84,10 +112,8 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         Mirror(self, children: Self.declarations.map { (label: $0.name, value: $0.wrapper as Any) })
     }
 
-    private static let declarations: [(name: String, wrapper: any Sendable)] = Setting.bySubject
-        .flatMap(\.settings).map {
-            ($0.name, $0.declaration)
-        }
+    private static let declarations: [(name: String, wrapper: any Sendable)] =
+        Setting.bySubject.flatMap(\.settings).map { ($0.name, $0.declaration) }
 
     /// True if the command line names a preset.
     package var presetWasGiven: Bool { given.contains("preset") }
@@ -104,44 +130,50 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     }
 
     /// Parses `arguments` like `parse`, but throws a `ValidationError`, so that the help and usage
-    /// of these options alone are not shown. They may start a protocol file only if the user has
-    /// typed them.
+    /// of these options alone are not shown. They may start a protocol file only if `isTyped` says
+    /// that the user has typed them.
     package static func parse(
         reading arguments: [String], isTyped: Bool = false
     ) throws -> ScenarioOptions {
         do {
+            let given = try GivenSettings(plainArguments: arguments) ?? parse(arguments).given
             var options = ScenarioOptions()
-            options.given = try GivenSettings(plainArguments: arguments) ?? parse(arguments).given
-            options.given = options.given.markedAsTyped(isTyped)
+            options.given = given.markedAsTyped(isTyped)
             return options
         } catch {
-            throw ValidationError(
-                CommandHints.unknownOptionError(
-                    in: arguments, among: Setting.allOptions.map(HelpEntry.init))
-                    ?? message(for: error))
+            let entries = Setting.allOptions.map(HelpEntry.init)
+            let unknownOption = CommandHints.unknownOptionError(in: arguments, among: entries)
+            throw ValidationError(unknownOption ?? message(for: error))
         }
     }
 }
 
 extension Setting {
+    /// True for `--nemesis`, which has one value but may be given several times.
+    fileprivate var isNemesis: Bool { name == "nemesis" }
+
     /// The `Flag` or `Option` property wrapper for this setting.
     fileprivate var declaration: any Sendable {
+        let hasUsualName = Self.usualName(of: name) == name
         let help = ArgumentHelp(
             "\(help)", discussion: discussion, valueName: placeholder,
-            visibility: Self.usualName(of: name) == name ? .default : .hidden)
+            visibility: hasUsualName ? .default : .hidden)
+
         if isFlag {
             return Flag<Bool?>(name: .customLong(name), inversion: .prefixedNo, help: help)
         }
-        let completion: CompletionKind? =
-            choices.isEmpty ? placeholder.hasSuffix("file") ? .file() : nil : .list(choices)
-        if isRepeatable || name == "nemesis" {
+        if isRepeatable || isNemesis {
             return Option<[GivenSetting]>(
                 wrappedValue: [], name: .customLong(name), parsing: .unconditionalSingleValue,
-                help: help, completion: completion, transform: parse)
+                help: help, completion: shellCompletion, transform: parse)
         }
         return Option<GivenSetting?>(
             name: .customLong(name), parsing: choices.isEmpty ? .unconditional : .next, help: help,
-            completion: completion,
-            transform: { try parse($0) })
+            completion: shellCompletion, transform: { try parse($0) })
+    }
+
+    private var shellCompletion: CompletionKind? {
+        if !choices.isEmpty { return .list(choices) }
+        return placeholder.hasSuffix("file") ? .file() : nil
     }
 }

@@ -1,12 +1,14 @@
 import ArgumentParser
 package import Engine
-import Files
-import JSON
 
 /// The scenarios of a race, with the same seed and the same client operations.
+///
+/// In `gossip-lab race grid heap --loss 0.1`, the *contenders* are `grid` and `heap`, and
+/// `--loss 0.1` is a *common* option, which applies to both. `RaceArguments` tells them apart, and
+/// `ContenderReader` makes a scenario of each contender.
 package struct Contenders: Hashable, Sendable {
-    /// The options that decide what clients do and when.
-    private static let sharedOptions = [
+    /// The settings that decide what clients do and when. They must be equal for all contenders.
+    private static let workloadSettingNames = [
         "node-count", "rate", "time-limit", "value-interval", "warm-up",
     ]
 
@@ -38,58 +40,26 @@ package struct Contenders: Hashable, Sendable {
         allowsNoTimeLimit: Bool = false
     ) throws {
         let arguments = try RaceArguments(arguments, program: program)
-        let words = arguments.contenders
         let base = commands == nil ? Scenario() : .dashboardBase
-        var readers = try words.map {
-            try ContenderReader($0, common: arguments.commonOptions, base)
-        }
-        // A graph of a fixed size sets the node count of the contenders that are given by name.
-        let sizes = readers.filter { $0.name != nil }.map(\.scenario.overlay.nodeCounts)
-        if let size = sizes.first(where: { $0.lowerBound == $0.upperBound })?.lowerBound {
-            let option = RaceArguments.Option(words: ["--node-count", "\(size)"])
-            for index in readers.indices {
-                let scenario = readers[index].scenario
-                guard readers[index].name != nil, scenario.nodeCount != size,
-                    scenario.overlay.nodeCounts.contains(size)
-                else { continue }
-                readers[index] = try ContenderReader(
-                    words[index], common: [option] + arguments.commonOptions, base)
-            }
-        }
-        for option in arguments.commonOptions.map(\.name) where option != "--fault" {
-            guard !readers.allSatisfy({ $0.ownOptions.contains(option) }) else {
-                throw ValidationError(
-                    "'\(option)' is for \(words.count == 2 ? "both" : "all") contenders, but each has "
-                        + "its own: leave it out.")
-            }
-        }
-        let seedOptions = arguments.commonOptions.filter { $0.name == "--seed" }.flatMap(\.words)
-        let seed = try ScenarioOptions.parse(reading: seedOptions).scenario().seed
-        scenarios = try readers.map { reader in
-            let scenario = reader.scenario.seeded(seed)
-            guard let commands else { return scenario }
-            return try arguments.commonSettings.adding(reader.given).session(
-                commandText: commands, in: scenario
-            )
-            .scriptedScenario()
-        }
+        let readers = try Self.readContenders(in: arguments, base: base)
+        try Self.checkCommonOptionsApply(arguments.commonOptions, to: readers)
+
+        scenarios = try Self.scenarios(of: readers, in: arguments, commands: commands)
         names = readers.map(\.name)
         let isTopologyForAll = arguments.commonOptions.contains { $0.name == "--topology" }
         hasChosenTopology = readers.map { isTopologyForAll || $0.ownOptions.contains("--topology") }
         challenge = arguments.commonSettings.challenge
-        // A command may yet give any option an effect.
+        ignoredCommandsNote = Self.noteOnIgnoredCommands(of: readers)
+
+        // A command may yet give any option an effect, so only ambiguous values get a warning.
         let common = arguments.commonSettings
-        warnings =
-            (commands == nil
-                ? common.warnings(in: scenarios) : common.ambiguityWarnings(in: scenarios))
-            + Set(readers.flatMap { $0.given.ambiguityWarnings(in: [$0.scenario]) }).sorted()
-        let omissions = zip(readers, words).filter { $0.0.commandCount > 0 }.map { reader, word in
-            let count = reader.commandCount
-            return "the \(count == 1 ? "command" : "\(count) commands") in '\(word)'"
-        }
-        ignoredCommandsNote =
-            omissions.isEmpty
-            ? nil : "a race uses only scenarios, without " + omissions.joined(separator: " and ")
+        let commonWarnings =
+            commands == nil
+            ? common.warnings(in: scenarios) : common.ambiguityWarnings(in: scenarios)
+        let ownWarnings = readers.flatMap { $0.ownSettings.ambiguityWarnings(in: [$0.scenario]) }
+        warnings = commonWarnings + Set(ownWarnings).sorted()
+
+        let words = arguments.contenders
         try Self.checkFairness(of: scenarios, called: words)
         guard allowsNoTimeLimit || scenarios[0].plannedDuration != nil else {
             throw ValidationError(
@@ -98,160 +68,116 @@ package struct Contenders: Hashable, Sendable {
         }
     }
 
+    // MARK: Reading
+
+    /// Reads each contender. A graph of a fixed size sets the node count of the contenders that are
+    /// given by name.
+    private static func readContenders(in arguments: RaceArguments, base: Scenario) throws
+        -> [ContenderReader]
+    {
+        let common = arguments.commonOptions
+        let readers = try arguments.contenders.map {
+            try ContenderReader.read($0, common: common, base: base)
+        }
+
+        let possibleSizes = readers.filter { $0.name != nil }.map(\.scenario.overlay.nodeCounts)
+        let fixedSize = possibleSizes.first { $0.lowerBound == $0.upperBound }
+        guard let size = fixedSize?.lowerBound else { return readers }
+
+        // The option comes first, so that the user's own '--node-count' overrides it.
+        let sizeOption = RaceArguments.Option(words: ["--node-count", "\(size)"])
+        return try readers.map { reader in
+            let scenario = reader.scenario
+            let canTakeSize = reader.name != nil && scenario.overlay.nodeCounts.contains(size)
+            guard canTakeSize, scenario.nodeCount != size else { return reader }
+            return try ContenderReader.read(reader.word, common: [sizeOption] + common, base: base)
+        }
+    }
+
+    /// Throws a `ValidationError` if every contender overrides one of the `common` options.
+    private static func checkCommonOptionsApply(
+        _ common: [RaceArguments.Option], to readers: [ContenderReader]
+    ) throws {
+        // Faults add up, so a contender's own do not override the common ones.
+        for option in common.map(\.name) where option != "--fault" {
+            guard readers.allSatisfy({ $0.ownOptions.contains(option) }) else { continue }
+            let all = readers.count == 2 ? "both" : "all"
+            throw ValidationError(
+                "'\(option)' is for \(all) contenders, but each has its own: leave it out.")
+        }
+    }
+
+    /// Returns the scenario of each contender, with the common seed and with `commands` as its
+    /// script.
+    private static func scenarios(
+        of readers: [ContenderReader], in arguments: RaceArguments, commands: String?
+    ) throws -> [Scenario] {
+        let seedOptions = arguments.commonOptions.filter { $0.name == "--seed" }.flatMap(\.words)
+        let seed = try ScenarioOptions.parse(reading: seedOptions).scenario().seed
+
+        return try readers.map { reader in
+            let scenario = reader.scenario.seeded(seed)
+            guard let commands else { return scenario }
+
+            let settings = arguments.commonSettings.adding(reader.ownSettings)
+            return try settings.session(commandText: commands, in: scenario).scriptedScenario()
+        }
+    }
+
+    /// Returns a note such as "a race uses only scenarios, without the 3 commands in 'a.json'"; nil
+    /// if no contender has commands.
+    private static func noteOnIgnoredCommands(of readers: [ContenderReader]) -> String? {
+        let omissions = readers.filter { $0.commandCount > 0 }.map { reader in
+            let commands = reader.commandCount == 1 ? "command" : "\(reader.commandCount) commands"
+            return "the \(commands) in '\(reader.word)'"
+        }
+        guard !omissions.isEmpty else { return nil }
+        return "a race uses only scenarios, without " + omissions.joined(separator: " and ")
+    }
+
+    // MARK: Fairness
+
     /// Throws a `ValidationError` unless all scenarios differ and have the same client
     /// operations. `words` are the contenders as the user wrote them.
     package static func checkFairness(of scenarios: [Scenario], called words: [String]) throws {
         for second in scenarios.indices {
             for first in 0..<second {
-                try checkPair(
-                    [scenarios[first], scenarios[second]], called: [words[first], words[second]])
+                let pair = "'\(words[first])' and '\(words[second])'"
+                guard scenarios[first] != scenarios[second] else {
+                    throw ValidationError("\(pair) are the same scenario: change one of them.")
+                }
+                try checkSameWorkload(scenarios[first], scenarios[second], called: pair)
             }
         }
     }
 
-    private static func checkPair(_ scenarios: [Scenario], called words: [String]) throws {
-        guard scenarios[0] != scenarios[1] else {
-            throw ValidationError(
-                "'\(words[0])' and '\(words[1])' are the same scenario: change one of them.")
+    /// Throws an error such as "'a.json' and 'b.json' have '--rate' 100 and 10, but a race needs
+    /// the same operations for both: …" if the clients of the two scenarios differ.
+    private static func checkSameWorkload(
+        _ first: Scenario, _ second: Scenario, called pair: String
+    ) throws {
+        var differences: [String] = []
+        var suggestions: [String] = []
+        for (ofFirst, ofSecond) in zip(first.settingValues, second.settingValues) {
+            let name = ofFirst.name
+            guard workloadSettingNames.contains(name), ofFirst.value != ofSecond.value else {
+                continue
+            }
+            differences.append(
+                "'--\(name)' \(text(of: ofFirst.value)) and \(text(of: ofSecond.value))")
+
+            let suggested = ofFirst.value == .absent ? ofSecond.value : ofFirst.value
+            suggestions.append("--\(name) \(text(of: suggested))")
         }
-        let differing = zip(scenarios[0].settingValues, scenarios[1].settingValues).filter { a, b in
-            sharedOptions.contains(a.name) && a.value != b.value
-        }
-        guard !differing.isEmpty else { return }
-        let text = { (value: SettingValue) in value == .absent ? "none" : value.text }
-        let facts = differing.map { a, b in "'--\(a.name)' \(text(a.value)) and \(text(b.value))" }
-        let advice = differing.map { a, b in
-            "--\(a.name) \(text(a.value == .absent ? b.value : a.value))"
-        }
+
+        guard !differences.isEmpty else { return }
         throw ValidationError(
-            "'\(words[0])' and '\(words[1])' have \(facts.joined(separator: ", ")), but a race "
-                + "needs the same operations for both: give these options outside of quotes, such as "
-                + "'\(advice.joined(separator: " "))'.")
-    }
-}
-
-/// One contender, given by a name, options in quotes, or a file.
-private struct ContenderReader {
-    /// The name of the preset or topology; nil if there are options or a file instead.
-    private(set) var name: String?
-    let scenario: Scenario
-    /// The names of the contender's own options, such as `--topology`.
-    private(set) var ownOptions: Set<String> = []
-    /// The settings in its quotes, or its named topology.
-    private(set) var given = GivenSettings()
-    /// The number of commands in the file, which are ignored; 0 if it is not a session.
-    private(set) var commandCount = 0
-
-    /// Creates a contender from its word on the command line. Its own options override the `common`
-    /// ones, which override those of a preset or a file, or else those of `base`.
-    ///
-    /// Throws a `ValidationError` if `word` is not a contender.
-    init(_ word: String, common: [RaceArguments.Option], _ base: Scenario) throws {
-        do {
-            if Self.holdsArguments(word) {
-                let words = try BareWord.insertingOptions(word.shellWords())
-                ownOptions = Set(words.map { RaceArguments.Option(words: [$0]).name })
-                given = try ScenarioOptions.parse(reading: words).given
-                guard !given.contains("seed") else {
-                    throw ValidationError(
-                        "both contenders have the same seeds: give '--seed' once, outside of quotes."
-                    )
-                }
-                scenario = try Self.scenario(with: words, common, base)
-            } else if NamedScenario.named(word) != nil {
-                name = word
-                scenario = try Self.scenario(with: ["--preset", word], common, base)
-            } else if let options = BareWord.gossipOptions(called: word) {
-                name = word
-                ownOptions = ["--gossip-mode"]
-                // Options for all contenders override the fan-out and the timing.
-                let defaults = [RaceArguments.Option(words: options)]
-                scenario = try Self.scenario(
-                    with: ["--gossip-mode", word], defaults + common, base)
-            } else if Setting.isBuiltInProtocol(word),
-                !LineFile.exists(at: word) || Folder.exists(word)
-            {
-                name = word
-                ownOptions = ["--dissemination", "--protocol"]
-                scenario = try Self.scenario(with: ["--dissemination", word], common, base)
-            } else if BareWord.isProtocolFile(word) {
-                ownOptions = ["--protocol"]
-                scenario = try Self.scenario(with: ["--protocol", word], common, base)
-                name = scenario.protocolFile?.name
-            } else if BareWord.isTopology(word) {
-                ownOptions = ["--topology"]
-                scenario = try Self.scenario(with: ["--topology", word], common, base)
-                name = Overlay.named(word) == nil ? scenario.overlay.title : word
-                if Overlay.named(word) != nil {
-                    given = try GivenSettings(arguments: ["--topology", word])
-                }
-            } else {
-                let json = try Self.json(inFileAt: word)
-                if case .array(let commands) = json.value(at: "commands") {
-                    commandCount = commands.count
-                }
-                scenario = try Self.scenario(in: json, common)
-            }
-        } catch {
-            throw ValidationError("\(error)\nThis is about the contender '\(word)'.")
-        }
+            "\(pair) have \(differences.joined(separator: ", ")), but a race needs the same "
+                + "operations for both: give these options outside of quotes, such as "
+                + "'\(suggestions.joined(separator: " "))'.")
     }
 
-    /// Returns true if `word` has several arguments of `run`, and is not one name with blanks.
-    private static func holdsArguments(_ word: String) -> Bool {
-        if word.hasPrefix("--") || word.hasPrefix(" ") { return true }
-        let parts = word.split(whereSeparator: \.isWhitespace)
-        return parts.count > 1 && !LineFile.exists(at: word) && (try? Overlay.read(word)) == nil
-            && BareWord.option(for: String(parts[0])) != nil
-    }
-
-    private static func scenario(
-        with own: [String], _ common: [RaceArguments.Option], _ base: Scenario
-    ) throws -> Scenario {
-        try ScenarioOptions.parse(reading: common.flatMap(\.words) + own, isTyped: true)
-            .scenario(base: base)
-    }
-
-    // MARK: Files
-
-    /// Returns the JSON object at the start of a file.
-    private static func json(inFileAt path: String) throws -> JSONValue {
-        do {
-            return try JSONValue(scenarioFileAt: path)
-        } catch let failure as SystemFailure {
-            if let advice = BareWord.advice(for: path) {
-                throw ValidationError("'\(path)' is not a contender\(advice)")
-            }
-            let (presets, topologies) = (NamedScenario.all.map(\.name), Overlay.all.map(\.name))
-            throw ValidationError(
-                """
-                '\(path)' is not a contender\(path.didYouMeanSuffix(among: BareWord.allNames, or: ".")) \
-                It must be a preset (\(presets.joined(separator: ", "))), a topology \
-                (\(topologies.joined(separator: ", "))), push, pull, push-pull, \
-                a protocol (\(BareWord.protocolNames.joined(separator: ", "))), a protocol file (fanout.py), \
-                options in quotes ('--topology tree4 --batch-interval 50ms'), or \
-                a file with a scenario. Reading it as a file failed: \(failure).
-                """)
-        }
-    }
-
-    private static func scenario(
-        in json: JSONValue, _ common: [RaceArguments.Option]
-    ) throws -> Scenario {
-        let base = try Scenario(storedIn: json, allowsNoTimeLimit: true)
-        // The file replaces the preset.
-        let options = common.filter { $0.name != "--preset" }
-        guard
-            base.network.hasSingleMeanLatency
-                || !options.contains(where: { $0.name == "--latency" })
-        else {
-            throw ValidationError(
-                "'--latency' contradicts the "
-                    + (base.network.latencyMap == nil ? "latencies of the links" : "latency map")
-                    + " in the file: leave '--latency' out."
-            )
-        }
-        return try ScenarioOptions.parse(reading: options.flatMap(\.words), isTyped: true).scenario(
-            base: base)
+    private static func text(of value: SettingValue) -> String {
+        value == .absent ? "none" : value.text
     }
 }

@@ -2,6 +2,9 @@ import ArgumentParser
 import Text
 
 /// The arguments of a race: contenders, and options for all of them.
+///
+/// In `grid '--topology tree4 --rate 50' --loss 0.1`, the contenders are `grid` and the text in
+/// quotes, and `--loss 0.1` is a common option.
 struct RaceArguments {
     /// An option with its value, as one word or two.
     struct Option {
@@ -13,8 +16,9 @@ struct RaceArguments {
 
     /// The contenders as the user wrote them.
     let contenders: [String]
-    /// The options for all.
+    /// The options for all contenders, in the order in which they were typed.
     let commonOptions: [Option]
+    /// The settings that `commonOptions` give.
     let commonSettings: GivenSettings
 
     /// Separates contenders from options in `words`, the arguments of `program`, such as
@@ -30,48 +34,64 @@ struct RaceArguments {
         var common: [Option] = []
         var rest = words.filter { $0 != "--" }[...]
         while let word = rest.popFirst() {
-            // Flags and options such as '--seed=4' do not need the next word.
-            let isComplete = word.contains("=") || (try? ScenarioOptions.parse([word])) != nil
             if try Self.isContender(word) {
                 contenders.append(word)
+            } else if Self.needsNextWord(word), let value = rest.popFirst() {
+                common.append(Option(words: [word, value]))
             } else {
-                let value = isComplete ? nil : rest.popFirst()
-                common.append(Option(words: [word] + [value].compactMap(\.self)))
+                common.append(Option(words: [word]))
             }
         }
-        if contenders.isEmpty, let flag = common.first(where: { Self.isNegated($0, in: common) }) {
+
+        // A flag in both states, as in '--idontwant --no-idontwant', makes two contenders.
+        if contenders.isEmpty, let states = Self.bothStatesOfAFlag(in: common) {
             // The blank makes each a contender, as if it stood in quotes with other options.
-            let both = [flag.name, "--no-\(flag.name.dropFirst(2))"]
-            contenders = both.map { $0 + " " }
-            common.removeAll { both.contains($0.name) }
+            contenders = states.map { $0 + " " }
+            common.removeAll { states.contains($0.name) }
         }
+
         commonSettings = try ScenarioOptions.parse(reading: common.flatMap(\.words)).given
         guard (2...Contenders.maxCount).contains(contenders.count) else {
-            throw Self.wrongCount(of: contenders, program)
+            throw Self.wrongCountError(for: contenders, program: program)
         }
         self.contenders = contenders
         self.commonOptions = common
     }
 
-    /// Returns true if `option` is a flag that `options` also have with `no-`.
-    private static func isNegated(_ option: Option, in options: [Option]) -> Bool {
-        options.contains { $0.name == "--no-\(option.name.dropFirst(2))" }
-    }
-
+    /// Returns true for a word such as `grid` or `--topology=heap --loss=0.1`.
     private static func isContender(_ word: String) throws -> Bool {
         guard word.hasPrefix("--") else { return true }
         guard word.contains(where: \.isWhitespace) else { return false }
-        let words = try word.shellWords()
+
         // A single option with its value, such as '--fault=kill n3 at 2s', is not a contender.
-        return !(words.first?.contains("=") ?? false)
-            || words.dropFirst().contains { $0.hasPrefix("--") }
+        let parts = try word.shellWords()
+        let hasJoinedValue = parts.first?.contains("=") ?? false
+        let hasSecondOption = parts.dropFirst().contains { $0.hasPrefix("--") }
+        return !hasJoinedValue || hasSecondOption
     }
 
-    private static func wrongCount(of contenders: [String], _ program: String)
+    /// Returns false for a flag, and for an option with its value, such as `--seed=4`.
+    private static func needsNextWord(_ option: String) -> Bool {
+        let isComplete = option.contains("=") || (try? ScenarioOptions.parse([option])) != nil
+        return !isComplete
+    }
+
+    /// Returns the first name that `options` also have with `no-`, followed by that inverse; nil if
+    /// there is none.
+    private static func bothStatesOfAFlag(in options: [Option]) -> [String]? {
+        let names = options.map(\.name)
+        for name in names {
+            let inverse = "--no-\(name.dropFirst(2))"
+            if names.contains(inverse) { return [name, inverse] }
+        }
+        return nil
+    }
+
+    private static func wrongCountError(for contenders: [String], program: String)
         -> ValidationError
     {
         let names = contenders.map { "'\($0)'" }.joined(separator: ", ")
-        let count =
+        let mistake =
             switch contenders.count {
             case 0: "a race needs two contenders, and there is none"
             case 1: "a race needs two contenders, and there is only \(names)"
@@ -80,7 +100,7 @@ struct RaceArguments {
                     + names
             }
         return ValidationError(
-            "\(count). Each is one word or in quotes, as in: "
+            "\(mistake). Each is one word or in quotes, as in: "
                 + "\(program) grid '--topology tree4 --batch-interval 50ms'. "
                 + "Options outside of quotes are for all.")
     }

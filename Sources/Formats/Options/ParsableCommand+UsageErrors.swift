@@ -1,0 +1,90 @@
+import ArgumentParser
+import Files
+
+/// The errors for a wrong command line. They replace the argument parser's own where `CommandHints`
+/// knows what was meant: "there is no command 'tets'; did you mean 'test'?"
+extension ParsableCommand {
+    /// Throws an `InputFailure` if the first word was meant as a subcommand but is none, or if the
+    /// line lacks the subcommand that it needs.
+    static func checkCommandWord(in arguments: [String]) throws {
+        guard !subcommandNames.isEmpty, let word = arguments.first else { return }
+        if let advice = CommandHints.advice(forVersusLine: arguments, program: programName) {
+            throw InputFailure(advice)
+        }
+        guard !subcommandNames.contains(word) else { return }
+
+        // 'gossip-tui heap' is complete, but 'gossip-lab heap' lacks 'run'.
+        let isOption = word.hasPrefix("-")
+        let beginsScenario =
+            isOption ? Setting(option: word) != nil : BareWord.option(for: word) != nil
+        if beginsScenario, needsSubcommand {
+            let command = [programName, "run"] + arguments
+            throw InputFailure("the subcommand is missing. Try: \(command.shellCommand)")
+        }
+        guard !beginsScenario, !isOption else { return }
+
+        let mistake = "there is no command '\(word)'"
+        let advice = CommandHints.advice(
+            forCommand: arguments, program: programName, commandNames: subcommandNames)
+        if let advice { throw InputFailure(mistake + advice) }
+        if needsSubcommand { throw InputFailure("\(mistake): '\(programName) --help' lists them.") }
+    }
+
+    /// Returns the text for `arguments` that the parser has refused with `error`.
+    ///
+    /// It explains the first of these: an unknown option, a misplaced value, a request for CSV,
+    /// and `error` itself. The unknown option goes before `error` because its value causes other
+    /// errors first.
+    static func usageErrorText(for error: any Error, in arguments: [String]) -> String {
+        let page = helpPage(for: arguments.first)
+        let parserMessage = message(for: error)
+
+        let unknownOption = unknownOptionError(in: arguments, on: page)
+        let misplacedValue = misplacedValueAdvice(in: arguments, on: page)
+        let csvRequest = csvAdvice(in: arguments, on: page)
+        let reason = unknownOption ?? misplacedValue ?? csvRequest ?? parserMessage
+        return "\(reason)\n  See '\(page.name) --help' for more information."
+    }
+
+    private static func unknownOptionError(in arguments: [String], on page: HelpPage) -> String? {
+        // 'gossip-tui --speed 2 race grid heap' has an error of its own, about the order.
+        let hasMisplacedSubcommand =
+            !needsSubcommand && arguments.contains(where: subcommandNames.contains)
+        guard !hasMisplacedSubcommand else { return nil }
+
+        // 'advise' has its own errors for memberlist's names.
+        var checked = arguments
+        if arguments.first == "advise" { checked.removeAll(where: isMemberlistWord) }
+
+        return CommandHints.unknownOptionError(
+            in: checked, among: page.entries, otherPages: { pages(takingOptionsIn: arguments) })
+    }
+
+    /// Returns true for a word such as `--gossip-nodes=3`, `--probe-interval` or `-config-file`.
+    private static func isMemberlistWord(_ word: String) -> Bool {
+        let name = word.prefix { $0 != "=" }
+        return MemberlistNames.settingName(of: name) != nil
+            || MemberlistNames.isOtherMemberlistOption(name)
+            || name.contains("config")
+    }
+
+    /// Returns the pages of the subcommands that have every option in `arguments`.
+    private static func pages(takingOptionsIn arguments: [String]) -> [HelpPage] {
+        subcommandNames.map(helpPage).filter { page in
+            CommandHints.unknownOptionError(in: arguments, among: page.entries) == nil
+        }
+    }
+
+    private static func misplacedValueAdvice(in arguments: [String], on page: HelpPage) -> String? {
+        guard page.takesScenario else { return nil }
+        return CommandHints.misplacedNameAdvice(in: arguments)
+            ?? CommandHints.misplacedListAdvice(in: arguments)
+    }
+
+    /// Returns the advice for `--format csv`, which means the same as the unknown `--csv`.
+    private static func csvAdvice(in arguments: [String], on page: HelpPage) -> String? {
+        guard let range = arguments.firstRange(of: ["--format", "csv"]) else { return nil }
+        let words = arguments.replacing(arguments[range], with: ["--csv"])
+        return MistakenOption(at: range.lowerBound, in: words, among: page.entries).advice
+    }
+}

@@ -1,0 +1,193 @@
+import ArgumentParser
+import Engine
+import Files
+import JSON
+
+/// One contender of a race, read from its word on the command line: a name such as `heap`, options
+/// in quotes, or a file.
+///
+/// The contender's own options override the *common* ones, which the command line gives for all
+/// contenders. Those override the settings of a preset or a file, or else of a base scenario.
+struct ContenderReader {
+    /// The contender as the user wrote it.
+    let word: String
+    /// The name of the preset, protocol or topology; nil for options or a file with a scenario.
+    private(set) var name: String?
+    let scenario: Scenario
+    /// The names of the contender's own options, such as `--topology`.
+    private(set) var ownOptions: Set<String> = []
+    /// The settings in its quotes, or its named topology.
+    private(set) var ownSettings = GivenSettings()
+    /// The number of commands in the file, which are ignored; 0 if it is not a session.
+    private(set) var commandCount = 0
+
+    /// Returns the contender that `word` stands for. Throws a `ValidationError` if there is none.
+    static func read(_ word: String, common: [RaceArguments.Option], base: Scenario) throws
+        -> ContenderReader
+    {
+        do {
+            return try ContenderReader(word, common: common, base: base)
+        } catch {
+            throw ValidationError("\(error)\nThis is about the contender '\(word)'.")
+        }
+    }
+
+    private init(_ word: String, common: [RaceArguments.Option], base: Scenario) throws {
+        self.word = word
+        let commonWords = common.flatMap(\.words)
+
+        switch WordKind(of: word) {
+        case .arguments:
+            let ownWords = try BareWord.insertingOptions(word.shellWords())
+            ownOptions = Set(ownWords.map { RaceArguments.Option(words: [$0]).name })
+            ownSettings = try Self.settings(inQuotes: ownWords)
+            scenario = try base.applying(commonWords + ownWords)
+        case .preset:
+            name = word
+            scenario = try base.applying(commonWords + ["--preset", word])
+        case .textbookGossip(let defaults):
+            name = word
+            ownOptions = ["--gossip-mode"]
+            // Options for all contenders override the fan-out and the timing.
+            let sharedWords = defaults + commonWords
+            scenario = try base.applying(sharedWords + ["--gossip-mode", word])
+        case .builtInProtocol:
+            name = word
+            ownOptions = ["--dissemination", "--protocol"]
+            scenario = try base.applying(commonWords + ["--dissemination", word])
+        case .protocolFile:
+            ownOptions = ["--protocol"]
+            scenario = try base.applying(commonWords + ["--protocol", word])
+            name = scenario.protocolFile?.name
+        case .topology:
+            ownOptions = ["--topology"]
+            scenario = try base.applying(commonWords + ["--topology", word])
+            let isNamed = Overlay.named(word) != nil
+            name = isNamed ? word : scenario.overlay.title
+            if isNamed { ownSettings = try GivenSettings(arguments: ["--topology", word]) }
+        case .scenarioFile:
+            let json = try Self.json(inFileAt: word)
+            commandCount = json.list(at: "commands").count
+            scenario = try Self.scenario(in: json, common: common)
+        }
+    }
+
+    private static func settings(inQuotes words: [String]) throws -> GivenSettings {
+        let settings = try ScenarioOptions.parse(reading: words).given
+        guard !settings.contains("seed") else {
+            throw ValidationError(
+                "both contenders have the same seeds: give '--seed' once, outside of quotes.")
+        }
+        return settings
+    }
+
+    // MARK: Files
+
+    /// Returns the JSON object at the start of a file.
+    private static func json(inFileAt path: String) throws -> JSONValue {
+        do {
+            return try JSONValue(scenarioFileAt: path)
+        } catch let failure as SystemFailure {
+            throw notAContenderError(for: path, readFailure: failure)
+        }
+    }
+
+    /// Returns the error for a `word` that is neither a name nor a readable file, which begins like
+    /// "'haep' is not a contender; did you mean 'heap'?"
+    private static func notAContenderError(for word: String, readFailure: SystemFailure)
+        -> ValidationError
+    {
+        if let advice = BareWord.advice(for: word) {
+            return ValidationError("'\(word)' is not a contender\(advice)")
+        }
+
+        let suggestion = word.didYouMeanSuffix(among: BareWord.allNames, or: ".")
+        let presets = NamedScenario.all.map(\.name).joined(separator: ", ")
+        let topologies = Overlay.all.map(\.name).joined(separator: ", ")
+        let protocols = BareWord.protocolNames.joined(separator: ", ")
+        return ValidationError(
+            """
+            '\(word)' is not a contender\(suggestion) \
+            It must be a preset (\(presets)), a topology (\(topologies)), push, pull, push-pull, \
+            a protocol (\(protocols)), a protocol file (fanout.py), \
+            options in quotes ('--topology tree4 --batch-interval 50ms'), or \
+            a file with a scenario. Reading it as a file failed: \(readFailure).
+            """)
+    }
+
+    /// Returns the scenario that is stored in `json`, with the `common` options applied to it.
+    private static func scenario(in json: JSONValue, common: [RaceArguments.Option]) throws
+        -> Scenario
+    {
+        let stored = try Scenario(storedIn: json, allowsNoTimeLimit: true)
+        // The file replaces the preset.
+        let options = common.filter { $0.name != "--preset" }
+
+        let setsLatency = options.contains { $0.name == "--latency" }
+        if setsLatency, !stored.network.hasSingleMeanLatency {
+            let source = stored.network.latencyMap == nil ? "latencies of the links" : "latency map"
+            throw ValidationError(
+                "'--latency' contradicts the \(source) in the file: leave '--latency' out.")
+        }
+        return try stored.applying(options.flatMap(\.words))
+    }
+}
+
+/// The meanings that the word of a contender can have, in the order in which they are tried.
+private enum WordKind {
+    /// `--topology tree4 --batch-interval 50ms` or `tree4 acked-flood`, in quotes.
+    case arguments
+    /// `blog-heap`
+    case preset
+    /// `push`, `pull` or `push-pull`, with the options for which it stands.
+    case textbookGossip(defaults: [String])
+    /// `plumtree`, unless a file has that name.
+    case builtInProtocol
+    /// `fanout.py`
+    case protocolFile
+    /// `heap`, `random-regular:4`, or a file with a graph.
+    case topology
+    /// Any other word, such as `report.json`.
+    case scenarioFile
+
+    init(of word: String) {
+        if Self.holdsArguments(word) {
+            self = .arguments
+        } else if NamedScenario.named(word) != nil {
+            self = .preset
+        } else if let options = BareWord.gossipOptions(called: word) {
+            self = .textbookGossip(defaults: options)
+        } else if Setting.isBuiltInProtocol(word), !Self.isFile(word) {
+            self = .builtInProtocol
+        } else if BareWord.isProtocolFile(word) {
+            self = .protocolFile
+        } else if BareWord.isTopology(word) {
+            self = .topology
+        } else {
+            self = .scenarioFile
+        }
+    }
+
+    /// Returns true if `word` has several arguments of `run`, and is not one name with blanks.
+    private static func holdsArguments(_ word: String) -> Bool {
+        if word.hasPrefix("--") || word.hasPrefix(" ") { return true }
+
+        let parts = word.split(whereSeparator: \.isWhitespace)
+        guard parts.count > 1 else { return false }
+
+        let isOneName = LineFile.exists(at: word) || (try? Overlay.read(word)) != nil
+        return !isOneName && BareWord.option(for: String(parts[0])) != nil
+    }
+
+    private static func isFile(_ path: String) -> Bool {
+        LineFile.exists(at: path) && !Folder.exists(path)
+    }
+}
+
+extension Scenario {
+    /// Returns this scenario with the options that the user has typed, or with their preset in its
+    /// place.
+    fileprivate func applying(_ arguments: [String]) throws -> Scenario {
+        try ScenarioOptions.parse(reading: arguments, isTyped: true).scenario(base: self)
+    }
+}
