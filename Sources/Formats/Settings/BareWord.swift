@@ -3,8 +3,12 @@ package import Engine
 import Files
 import JSON
 
-/// The words that name a scenario without an option, such as `heap`, in any of the programs.
+/// The words that choose a part of a scenario without an option, in any of the programs.
+///
+/// In `gossip-lab run heap plumtree`, the *bare words* `heap` and `plumtree` stand for
+/// `--topology heap` and `--protocol plumtree`. A bare word may also name a preset or a file.
 package enum BareWord {
+    /// The protocol names that stand for several options; see `gossipOptions(called:)`.
     static let textbookGossipNames = ["push", "pull", "push-pull"]
 
     /// The names of the built-in protocols that forward values.
@@ -16,17 +20,31 @@ package enum BareWord {
             + textbookGossipNames + protocolNames
     }
 
-    /// Returns the option for which a bare `word` stands; nil if it names nothing.
+    private static let graphFileExtensions = [
+        ".dot", ".gv", ".gml", ".graphml", ".csv", ".tsv", ".txt", ".edges", ".adjlist",
+    ]
+
+    // MARK: Finding the option
+
+    /// Returns the option for which a bare `word` stands, by the first rule that applies; nil if it
+    /// names nothing.
     ///
-    /// Only a word that ends in `.py` starts a file.
+    ///     blog-heap   --preset
+    ///     mine.py     --protocol
+    ///     grid        --topology
+    ///     plumtree    --protocol
+    ///     net.dot     --topology
+    ///     run.json    --scenario, if the file exists and contains no graph
+    ///
+    /// Only a word that ends in `.py` starts a file as code.
     package static func option(for word: String) -> String? {
         if NamedScenario.named(word) != nil { return "--preset" }
         if isProtocolFile(word) { return "--protocol" }
         if Overlay.isFilelessTopology(word) { return "--topology" }
         if Setting.isBuiltInProtocol(word) { return "--protocol" }
-        guard word == "-" || LineFile.exists(at: word) || describesGraph(word),
-            !Folder.exists(word), !word.hasSuffix(".md")
-        else { return nil }
+
+        let isMeantAsFile = word == "-" || LineFile.exists(at: word) || describesGraph(word)
+        guard isMeantAsFile, !Folder.exists(word), !isLessonFile(word) else { return nil }
         return isTopology(word) ? "--topology" : "--scenario"
     }
 
@@ -38,8 +56,60 @@ package enum BareWord {
                 + (advice(for: word) ?? alternatives(to: word)))
     }
 
+    /// Returns `arguments` with its option before each bare word that names a topology, a protocol
+    /// or a preset: `heap --rate 5` becomes `--topology heap --rate 5`.
+    ///
+    /// Throws a `ValidationError` if two words stand for the same option.
+    package static func insertingOptions(_ arguments: [String]) throws -> [String] {
+        var result: [String] = []
+        var wordsByOption: [String: String] = [:]
+        var remaining = arguments[...]
+        while let word = remaining.popFirst() {
+            if Setting.takesNextWord(word), let value = remaining.popFirst() {
+                result += [word, value]
+                continue
+            }
+            guard !word.hasPrefix("-"), let option = option(for: word), option != "--scenario"
+            else {
+                result.append(word)
+                continue
+            }
+
+            if let earlier = wordsByOption[option] {
+                let subject = option.dropFirst("--".count)
+                throw ValidationError(
+                    "'\(earlier)' and '\(word)' both choose the \(subject): leave one out.")
+            }
+            wordsByOption[option] = word
+            result += [option, word]
+        }
+        return result
+    }
+
+    // MARK: Words that name nothing
+
+    /// Returns the end of an error about a `word` that names nothing, if it is clear what was
+    /// meant; otherwise nil. For `25`, it is "; did you mean '--node-count 25'?".
+    static func advice(for word: String) -> String? {
+        if Int(word) != nil { return "; did you mean '--node-count \(word)'?" }
+        if Setting.challenge.choices.contains(word) {
+            return "; did you mean '--challenge \(word)'?"
+        }
+        if BuiltInNames.courseNames.contains(word) {
+            // The course 'epidemics' differs from a preset by one letter.
+            let similarName = word.closestMatch(among: allNames)
+            let suggestion = similarName.map { "\n  Or did you mean '\($0)'?" } ?? ""
+            return ". It is a course. Try: gossip-tui lesson \(word)\(suggestion)"
+        }
+        guard MemberlistNames.isMemberlistProgram(word) else { return nil }
+        return ". It is built on memberlist: simulate that with the preset 'memberlist-lan', or "
+            + "find its settings with 'gossip-lab advise'."
+    }
+
+    /// Returns the end of that error if there is no `advice(for:)`: the command for a lesson or a
+    /// folder, or else a similar name, or else the lists of all names.
     private static func alternatives(to word: String) -> String {
-        if word.hasSuffix(".md") {
+        if isLessonFile(word) {
             return ". For a lesson, try: gossip-tui lesson \(word.shellQuoted)"
         }
         if Folder.exists(word) {
@@ -50,51 +120,30 @@ package enum BareWord {
             or: ".\n" + BuiltInNames.scenarioLists + "\nAny other protocol can be a Python file.")
     }
 
-    /// Returns `arguments` with its option before each bare word that names a topology, a protocol
-    /// or a preset. Throws a `ValidationError` if two words choose the same.
-    package static func insertingOptions(_ arguments: [String]) throws -> [String] {
-        var chosen: [String: String] = [:]
-        var isValue = false
-        return try arguments.flatMap { word -> [String] in
-            let isBare = !isValue && !word.hasPrefix("-")
-            isValue = !isValue && Setting.takesNextWord(word)
-            guard isBare, let option = option(for: word), option != "--scenario" else {
-                return [word]
-            }
-            if let other = chosen.updateValue(word, forKey: option) {
-                throw ValidationError(
-                    "'\(other)' and '\(word)' both choose the \(option.dropFirst(2)): leave one out."
-                )
-            }
-            return [option, word]
-        }
-    }
-
-    /// Returns the end of an error about a `word` that names nothing, if it is clear what was
-    /// meant; otherwise nil.
-    static func advice(for word: String) -> String? {
-        if Int(word) != nil { return "; did you mean '--node-count \(word)'?" }
-        if Setting.challenge.choices.contains(word) {
-            return "; did you mean '--challenge \(word)'?"
-        }
-        if BuiltInNames.courseNames.contains(word) {
-            // The course 'epidemics' differs from a preset by one letter.
-            let other =
-                word.closestMatch(among: allNames).map { "\n  Or did you mean '\($0)'?" } ?? ""
-            return ". It is a course. Try: gossip-tui lesson \(word)\(other)"
-        }
-        guard MemberlistNames.isMemberlistProgram(word) else { return nil }
-        return ". It is built on memberlist: simulate that with the preset 'memberlist-lan', or "
-            + "find its settings with 'gossip-lab advise'."
-    }
+    // MARK: Kinds of words
 
     /// Returns true if `word` is meant as a topology, and not as a file with a scenario.
     static func isTopology(_ word: String) -> Bool {
-        // A pipe can be read only once.
+        // A pipe can be read only once, so it is not read to find out.
         if TextFile.mayBlock(path: word) { return Overlay.named(word) != nil }
         if (try? Overlay.read(word)) != nil { return true }
+
+        // The word may still be a topology with a mistake, such as a broken `net.dot`.
         return describesGraph(word) && (try? JSONValue(scenarioFileAt: word)) == nil
     }
+
+    /// Returns true if `word` looks like a generator with arguments (`small-world:4:0.1`) or a file
+    /// with a graph (`net.dot`), so that the errors of `--topology` apply to it.
+    package static func describesGraph(_ word: String) -> Bool {
+        Overlay.isFilelessTopology(word) || graphFileExtensions.contains(where: word.hasSuffix)
+    }
+
+    /// Returns true if `word` is meant as the path of a protocol file.
+    package static func isProtocolFile(_ word: String) -> Bool { word.hasSuffix(".py") }
+
+    private static func isLessonFile(_ word: String) -> Bool { word.hasSuffix(".md") }
+
+    // MARK: Textbook gossip
 
     /// Returns the options of `push`, `pull` or `push-pull`; nil for any other word.
     ///
@@ -109,21 +158,10 @@ package enum BareWord {
         ]
     }
 
-    /// Returns the kind of gossip that alone spreads the values of `scenario`; nil if there is
-    /// none.
+    /// Returns the anti-entropy mode, such as `push`, if that alone spreads the values of
+    /// `scenario`; otherwise nil.
     package static func gossipOnlyModeName(of scenario: Scenario) -> String? {
-        let spreading = scenario.broadcastProtocol
-        return spreading.rule.sendsNothing ? spreading.antiEntropyMode?.name : nil
+        let broadcastProtocol = scenario.broadcastProtocol
+        return broadcastProtocol.rule.sendsNothing ? broadcastProtocol.antiEntropyMode?.name : nil
     }
-
-    /// Returns true if `word` looks like a generator with arguments or a file with a graph, so that
-    /// the errors of `--topology` apply to it.
-    package static func describesGraph(_ word: String) -> Bool {
-        Overlay.isFilelessTopology(word)
-            || [".dot", ".gv", ".gml", ".graphml", ".csv", ".tsv", ".txt", ".edges", ".adjlist"]
-                .contains(where: word.hasSuffix)
-    }
-
-    /// Returns true if `word` is meant as the path of a protocol file.
-    package static func isProtocolFile(_ word: String) -> Bool { word.hasSuffix(".py") }
 }

@@ -1,7 +1,8 @@
 import CCourses
 import Engine
 
-/// The names of the built-in topologies, protocols, presets and courses, for users who ask.
+/// The names of the built-in topologies, protocols, presets and courses, for the command `list`,
+/// the help, and errors about an unknown name.
 package enum BuiltInNames {
     /// A kind of name that `list` prints.
     enum Kind: String, CaseIterable {
@@ -27,7 +28,7 @@ package enum BuiltInNames {
             }
         }
 
-        /// The names as a sentence.
+        /// The names as a sentence, which begins like "The presets are …".
         var list: String {
             let sentence = "The \(rawValue) are \(names.joined(separator: ", "))."
             guard self == .courses else { return sentence }
@@ -36,18 +37,24 @@ package enum BuiltInNames {
         }
     }
 
+    /// The courses, whose Markdown text is compiled into the program by the module `CCourses`.
     package static let courseNames = (0..<course_count()).map {
         unsafe String(cString: course_name($0))
     }
 
     /// Returns the sentence below the title of a course; nil if there is no course called `name`.
+    ///
+    ///     # Epidemics
+    ///
+    ///     A value spreads like an infection: …
     static func summary(ofCourse name: String) -> String? {
         guard let index = courseNames.firstIndex(of: name) else { return nil }
         let text = unsafe String(cString: course_text(Int32(index)))
 
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-        let paragraph = lines.dropFirst(2).prefix { !$0.isEmpty }.joined(separator: " ")
-        return paragraph.prefix { $0 != "." } + "."
+        let linesBelowTitle = lines.dropFirst(2)
+        let firstParagraph = linesBelowTitle.prefix { !$0.isEmpty }.joined(separator: " ")
+        return firstParagraph.prefix { $0 != "." } + "."
     }
 
     /// The names of all kinds.

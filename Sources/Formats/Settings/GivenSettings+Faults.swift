@@ -1,34 +1,56 @@
 import ArgumentParser
 package import Engine
 
-/// The faults of `--fault`, which take effect together, after all other settings.
+/// The step that puts the faults of `--fault` into a scenario.
+///
+/// Each option is a *statement*, which begins a fault (`kill n3 at 5s`) or ends earlier faults
+/// (`restart at 8s`). The statements therefore take effect together. They come after all other
+/// settings, which determine the nodes and groups that they name.
 extension GivenSettings {
+    /// The time by which an extended time limit follows the last fault.
+    private static var secondsAfterLastFault: Int64 { 10 }
+
     /// Puts the given faults into `scenario`, and checks them against its nodes and its time limit.
+    ///
+    /// `scenario(base:knowsNodeCount:skipsInactive:)` explains the two flags.
     func applyFaults(to scenario: inout Scenario, knowsNodeCount: Bool, skipsInactive: Bool) throws
     {
         if skipsInactive && scenario.nodeCount == 1 {
             scenario.nemesis.families.removeAll(where: \.needsLinks)
         }
-        let faults = try statements(in: scenario)
+
+        let statements = try faultStatements(in: scenario)
         if !contains("time-limit") && scenario.detectsFailures {
-            extendTimeLimit(for: faults, in: &scenario)
+            extendTimeLimit(beyond: statements, in: &scenario)
         }
-        try schedule(faults, in: &scenario, knowsNodeCount: knowsNodeCount)
+        if knowsNodeCount {
+            try checkNemesis(of: scenario)
+            try checkBounds(of: statements, in: scenario)
+        }
+
+        guard !statements.isEmpty else { return }
+        do {
+            scenario.faults = try FaultSchedule(statements).faults
+        } catch {
+            throw ValidationError(scenario.network.substitutingGroupNames("\(error)"))
+        }
     }
 
-    /// Returns the faults, with the names of nodes and groups resolved. Throws a `ValidationError`
-    /// that lists the names if a fault has an unknown one.
-    private func statements(in scenario: Scenario) throws -> [FaultStatement] {
+    /// Returns the given statements, with the names of nodes and groups resolved. Throws a
+    /// `ValidationError` that lists the names if a statement has an unknown name.
+    private func faultStatements(in scenario: Scenario) throws -> [FaultStatement] {
         guard !faultTexts.isEmpty else { return [] }
         let nodes = NodeResolver(scenario)
         let hasNames = scenario.network.latencyMap != nil || !nodes.nodeNames.list.isEmpty
+
         return try faultTexts.map { text in
             do {
                 return try FaultStatement(text, nodes: nodes)
             } catch {
-                let isAboutShare = "\(error)".contains("share")
-                let advice =
-                    hasNames || isAboutShare ? "" : "; groups have names only with '--latency-map'"
+                // An unknown word, as in `pause eu at 5s`, may be meant as a group. An error about
+                // a share of the nodes, such as `120%`, has nothing to do with groups.
+                let mayMeanGroup = !hasNames && !"\(error)".contains("share")
+                let advice = mayMeanGroup ? "; groups have names only with '--latency-map'" : ""
                 throw ValidationError("--fault '\(text)': \(error)\(advice)")
             }
         }
@@ -36,42 +58,44 @@ extension GivenSettings {
 
     /// Extends the time limit beyond the last fault, because failure detection takes longer than
     /// the default limit.
-    private func extendTimeLimit(for faults: [FaultStatement], in scenario: inout Scenario) {
-        guard let limit = scenario.workload.timeLimit else { return }
-        let times = faults.map { statement in
-            switch statement.meaning {
-            case .fault(let fault): max(fault.start, fault.end ?? .zero)
-            case .end(_, let time): time
-            }
-        }
-        guard let last = times.max(), last >= limit else { return }
-        scenario.workload.timeLimit = .seconds(Int64(last.inSeconds.rounded(.up)) + 10)
+    private func extendTimeLimit(beyond statements: [FaultStatement], in scenario: inout Scenario) {
+        guard let limit = scenario.workload.timeLimit,
+            let latestTime = statements.map(\.latestTime).max(), latestTime >= limit
+        else { return }
+
+        let wholeSeconds = Int64(latestTime.inSeconds.rounded(.up))
+        scenario.workload.timeLimit = .seconds(wholeSeconds + Self.secondsAfterLastFault)
     }
 
-    /// Puts the faults into `scenario`. The scenario's own faults are checked again, because its
+    /// Rejects random faults of links, such as `--nemesis partition`, in a cluster of one node.
+    private func checkNemesis(of scenario: Scenario) throws {
+        guard scenario.nodeCount == 1,
+            let family = scenario.nemesis.families.first(where: \.needsLinks)
+        else { return }
+        throw ValidationError(
+            "'--nemesis \(family.rawValue)' needs links, and one node has none: "
+                + "raise '--node-count'.")
+    }
+
+    /// Checks the `given` statements against the nodes and the time limit of `scenario`.
+    ///
+    /// If none are given, the scenario keeps its own faults. They are checked again, because its
     /// cluster and its clients may have changed.
-    private func schedule(
-        _ faults: [FaultStatement], in scenario: inout Scenario, knowsNodeCount: Bool
-    ) throws {
-        if knowsNodeCount {
-            if scenario.nodeCount == 1,
-                let idle = scenario.nemesis.families.first(where: \.needsLinks)
-            {
-                throw ValidationError(
-                    "'--nemesis \(idle.rawValue)' needs links, and one node has none: "
-                        + "raise '--node-count'.")
-            }
-            let bounds = FaultBounds(
-                nodeCount: scenario.nodeCount, timeLimit: scenario.workload.timeLimit,
-                nodeNames: scenario.overlay.nodeNames)
-            let statements = faults.isEmpty ? scenario.faults.map(FaultStatement.init) : faults
-            for statement in statements { try bounds.check(statement) }
-        }
-        guard !faults.isEmpty else { return }
-        do {
-            scenario.faults = try FaultSchedule(faults).faults
-        } catch {
-            throw ValidationError(scenario.network.substitutingGroupNames("\(error)"))
+    private func checkBounds(of given: [FaultStatement], in scenario: Scenario) throws {
+        let bounds = FaultBounds(
+            nodeCount: scenario.nodeCount, timeLimit: scenario.workload.timeLimit,
+            nodeNames: scenario.overlay.nodeNames)
+        let statements = given.isEmpty ? scenario.faults.map(FaultStatement.init) : given
+        for statement in statements { try bounds.check(statement) }
+    }
+}
+
+extension FaultStatement {
+    /// The latest time in the statement: 6 s for `cut n3|* at 2s for 4s`.
+    fileprivate var latestTime: TimeSpan {
+        switch meaning {
+        case .fault(let fault): max(fault.start, fault.end ?? .zero)
+        case .end(_, let time): time
         }
     }
 }
@@ -87,17 +111,21 @@ extension Nemesis.Family {
 }
 
 extension Scenario {
-    /// Returns the text of a fault with the names of groups, unless a name has another meaning in
-    /// faults, such as `one`.
+    /// Returns the text of a fault with the names of groups, such as `pause asia` for
+    /// `pause n17-n24`, unless a name has another meaning in faults, such as `one`.
     func text(of fault: ScheduledFault) -> String {
-        let text = network.substitutingGroupNames("\(fault)")
+        let textWithGroups = network.substitutingGroupNames("\(fault)")
+
         var nodes = NodeResolver(nodeCount: nodeCount, groups: network.latencyMap?.namedGroups)
         nodes.seed = seed
-        let statement = try? FaultStatement(text, nodes: nodes)
-        return disambiguatingNodeNames(statement?.meaning == .fault(fault) ? text : "\(fault)")
+        let readBack = try? FaultStatement(textWithGroups, nodes: nodes)
+        let keepsMeaning = readBack?.meaning == .fault(fault)
+
+        return disambiguatingNodeNames(keepsMeaning ? textWithGroups : "\(fault)")
     }
 
-    /// Returns a fault or command with the nodes' names if `n0`, `n1` … would be misunderstood.
+    /// Returns a fault or command with the nodes' names if `n0`, `n1` … would be misunderstood,
+    /// because the name of one node looks like the position of another.
     package func disambiguatingNodeNames(_ line: String) -> String {
         NodeResolver(self).unambiguous(line)
     }

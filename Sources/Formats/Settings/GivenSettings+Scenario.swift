@@ -3,6 +3,10 @@ package import Engine
 import Text
 
 /// The steps from the given settings to a scenario, which all commands share.
+///
+/// The settings are applied in the order of the table `Setting.all`, whatever their order on the
+/// command line. A setting is *inactive* if the scenario has no use for it, as for
+/// `--gossip-interval` without anti-entropy.
 extension GivenSettings {
     /// Returns the scenario that the settings describe: the preset, or else `base`, with the other
     /// settings applied to it.
@@ -16,10 +20,8 @@ extension GivenSettings {
         base: Scenario = Scenario(), knowsNodeCount: Bool = true, skipsInactive: Bool = false
     ) throws -> Scenario {
         if let fanout = settingsByName[Setting.fanout.name] {
-            return try spellingOut(fanout, skipsInactive: skipsInactive) {
-                try $0.scenario(
-                    base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
-            }
+            return try scenarioSpellingOut(
+                fanout, base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
         }
 
         try checkExclusiveOptions()
@@ -32,28 +34,37 @@ extension GivenSettings {
         // Faults and fan-outs depend on the number of nodes, which is known only now.
         try applyFaults(to: &scenario, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
         if knowsNodeCount { try clampFanouts(of: &scenario) }
-        try checkSize(of: scenario, knowsNodeCount: knowsNodeCount)
+
+        try checkTopologySize(of: scenario)
+        if knowsNodeCount { try checkVectorSize(of: scenario) }
+        try checkValueSize(of: scenario)
+        try checkWorkloadSize(of: scenario)
         return scenario
     }
 
     // MARK: Steps
 
-    /// Returns the scenario that `resolve` makes of these settings, with the protocol's own setting
-    /// in place of `fanout`.
+    /// Returns the scenario with the protocol's own setting in place of `--fanout`, such as `--d`
+    /// for GossipSub.
     ///
-    /// Only the scenario tells which setting that is, so the other settings are resolved first.
-    private func spellingOut(
-        _ fanout: GivenSetting, skipsInactive: Bool, resolve: (GivenSettings) throws -> Scenario
+    /// Only the scenario tells which setting that is, so it is first built without `fanout`.
+    private func scenarioSpellingOut(
+        _ fanout: GivenSetting, base: Scenario, knowsNodeCount: Bool, skipsInactive: Bool
     ) throws -> Scenario {
         let others = removing([fanout.name])
-        let plain = try resolve(others)
-        guard let setting = try plain.fanoutSetting(fanout.text) else {
-            if skipsInactive { return plain }
+        let withoutFanout = try others.scenario(
+            base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
+
+        guard let ownSetting = try withoutFanout.fanoutSetting(fanout.text) else {
+            if skipsInactive { return withoutFanout }
             throw ValidationError(
-                "'--fanout' has no use, because \(plain.broadcastProtocol.rule.name) has no "
-                    + "fan-out: \(plain.adviceInPlaceOfFanout(fanout.text)).")
+                "'--fanout' has no use, because \(withoutFanout.broadcastProtocol.rule.name) has "
+                    + "no fan-out: \(withoutFanout.adviceInPlaceOfFanout(fanout.text)).")
         }
-        return try resolve(others.adding(GivenSettings([setting])))
+
+        let spelledOut = others.adding(GivenSettings([ownSetting]))
+        return try spelledOut.scenario(
+            base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
     }
 
     /// Returns the settings by their names, with the graph read and the protocol file loaded.
@@ -66,7 +77,8 @@ extension GivenSettings {
 
         // A format without a topology applies to the topology of the base.
         let format = settingsByName[Setting.topologyFormat.name]
-        let topology = settingsByName["topology"] ?? format.map { _ in GivenSetting(base.overlay) }
+        var topology = settingsByName["topology"]
+        if topology == nil && format != nil { topology = GivenSetting(base.overlay) }
         settings["topology"] = try topology?.topology(in: format)
 
         let file = try protocolFile(
@@ -92,13 +104,13 @@ extension GivenSettings {
         }
 
         for setting in Setting.all {
-            guard let value = settings[setting.name] else { continue }
-            if let advice = setting.refusalAdvice(of: value, in: scenario) {
+            guard let given = settings[setting.name] else { continue }
+            if let usualAdvice = setting.refusalAdvice(of: given, in: scenario) {
                 if skipsInactive { continue }
-                let remedy = scenario.protocolFile?.advice(insteadOf: value) ?? advice
-                throw ValidationError("'\(value.option)' \(remedy)")
+                let advice = scenario.protocolFile?.advice(insteadOf: given) ?? usualAdvice
+                throw ValidationError("'\(given.option)' \(advice)")
             }
-            value.apply(&scenario)
+            given.apply(&scenario)
         }
         return scenario
     }
@@ -117,7 +129,24 @@ extension GivenSettings {
         if !hasSameExchanges { scenario.recovery = scenario.recoveryForExchanges }
     }
 
-    // MARK: Checks
+    /// Clamps fan-outs to the number of other nodes. Throws if the user gave a larger fan-out
+    /// explicitly.
+    private func clampFanouts(of scenario: inout Scenario) throws {
+        let highest = scenario.highestFanout
+        for setting in Setting.all where setting.isFanout {
+            guard case .integer(let fanout) = setting.value(scenario), fanout > highest else {
+                continue
+            }
+            if let given = settingsByName[setting.name] {
+                throw ValidationError(
+                    "'\(given.option) \(fanout)' is more than there are other nodes: "
+                        + "with '--node-count \(scenario.nodeCount)' it is at most \(highest).")
+            }
+            try setting.parse("\(highest)").apply(&scenario)
+        }
+    }
+
+    // MARK: Contradictions
 
     /// Rejects two options that set the same thing.
     private func checkExclusiveOptions() throws {
@@ -134,8 +163,7 @@ extension GivenSettings {
     /// Rejects settings that are valid one by one, but contradict each other in `scenario`.
     private func checkConsistency(of scenario: Scenario, skipsInactive: Bool) throws {
         try checkNodeCount(of: scenario, skipsInactive: skipsInactive)
-        let rule = scenario.broadcastProtocol.rule
-        if let problem = rule.traits.wording.contradiction?(rule) { throw ValidationError(problem) }
+        try checkProtocol(of: scenario)
         try checkWarmUp(of: scenario)
         try checkLatencyMap(of: scenario)
         try scenario.checkLinkLatencies(given: settingsByName[Setting.linkLatency.name])
@@ -144,13 +172,22 @@ extension GivenSettings {
 
     /// Rejects a `--node-count` that contradicts a topology of a fixed size.
     private func checkNodeCount(of scenario: Scenario, skipsInactive: Bool) throws {
-        guard let fixed = scenario.overlay.requiredNodeCount else { return }
+        guard let required = scenario.overlay.requiredNodeCount else { return }
+
+        // Applying the topology has overwritten the given count, so it is applied once more.
         var wanted = scenario
         if !skipsInactive { settingsByName["node-count"]?.apply(&wanted) }
-        guard wanted.nodeCount != fixed else { return }
+
+        guard wanted.nodeCount != required else { return }
         throw ValidationError(
-            "'--topology \(scenario.overlay.name)' has \(fixed) nodes, not \(wanted.nodeCount): "
+            "'--topology \(scenario.overlay.name)' has \(required) nodes, not \(wanted.nodeCount): "
                 + "leave '--node-count' out, or choose another topology.")
+    }
+
+    /// Rejects a contradiction that the protocol finds among its own settings.
+    private func checkProtocol(of scenario: Scenario) throws {
+        let rule = scenario.broadcastProtocol.rule
+        if let problem = rule.traits.wording.contradiction?(rule) { throw ValidationError(problem) }
     }
 
     private func checkWarmUp(of scenario: Scenario) throws {
@@ -180,40 +217,47 @@ extension GivenSettings {
                 + "'--protocol direct' or '--protocol hub', or take 'push-pull-digest'.")
     }
 
-    /// Clamps fan-outs to the number of other nodes. Throws if the user gave a larger fan-out
-    /// explicitly.
-    private func clampFanouts(of scenario: inout Scenario) throws {
-        let highest = scenario.highestFanout
-        for setting in Setting.all where setting.isFanout {
-            guard case .integer(let fanout) = setting.value(scenario), fanout > highest else {
-                continue
-            }
-            if let given = settingsByName[setting.name] {
-                throw ValidationError(
-                    "'\(given.option) \(fanout)' is more than there are other nodes: "
-                        + "with '--node-count \(scenario.nodeCount)' it is at most \(highest).")
-            }
-            try setting.parse("\(highest)").apply(&scenario)
+    // MARK: Limits
+
+    private static var maxNodesWithVectors: Int { 4_000 }
+    private static var maxOperations: Int { 1_000_000_000 }
+    /// The limit on the number of values times the number of nodes, each of which holds them all.
+    private static var maxHeldValues: Int { 1_000_000_000 }
+
+    /// Rejects a cluster that is too small or too large for its topology.
+    private func checkTopologySize(of scenario: Scenario) throws {
+        let overlay = scenario.overlay
+        let nodeCount = scenario.nodeCount
+        let allowed = overlay.nodeCounts
+        guard nodeCount >= allowed.lowerBound else {
+            throw ValidationError(
+                "'--topology \(overlay.name)' needs '--node-count' \(allowed.lowerBound) "
+                    + "or more, not \(nodeCount).")
+        }
+
+        if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
+            try scenario.checkLargeCompleteGraph()
+        } else if nodeCount > allowed.upperBound {
+            throw ValidationError(
+                "'--topology \(overlay.name)' has too many links: '--node-count' is at "
+                    + "most \(allowed.upperBound), not \(nodeCount).")
         }
     }
 
     /// Limits the cluster size with version vectors: each node keeps an entry per origin, so memory
     /// is quadratic.
     private func checkVectorSize(of scenario: Scenario) throws {
-        let spreading = scenario.broadcastProtocol
-        guard spreading.keepsVersionVectors, scenario.nodeCount > Self.maxNodesWithVectors else {
-            return
-        }
+        let broadcastProtocol = scenario.broadcastProtocol
+        guard broadcastProtocol.keepsVersionVectors, scenario.nodeCount > Self.maxNodesWithVectors
+        else { return }
+
+        let isForAntiEntropy = broadcastProtocol.antiEntropy?.usesVectors ?? false
         let option =
-            spreading.antiEntropy?.usesVectors == true
-            ? "--gossip-mode vectors" : "--protocol \(spreading.rule.name)"
+            isForAntiEntropy ? "--gossip-mode vectors" : "--protocol \(broadcastProtocol.rule.name)"
         throw ValidationError(
-            "with '\(option)', "
-                + "'--node-count' is at most \(Self.maxNodesWithVectors), not "
+            "with '\(option)', '--node-count' is at most \(Self.maxNodesWithVectors), not "
                 + "\(scenario.nodeCount): each version vector has an entry per node.")
     }
-
-    private static let maxNodesWithVectors = 4_000
 
     /// Rejects values that do not fit into a packet, because the nodes would never send them.
     private func checkValueSize(of scenario: Scenario) throws {
@@ -222,46 +266,37 @@ extension GivenSettings {
         let isStreamed = scenario.network.opensConnections
         let largest = isStreamed ? limit.inStream : limit.inDatagram
         guard scenario.workload.valueSize > largest else { return }
+
+        let packetSize =
+            isStreamed ? "10 MiB" : "1400 bytes, or of 10 MiB with '--tcp', as in Mimir and Loki"
         throw ValidationError(
             "with '--protocol \(traits.name)', '--value-size' is at most \(largest), not "
-                + "\(scenario.workload.valueSize): a value must fit into a packet of "
-                + (isStreamed
-                    ? "10 MiB."
-                    : "1400 bytes, or of 10 MiB with '--tcp', as in Mimir and Loki."))
+                + "\(scenario.workload.valueSize): a value must fit into a packet of \(packetSize)."
+        )
     }
 
-    private func checkSize(of scenario: Scenario, knowsNodeCount: Bool) throws {
-        let overlay = scenario.overlay
-        let nodeCount = scenario.nodeCount
-        guard nodeCount >= overlay.nodeCounts.lowerBound else {
-            throw ValidationError(
-                "'--topology \(overlay.name)' needs '--node-count' \(overlay.nodeCounts.lowerBound) "
-                    + "or more, not \(nodeCount).")
-        }
-        if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
-            try scenario.checkLargeCompleteGraph()
-        } else if nodeCount > overlay.nodeCounts.upperBound {
-            throw ValidationError(
-                "'--topology \(overlay.name)' has too many links: '--node-count' is at "
-                    + "most \(overlay.nodeCounts.upperBound), not \(nodeCount).")
-        }
-        if knowsNodeCount { try checkVectorSize(of: scenario) }
-        try checkValueSize(of: scenario)
+    /// Rejects a workload with too many operations, or with more values than fit into memory.
+    private func checkWorkloadSize(of scenario: Scenario) throws {
+        // Such a run spreads a single value, whatever its rate.
         if scenario.endsAtConvergence { return }
+
+        // Half of the operations broadcast a value, and the other half are reads.
         let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
         let operations = 2 * scenario.workload.valueRate * seconds
-        guard operations <= 1_000_000_000 else {
+        guard operations <= Double(Self.maxOperations) else {
             throw ValidationError(
-                "'--rate' times '--time-limit' is at most 1000000000 operations, "
+                "'--rate' times '--time-limit' is at most \(Self.maxOperations) operations, "
                     + "not \(Int(operations)).")
         }
-        // Half of the operations are broadcasts.
-        let holdings = operations / 2 * Double(nodeCount)
-        guard holdings <= 1_000_000_000 else {
+
+        let values = operations / 2
+        let heldValues = values * Double(scenario.nodeCount)
+        guard heldValues <= Double(Self.maxHeldValues) else {
+            // The message doubles both numbers, because `--rate` also counts the reads.
             throw ValidationError(
-                "\(Int(operations / 2)) values at \(nodeCount) nodes do not fit into memory: lower "
+                "\(Int(values)) values at \(scenario.nodeCount) nodes do not fit into memory: lower "
                     + "'--node-count', '--rate' or '--time-limit' until their product is at most "
-                    + "2000000000, not \(Int(2 * holdings)).")
+                    + "\(2 * Self.maxHeldValues), not \(Int(2 * heldValues)).")
         }
     }
 }

@@ -1,6 +1,14 @@
 package import Engine
 
 /// The warnings about options that are accepted, but probably not as they were meant.
+///
+/// An option is *ineffective* if it lacks its effect, and *ambiguous* if its value can be read in
+/// two ways:
+///
+///     '--rest' has no effect here: with '--rate 0', there are no clients
+///     '--recovery 5000' means 5000 seconds, where 10 s is usual: write 5000ms or 5000s
+///
+/// The same settings may give several scenarios, as in a sweep.
 extension GivenSettings {
     /// The ratio to the usual value above which a number without a unit gets a warning.
     private static let suspiciousRatio: Int64 = 15
@@ -10,28 +18,39 @@ extension GivenSettings {
         ineffectiveOptionWarnings(in: scenarios) + ambiguityWarnings(in: scenarios)
     }
 
-    /// Returns the warnings about options that lack their effect in all of the `scenarios`.
+    // MARK: Ineffective options
+
+    /// Returns the warnings about options that lack their effect in all of the `scenarios`. The
+    /// first scenario supplies the reason.
     package func ineffectiveOptionWarnings(in scenarios: [Scenario]) -> [String] {
         guard let first = scenarios.first else { return [] }
-        return Setting.all.compactMap { setting in
+
+        var warnings: [String] = []
+        for setting in Setting.all {
             guard let given = settingsByName[setting.name],
-                let text = warning(about: given, of: setting, in: first),
-                scenarios.allSatisfy({ warning(about: given, of: setting, in: $0) != nil })
-            else { return nil }
-            return text
+                let warning = effectWarning(about: given, of: setting, in: first)
+            else { continue }
+
+            let holdsInAll = scenarios.allSatisfy { scenario in
+                effectWarning(about: given, of: setting, in: scenario) != nil
+            }
+            if holdsInAll { warnings.append(warning) }
         }
+        return warnings
     }
 
     /// Returns the settings that are refused because they have no use in `scenario`.
     package func refusedSettings(in scenario: Scenario) -> [GivenSetting] {
-        var refused = Setting.all.compactMap { setting -> GivenSetting? in
-            guard let given = settingsByName[setting.name] else { return nil }
-            return setting.refusalAdvice(of: given, in: scenario) == nil ? nil : given
+        var refused: [GivenSetting] = []
+        for setting in Setting.all {
+            guard let given = settingsByName[setting.name] else { continue }
+            if setting.refusalAdvice(of: given, in: scenario) != nil { refused.append(given) }
         }
-        if let fanout = settingsByName[Setting.fanout.name],
-            (try? scenario.fanoutSetting(fanout.text)) == nil
-        {
-            refused.append(fanout)
+
+        // `--fanout` is not in the table: it stands for a setting of the protocol, if there is one.
+        if let fanout = settingsByName[Setting.fanout.name] {
+            let ownSetting = try? scenario.fanoutSetting(fanout.text)
+            if ownSetting == nil { refused.append(fanout) }
         }
         if let mode = settingsByName["gossip-mode"], scenario.lacksOriginsForVectors {
             refused.append(mode)
@@ -39,102 +58,137 @@ extension GivenSettings {
         return refused
     }
 
-    private func warning(about given: GivenSetting, of setting: Setting, in scenario: Scenario)
-        -> String?
-    {
-        let reason =
-            scenario.reasonToIgnore(setting.name)
-            ?? (given.isStored ? nil : setting.inactiveReason(in: scenario))
-        if let reason { return "'\(given.option)' has no effect here: \(reason)" }
-        if given.option == "--gossip-interval",
-            scenario.usualSpelling(of: [given.option]) != [given.option],
-            !contains("batch-interval")
-        {
-            return "'--gossip-interval' sets memberlist's push/pull interval here, like "
-                + "'--push-pull-interval'; the gossip interval of Consul and of 'advise' is '--batch-interval'"
+    /// Returns a warning if `given` has no effect in `scenario`, or not the effect that its name
+    /// suggests.
+    private func effectWarning(
+        about given: GivenSetting, of setting: Setting, in scenario: Scenario
+    ) -> String? {
+        if let reason = scenario.reasonToIgnore(setting.name) {
+            return "'\(given.option)' has no effect here: \(reason)"
         }
-        return nil
+        if !given.isStored, let reason = setting.inactiveReason(in: scenario) {
+            return "'\(given.option)' has no effect here: \(reason)"
+        }
+
+        // What memberlist calls its gossip interval is our batch interval.
+        guard given.option == "--gossip-interval" else { return nil }
+        let setsPushPullInterval = scenario.usualSpelling(of: [given.option]) != [given.option]
+        guard setsPushPullInterval, !contains("batch-interval") else { return nil }
+        return "'--gossip-interval' sets memberlist's push/pull interval here, like "
+            + "'--push-pull-interval'; the gossip interval of Consul and of 'advise' is "
+            + "'--batch-interval'"
     }
+
+    // MARK: Ambiguous values
 
     /// Returns the warnings about values that can be read in two ways.
     package func ambiguityWarnings(in scenarios: [Scenario]) -> [String] {
-        var warnings = Setting.all.compactMap { setting -> String? in
-            guard let given = settingsByName[setting.name], Double(given.text) != nil,
-                let scenario = scenarios.first(where: { setting.inactivity($0) == nil })
-            else { return nil }
-            return unitWarning(about: given, of: setting, in: scenario)
+        var warnings: [String] = []
+        for setting in Setting.all {
+            guard let given = settingsByName[setting.name] else { continue }
+            let isPlainNumber = Double(given.text) != nil
+            guard isPlainNumber,
+                let activeScenario = scenarios.first(where: { setting.inactivity($0) == nil }),
+                let warning = unitWarning(about: given, of: setting, in: activeScenario)
+            else { continue }
+            warnings.append(warning)
         }
-        if let word = settingsByName["topology"]?.text, challenge == nil,
-            Setting.challenge.choices.contains(word), let overlay = Overlay.named(word)
-        {
-            warnings.append(
-                "'\(word)' is the topology \(overlay.name): for the challenge, write "
-                    + "'--challenge \(word)'")
-        }
+
+        if let warning = topologyOrChallengeWarning { warnings.append(warning) }
         return warnings
     }
 
+    /// The warning about a topology whose name is also that of a challenge, such as `3d`; nil if a
+    /// challenge was given too.
+    private var topologyOrChallengeWarning: String? {
+        guard let word = settingsByName["topology"]?.text, challenge == nil,
+            Setting.challenge.choices.contains(word), let overlay = Overlay.named(word)
+        else { return nil }
+        return "'\(word)' is the topology \(overlay.name): for the challenge, write "
+            + "'--challenge \(word)'"
+    }
+
     /// Returns a warning if a duration without a unit is far from the usual one, in the direction
-    /// that the other unit would correct. Maelstrom's options are plain numbers, and get none.
+    /// that the other unit would correct: too long in seconds, or too short in milliseconds.
+    ///
+    /// Maelstrom's options are plain numbers, and get no warning.
     private func unitWarning(about given: GivenSetting, of setting: Setting, in scenario: Scenario)
         -> String?
     {
         var changed = scenario
         given.apply(&changed)
-        guard case .duration(let span) = setting.value(changed), span > .zero,
+        guard case .duration(let duration) = setting.value(changed), duration > .zero,
             let usual = usualDuration(of: setting, in: scenario)
         else { return nil }
 
-        let isInSeconds = Double(given.text) == span.inSeconds
-        let isFar =
-            isInSeconds ? span > usual * Self.suspiciousRatio : span * Self.suspiciousRatio < usual
-        guard isFar else { return nil }
-        return "'\(given.option) \(given.text)' means \(given.text) "
-            + "\(isInSeconds ? "seconds" : "ms"), where \(usual.spaced) is usual: write "
-            + "\(given.text)ms or \(given.text)s"
+        let isInSeconds = Double(given.text) == duration.inSeconds
+        let isSuspicious =
+            if isInSeconds {
+                duration > usual * Self.suspiciousRatio
+            } else {
+                duration * Self.suspiciousRatio < usual
+            }
+        guard isSuspicious else { return nil }
+
+        let unit = isInSeconds ? "seconds" : "ms"
+        return "'\(given.option) \(given.text)' means \(given.text) \(unit), where "
+            + "\(usual.spaced) is usual: write \(given.text)ms or \(given.text)s"
     }
 
     /// Returns the default of a setting under the preset and the protocol of `scenario` or, if that
     /// is zero or absent, the example in the table.
     private func usualDuration(of setting: Setting, in scenario: Scenario) -> TimeSpan? {
-        var standard = presetName.flatMap(NamedScenario.named) ?? Scenario()
-        if standard.protocolName != scenario.protocolName {
-            standard = standard.adoptingProtocol(called: scenario.protocolName)
+        var defaults = presetName.flatMap(NamedScenario.named) ?? Scenario()
+        if defaults.protocolName != scenario.protocolName {
+            defaults = defaults.adoptingProtocol(called: scenario.protocolName)
         }
-        if case .duration(let span) = setting.value(standard), span > .zero { return span }
+        if case .duration(let duration) = setting.value(defaults), duration > .zero {
+            return duration
+        }
+
+        // An example may end in a remark: `50ms, 0ms for at once`.
         return OptionText.timeSpan(setting.example.prefix { $0 != "," })
     }
 }
 
 extension [GivenSettings] {
-    /// Returns the ambiguities of the first value in a list that has any.
+    /// Returns the ambiguity warnings of the first element that has any. The elements are the
+    /// values in a list, such as an axis of a sweep.
     package func firstAmbiguityWarnings(in scenarios: [Scenario]) -> [String] {
-        lazy.map { $0.ambiguityWarnings(in: scenarios) }.first { !$0.isEmpty } ?? []
+        for settings in self {
+            let warnings = settings.ambiguityWarnings(in: scenarios)
+            if !warnings.isEmpty { return warnings }
+        }
+        return []
     }
 }
 
 extension Scenario {
     /// True if anti-entropy is to compare version vectors, but the messages name no origins.
     var lacksOriginsForVectors: Bool {
-        broadcastProtocol.antiEntropyMode?.usesVectors == true
-            && !broadcastProtocol.traits.recovery.carriesOrigins
+        let usesVectors = broadcastProtocol.antiEntropyMode?.usesVectors ?? false
+        return usesVectors && !broadcastProtocol.traits.recovery.carriesOrigins
     }
 
     /// Returns the reason why other settings override the one called `name`; nil if they do not.
     fileprivate func reasonToIgnore(_ name: String) -> String? {
+        let singleValueReason = "the run spreads a single value until it converges"
         switch name {
-        case "rate" where workload.rate == 0: nil
-        case "rate" where endsAtConvergence, "rest" where endsAtConvergence,
-            "value-interval" where endsAtConvergence:
-            "the run spreads a single value until it converges"
-        case "rate" where workload.valueInterval != nil:
-            "'--value-interval' sets the times of values"
-        case "rest" where workload.rate == 0, "value-interval" where workload.rate == 0:
-            "with '--rate 0', there are no clients"
-        case "latency-dist"
-        where network.hasSingleMeanLatency && network.latency.meanMilliseconds == 0:
-            "the latency is 0"
-        default: nil
+        case "rate":
+            if workload.rate == 0 { return nil }
+            if endsAtConvergence { return singleValueReason }
+            if workload.valueInterval != nil {
+                return "'--value-interval' sets the times of values"
+            }
+        case "rest", "value-interval":
+            if endsAtConvergence { return singleValueReason }
+            if workload.rate == 0 { return "with '--rate 0', there are no clients" }
+        case "latency-dist":
+            if network.hasSingleMeanLatency && network.latency.meanMilliseconds == 0 {
+                return "the latency is 0"
+            }
+        default: break
         }
+        return nil
     }
 }

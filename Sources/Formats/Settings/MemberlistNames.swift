@@ -1,8 +1,11 @@
-/// The settings of HashiCorp's memberlist as its users know them: `gossip_interval`,
-/// `-memberlist.gossip-interval`, `--cluster.gossip-interval`, `GossipInterval`.
+/// The translation from the settings of HashiCorp's memberlist, as its users know them, to ours.
+///
+/// Each program spells them differently: `gossip_interval`, `-memberlist.gossip-interval`,
+/// `--cluster.gossip-interval`, `GossipInterval`. All four are *normalized* to `gossipinterval`,
+/// which is our `batch-interval`.
 package enum MemberlistNames {
-    /// Our names, keyed by the normalized memberlist names.
-    private static let settings = [
+    /// Our names for the dissemination settings, keyed by the normalized memberlist names.
+    private static let disseminationNames = [
         "gossipinterval": "batch-interval", "gossipnodes": "dissemination-fanout",
         "retransmitmult": "retransmit-mult", "retransmitfactor": "retransmit-mult",
         "pushpullinterval": "gossip-interval", "pullpushinterval": "gossip-interval",
@@ -11,32 +14,37 @@ package enum MemberlistNames {
     ]
 
     /// Our names for the probe settings, keyed in the same way.
-    private static let probes = [
+    private static let probeNames = [
         "probeinterval": "probe-interval", "probetimeout": "probe-timeout",
         "suspicionmult": "suspicion-mult", "indirectchecks": "indirect-checks",
     ]
 
     /// The normalized names of memberlist settings that we do not simulate.
-    private static let others = ["suspicionmaxtimeoutmult"]
+    private static let unsimulatedNames = ["suspicionmaxtimeoutmult"]
+
+    /// The prefixes of memberlist's options in programs that are built on it.
+    private static let optionPrefixes = ["memberlist.", "cluster."]
 
     /// Returns our name for a memberlist option such as `--gossip-nodes`; nil unless it affects
     /// dissemination.
     package static func settingName(of option: some StringProtocol) -> String? {
-        settings[letters(of: option)]
+        disseminationNames[normalized(option)]
     }
 
     /// Returns our name for a memberlist probe option; nil for any other option.
     package static func probeSettingName(of option: some StringProtocol) -> String? {
-        probes[letters(of: option)]
+        probeNames[normalized(option)]
     }
 
-    /// Returns true if `option` gives another setting of memberlist, or of a program built on it.
+    /// Returns true if `option` gives a setting of memberlist, or of a program built on it, for
+    /// which `settingName(of:)` has no name: `--probe-interval`, `-memberlist.bind-port`.
     package static func isOtherMemberlistOption(_ option: some StringProtocol) -> Bool {
-        let word = option.drop { $0 == "-" }
-        let isKnown = probeSettingName(of: option) != nil || others.contains(letters(of: option))
-        return isKnown
-            || settingName(of: option) == nil
-                && ["memberlist.", "cluster."].contains(where: word.hasPrefix)
+        if probeSettingName(of: option) != nil { return true }
+        if unsimulatedNames.contains(normalized(option)) { return true }
+        if settingName(of: option) != nil { return false }
+
+        let withoutDashes = option.drop { $0 == "-" }
+        return optionPrefixes.contains(where: withoutDashes.hasPrefix)
     }
 
     /// Returns true if `word` names a well-known program that is built on memberlist.
@@ -45,7 +53,7 @@ package enum MemberlistNames {
     }
 
     /// Normalizes an option to the lowercase letters after its last dot.
-    private static func letters(of option: some StringProtocol) -> String {
+    private static func normalized(_ option: some StringProtocol) -> String {
         let name = String(option).split(separator: ".").last ?? ""
         return name.filter { $0.isLetter }.lowercased()
     }

@@ -4,6 +4,13 @@ import Files
 import Text
 
 /// Topologies as the value of `--topology`: a name, an inline graph or a file, then any edits.
+///
+///     grid                    a built-in topology
+///     small-world:4:0.1       a generator with its parameters
+///     graph:path:3:0-1/1-2    an inline graph: the nodes and links in one word
+///     net.dot                 a file
+///     grid+n0-n24             an edit: the grid with one more link
+///     grid=25~n7              a size and an edit: the grid of 25 nodes, without n7
 extension Overlay {
     /// The built-in topologies by name, including Maelstrom's `tree`.
     private static let builtInNames = all.flatMap { $0 == .tree2 ? ["tree", $0.name] : [$0.name] }
@@ -26,152 +33,232 @@ extension Overlay {
         With edits: grid+n0-n24 adds a link, and grid~n0-n1 removes one.
         """
 
+    // MARK: Writing
+
     /// The text that gives the topology without any file.
     package var text: String {
-        givenGraph.map { InlineGraph.text(of: $0.graph, called: $0.name) + editSuffix } ?? name
+        guard let givenGraph else { return name }
+        return InlineGraph.text(of: givenGraph.graph, called: givenGraph.name) + editSuffix
     }
 
-    /// The value of `--topology` that repeats the topology here: its file if that exists, and
-    /// otherwise the graph itself.
+    /// The value of `--topology` that repeats the topology here: its file if that can be read
+    /// again, and otherwise the graph itself.
     var argument: String {
-        givenGraph.map { InlineFile.isNeeded(for: $0.name) } == true ? text : name
+        guard let givenGraph, InlineFile.isNeeded(for: givenGraph.name) else { return name }
+        return text
     }
+
+    // MARK: Reading
 
     /// Returns true if `word` names a topology without a file, although its parameters or edits may
-    /// be wrong.
+    /// be wrong, as in `small-world:x` or `grid+x`.
     package static func isFilelessTopology(_ word: String) -> Bool {
-        let stem = word.prefix { !":=+~".contains($0) }
-        return word.hasPrefix(InlineGraph.prefix) || named(stem) != nil
+        word.hasPrefix(InlineGraph.prefix) || named(leadingName(in: word)) != nil
     }
 
     /// Returns the topology that `text` describes, reading a file if it names one.
     ///
+    /// If `text` could be a name or a file, the first of these wins:
+    ///
+    /// 1. A name without edits, such as `grid`, unless it is a custom tree, such as `tree10`.
+    /// 2. An inline graph.
+    /// 3. Standard input (`-`), or a file whose name is the whole text.
+    /// 4. A name with or without edits, unless it is a custom tree and a file has that name.
+    /// 5. A file with edits.
+    ///
     /// Throws a `GraphFileError` for a mistake in the file, and otherwise a `ValidationError`.
     static func read(_ text: String, format: GraphFormat? = nil) throws -> Overlay {
         if let overlay = named(text), !overlay.isCustomTree { return overlay }
+
+        // A leading `%` marks percent-encoded text: `%6Dy%20net.dot` is `my net.dot`.
         let text = text.hasPrefix("%") ? text.percentDecoded : text
-        if !text.hasPrefix(InlineGraph.prefix) {
-            if text == "-" || FileScope.current.contains(text) { return try file(text, format) }
-            let stem = String(text.prefix { $0 != "+" && $0 != "~" })
-            let isShadowed = named(stem)?.isCustomTree == true && FileScope.current.contains(stem)
-            if !isFilelessTopology(text) || isShadowed { return try editedFile(text, format) }
+        if text.hasPrefix(InlineGraph.prefix) { return try parse(text) }
+        if text == "-" || FileScope.current.contains(text) {
+            return try readFile(text, format: format)
         }
-        return try parse(text)
+
+        let textBeforeEdits = String(text.prefix { !beginsEdit($0) })
+        let namesCustomTree = named(textBeforeEdits)?.isCustomTree ?? false
+        let isShadowedByFile = namesCustomTree && FileScope.current.contains(textBeforeEdits)
+        if isFilelessTopology(text) && !isShadowedByFile { return try parse(text) }
+
+        return try readEditedFile(text, format: format)
     }
 
     /// True for a tree outside the menu. A file with its name takes precedence over it.
     private var isCustomTree: Bool { isTree && !Self.all.contains(self) }
 
-    /// Returns the topology that `text` describes without a file.
+    /// Returns the topology that `text` describes without a file, such as `grid=25~n7`.
     static func parse(_ text: String) throws -> Overlay {
-        guard isFilelessTopology(text) else { throw unknown(text) }
+        guard isFilelessTopology(text) else { throw unknownTopologyError(text) }
+
+        // In an inline graph, `=` belongs to the nodes. After a name, it begins the size.
         let isInline = text.hasPrefix(InlineGraph.prefix)
-        let stem = text.prefix { $0 != "+" && $0 != "~" && (isInline || $0 != "=") }
-        let base: Overlay
-        do {
-            base =
-                try isInline
-                ? InlineGraph.overlay(in: stem) : named(stem) ?? generated(String(stem))
-        } catch let failure as GraphGenerator.Failure {
-            let name = stem.prefix { $0 != ":" }
-            if name == "tree" { throw unknown(text) }
-            throw ValidationError(
-                GraphGenerator.named(name) == nil ? "\(name) has no parameters" : "\(failure)")
-        }
-        return try base.withEdits(in: text[stem.endIndex...])
+        let baseText = text.prefix { !beginsEdit($0) && (isInline || $0 != "=") }
+        let base =
+            if isInline {
+                try InlineGraph.overlay(in: baseText)
+            } else {
+                try parseName(baseText, in: text)
+            }
+        return try base.withEdits(in: text[baseText.endIndex...])
     }
 
-    private static func file(_ name: String, _ format: GraphFormat?) throws -> Overlay {
+    /// Parses the `baseText` with which `text` begins: `grid` or `small-world:4:0.1`.
+    private static func parseName(_ baseText: Substring, in text: String) throws -> Overlay {
+        if let overlay = named(baseText) { return overlay }
+        do {
+            return try generated(String(baseText))
+        } catch {
+            let name = baseText.prefix { $0 != ":" }
+            if name == "tree" { throw unknownTopologyError(text) }
+            let isGenerator = GraphGenerator.named(name) != nil
+            throw ValidationError(isGenerator ? "\(error)" : "\(name) has no parameters")
+        }
+    }
+
+    private static func readFile(_ name: String, format: GraphFormat?) throws -> Overlay {
         let path = try FileScope.current.path(of: name)
         let (graph, metadata) = try TopologyGraph.read(file: path, format: format)
         return Overlay(graph, name: name, metadata: metadata)
     }
 
-    private static func editedFile(_ text: String, _ format: GraphFormat?) throws -> Overlay {
-        if let edits = text.firstRange(of: #/([+~](node|n\d+([->]n\d+)?))+$/#),
-            case let path = String(text[..<edits.lowerBound]), FileScope.current.contains(path)
-        {
-            return try file(path, format).withEdits(in: text[edits])
+    /// Reads a file with edits, such as `net.dot+n0-n3~n7`.
+    private static func readEditedFile(_ text: String, format: GraphFormat?) throws -> Overlay {
+        // The edits at the end: `+n0-n3~n7`.
+        if let edits = text.firstRange(of: #/([+~](node|n\d+([->]n\d+)?))+$/#) {
+            let path = String(text[..<edits.lowerBound])
+            if FileScope.current.contains(path) {
+                return try readFile(path, format: format).withEdits(in: text[edits])
+            }
         }
-        guard text.contains("/") || text.contains(".") && !text.contains(":") else {
-            throw unknown(text)
-        }
-        return try file(text, format)
+
+        // There is no such file. A path gets the error of reading it, and a word the list of names.
+        let looksLikePath = text.contains("/") || (text.contains(".") && !text.contains(":"))
+        guard looksLikePath else { throw unknownTopologyError(text) }
+        return try readFile(text, format: format)
     }
 
-    private static func unknown(_ text: String) -> ValidationError {
+    /// Returns the name before any parameters, size or edits: `grid` for `grid=25~n7`.
+    private static func leadingName(in text: String) -> Substring {
+        text.prefix { !":=+~".contains($0) }
+    }
+
+    private static func unknownTopologyError(_ text: String) -> ValidationError {
+        // An attempt at a tree: `tree:3`, `tree0` or `treeN`.
         if text.wholeMatch(of: #/tree(:.*|\d+|N)/#) != nil {
             return ValidationError(
                 "a tree has 1 to \(treeArities.upperBound) children per node, as in tree10")
         }
+
         let names = builtInNames + generatorNames
         return ValidationError(
             "it must be one of \(names.joined(separator: ", ")), or a file with a graph"
-                + String(text.prefix { !":=+~".contains($0) }).didYouMeanSuffix(among: names))
+                + String(leadingName(in: text)).didYouMeanSuffix(among: names))
     }
 
     // MARK: Edits
 
-    /// Returns the unedited topology with the edits in `text`, such as `+n0-n24` or `=25+node`.
+    private static var maxEditedNodeCount: Int { NodeRangeText.maxNodeIndex + 1 }
+
+    private static func beginsEdit(_ character: Character) -> Bool {
+        character == "+" || character == "~"
+    }
+
+    /// Returns this unedited topology with the edits in `text`, such as `+n0-n24` or `=25+node`.
     private func withEdits(in text: Substring) throws -> Overlay {
-        let size = text.prefix { $0 != "+" && $0 != "~" }
-        let edits = try text[size.endIndex...].matches(of: #/[+~][^+~]*/#).map {
-            try TopologyEdit(word: $0.output)
-        }
-        let largest = min(nodeCounts.upperBound, NodeRangeText.maxNodeIndex + 1)
-        let hasSize = requiredNodeCount == nil && edits.contains(where: \.changesNodes)
-        guard hasSize != size.isEmpty else {
+        let sizeText = text.prefix { !Self.beginsEdit($0) }
+        // Each match is one edit: `+node` and `~n7` in `+node~n7`.
+        let matches = text[sizeText.endIndex...].matches(of: #/[+~][^+~]*/#)
+        let edits = try matches.map { try TopologyEdit(word: $0.output) }
+
+        // To add or remove nodes, a topology that can have any size must be given one.
+        let needsSize = requiredNodeCount == nil && edits.contains(where: \.changesNodes)
+        if needsSize && sizeText.isEmpty {
             throw ValidationError(
-                hasSize
-                    ? "give the number of nodes before the edits, as in \(name)=25\(text)"
-                    : "'\(size)' is only for added or removed nodes: use '--node-count'")
+                "give the number of nodes before the edits, as in \(name)=25\(text)")
         }
-        let baseCount =
-            hasSize
-            ? try OptionText.wholeNumber(
-                String(size.dropFirst()), in: nodeCounts.lowerBound...largest) : largest
-        var (count, removed) = (baseCount, Set<Int>())
+        if !needsSize && !sizeText.isEmpty {
+            throw ValidationError(
+                "'\(sizeText)' is only for added or removed nodes: use '--node-count'")
+        }
+
+        // Without a size, the edits may name any node of the largest possible cluster.
+        let largest = min(nodeCounts.upperBound, Self.maxEditedNodeCount)
+        var nodeCount = largest
+        if needsSize {
+            let digits = String(sizeText.dropFirst())
+            nodeCount = try OptionText.wholeNumber(digits, in: nodeCounts.lowerBound...largest)
+        }
+
+        try Self.checkNodes(of: edits, startingWith: nodeCount)
+        return edits.isEmpty ? self : appending(edits, nodeCount: nodeCount)
+    }
+
+    /// Throws unless each edit names nodes that exist at its turn, and a valid number of nodes
+    /// remains.
+    private static func checkNodes(of edits: [TopologyEdit], startingWith nodeCount: Int) throws {
+        // The other nodes keep their numbers when a node is removed.
+        var countWithRemoved = nodeCount
+        var removed: Set<Int> = []
         for edit in edits {
-            if let absent = edit.editNumbers.first(where: { $0 >= count || removed.contains($0) }) {
-                throw ValidationError("'\(edit)' names n\(absent), which is not in the graph")
+            for node in edit.editNumbers where node >= countWithRemoved || removed.contains(node) {
+                throw ValidationError("'\(edit)' names n\(node), which is not in the graph")
             }
-            if edit == .addNode { count += 1 }
+            if edit == .addNode { countWithRemoved += 1 }
             if case .removeNode(let node) = edit { removed.insert(node) }
         }
-        guard (1...NodeRangeText.maxNodeIndex + 1).contains(count - removed.count) else {
-            throw ValidationError(
-                "the edits must leave 1 to \(NodeRangeText.maxNodeIndex + 1) nodes")
+
+        let remainingCount = countWithRemoved - removed.count
+        guard (1...maxEditedNodeCount).contains(remainingCount) else {
+            throw ValidationError("the edits must leave 1 to \(maxEditedNodeCount) nodes")
         }
-        return edits.isEmpty ? self : appending(edits, nodeCount: baseCount)
     }
 }
 
 extension TopologyEdit {
-    /// Creates the edit from its `description`.
+    /// The number of characters of a bad edit that its error quotes.
+    private static var excerptLength: Int { 40 }
+
+    /// Creates the edit from its `description`: `+node`, `~n7`, `+n0-n24`, or `~n0>n1` for a
+    /// one-way link.
     fileprivate init(word: Substring) throws {
-        let (isAdded, isOneWay) = (word.first == "+", word.contains(">"))
-        let nodes = word.dropFirst().split(separator: isOneWay ? ">" : "-")
-            .map { $0.first == "n" ? Int(digits: $0.dropFirst()) : nil }
         if word == "+node" {
             self = .addNode
-        } else if nodes.count == 1, let node = nodes[0], word == "~n\(node)" {
-            self = .removeNode(node)
-        } else if nodes.count == 2, let one = nodes[0], let other = nodes[1],
-            one != other || !isAdded
-        {
-            self.init(adding: isAdded, one, other, isOneWay: isOneWay)
-        } else {
-            throw ValidationError(
-                "'\(word.prefix(40))' is not an edit: +n0-n24 links two nodes, ~n0-n1 removes a "
-                    + "link, +node adds a node, and ~n7 removes one")
+            return
         }
+
+        let isAdded = word.first == "+"
+        let isOneWay = word.contains(">")
+        let nodes = word.dropFirst().split(separator: isOneWay ? ">" : "-").map(Self.nodeNumber)
+        if nodes.count == 1, let node = nodes[0], word == "~n\(node)" {
+            self = .removeNode(node)
+            return
+        }
+
+        // A link from a node to itself may be removed, but not added.
+        guard nodes.count == 2, let one = nodes[0], let other = nodes[1], one != other || !isAdded
+        else {
+            throw ValidationError(
+                "'\(word.prefix(Self.excerptLength))' is not an edit: +n0-n24 links two nodes, "
+                    + "~n0-n1 removes a link, +node adds a node, and ~n7 removes one")
+        }
+        self.init(adding: isAdded, one, other, isOneWay: isOneWay)
+    }
+
+    /// Parses a node such as `n24`.
+    private static func nodeNumber(in word: Substring) -> Int? {
+        word.first == "n" ? Int(digits: word.dropFirst()) : nil
     }
 
     /// Creates the edit of a link, with the ends of an undirected link in ascending order.
     init(adding isAdded: Bool, _ one: Int, _ other: Int, isOneWay: Bool) {
-        let (one, other) = isOneWay || one < other ? (one, other) : (other, one)
-        self =
-            isAdded
-            ? .link(one, other, isOneWay: isOneWay) : .unlink(one, other, isOneWay: isOneWay)
+        let source = isOneWay ? one : min(one, other)
+        let target = isOneWay ? other : max(one, other)
+        if isAdded {
+            self = .link(source, target, isOneWay: isOneWay)
+        } else {
+            self = .unlink(source, target, isOneWay: isOneWay)
+        }
     }
 }

@@ -1,27 +1,31 @@
 package import Engine
 
 /// A scenario with the commands of its session. Both decide which options matter to the run.
+///
+/// A command can change a running cluster. If one switches to memberlist, for example, the run
+/// `hasProbes`, although its scenario starts without them. Commands come from two places: the
+/// script that is a part of the scenario, and the session in which the scenario runs.
 package struct PlannedRun {
     let scenario: Scenario
-    private let commands: [LiveCommand]
+    private let sessionCommands: [LiveCommand]
     /// The commands of the scenario's script and of the session.
     let allCommands: [LiveCommand]
 
     package init(_ scenario: Scenario, commands: [LiveCommand] = []) {
         self.scenario = scenario
-        self.commands = commands
+        sessionCommands = commands
         allCommands = scenario.scriptedCommands.map(\.command) + commands
     }
 
     /// The scenario without its script.
     package var scenarioWithoutScript: Scenario {
-        var start = scenario
-        start.script = nil
-        return start
+        var unscripted = scenario
+        unscripted.script = nil
+        return unscripted
     }
 
     /// The run with only the commands of the session.
-    var withoutScript: PlannedRun { PlannedRun(scenarioWithoutScript, commands: commands) }
+    var withoutScript: PlannedRun { PlannedRun(scenarioWithoutScript, commands: sessionCommands) }
 
     /// The scenario with each of the protocols that nodes run at some time.
     var scenariosPerProtocol: [Scenario] {
@@ -51,6 +55,40 @@ package struct PlannedRun {
     /// True if the scenario has faults, or a command brings them about.
     var hasFaults: Bool { scenario.hasFaults || allCommands.contains(where: Self.causesFaults) }
 
+    /// The time limit, at which a run ends all faults, if the run reaches it and faults may last
+    /// until then; otherwise nil.
+    package var forcedEndOfFaults: TimeSpan? {
+        guard let limit = scenario.workload.timeLimit, !scenario.endsAtConvergence else {
+            return nil
+        }
+        if let scriptEnd = scenario.script?.end?.sinceStart, scriptEnd < limit { return nil }
+
+        let hasLastingFault = scenario.faults.contains { fault in
+            guard let end = fault.end else { return true }
+            return end > limit
+        }
+        let hasRandomFaults = !scenario.nemesis.families.isEmpty
+        let mayLast =
+            hasLastingFault || hasRandomFaults || allCommands.contains(where: Self.causesFaults)
+        return mayLast ? limit : nil
+    }
+
+    /// True if nodes may crash, and only their protocol's announcement tells of their restart.
+    var announcesRestarts: Bool {
+        let protocols = scenariosPerProtocol.map(\.broadcastProtocol)
+        let reliesOnAnnouncements = protocols.contains {
+            $0.announcesRestarts && $0.antiEntropy == nil
+        }
+        return reliesOnAnnouncements && mayKillNodes
+    }
+
+    /// True if the nemesis (the random faults), a scheduled fault or a command may kill a node.
+    private var mayKillNodes: Bool {
+        if scenario.nemesis.families.contains(.kill) { return true }
+        let scheduled: [LiveCommand] = scenario.faults.map { .strike($0.fault) }
+        return (scheduled + allCommands).contains(where: Self.killsNodes)
+    }
+
     private static func causesFaults(_ command: LiveCommand) -> Bool {
         switch command {
         case .strike, .partition, .change(.nemesis): true
@@ -58,30 +96,11 @@ package struct PlannedRun {
         }
     }
 
-    /// The time limit, if the run reaches it and faults may last until then; otherwise nil.
-    package var forcedEndOfFaults: TimeSpan? {
-        guard let limit = scenario.workload.timeLimit, !scenario.endsAtConvergence,
-            scenario.script?.end?.sinceStart ?? limit >= limit
-        else { return nil }
-        let mayLast =
-            scenario.faults.contains { $0.end == nil || $0.end ?? limit > limit }
-            || !scenario.nemesis.families.isEmpty || allCommands.contains(where: Self.causesFaults)
-        return mayLast ? limit : nil
-    }
-
-    /// True if nodes may crash, and only their protocol's announcement tells of their restart.
-    var announcesRestarts: Bool {
-        let announcing = scenariosPerProtocol.map(\.broadcastProtocol).filter(\.announcesRestarts)
-        guard announcing.contains(where: { $0.antiEntropy == nil }) else { return false }
-
-        let scheduled: [LiveCommand] = scenario.faults.map { .strike($0.fault) }
-        return scenario.nemesis.families.contains(.kill)
-            || (scheduled + allCommands).contains {
-                switch $0 {
-                case .strike(.kill): true
-                case .change(.nemesis(let nemesis)): nemesis.families.contains(.kill)
-                default: false
-                }
-            }
+    private static func killsNodes(_ command: LiveCommand) -> Bool {
+        switch command {
+        case .strike(.kill): true
+        case .change(.nemesis(let nemesis)): nemesis.families.contains(.kill)
+        default: false
+        }
     }
 }

@@ -1,17 +1,21 @@
 package import Engine
 
-/// The protocol of a scenario under the name that users type. `push`, `pull` and `push-pull` stand
-/// for several settings.
+/// The protocol of a scenario under the name that users type.
+///
+/// Most names stand for a dissemination rule, such as `plumtree`. The names of *textbook gossip*,
+/// `push`, `pull` and `push-pull`, stand for several settings: no dissemination, and anti-entropy
+/// with one random peer per round.
 extension Scenario {
     /// The value of `--protocol`: a name, or the path of a file.
     package var protocolName: String {
-        textbookGossipName ?? text(of: protocolFile == nil ? "dissemination" : "protocol")
+        if let textbookGossipName { return textbookGossipName }
+        return text(of: protocolFile == nil ? "dissemination" : "protocol")
     }
 
     /// `push`, `pull` or `push-pull` if nodes spread values only by that gossip, in strict rounds;
     /// otherwise nil.
     package var textbookGossipName: String? {
-        guard broadcastProtocol.antiEntropy?.hasStrictRounds == true,
+        guard let antiEntropy = broadcastProtocol.antiEntropy, antiEntropy.hasStrictRounds,
             let name = BareWord.gossipOnlyModeName(of: self),
             BareWord.textbookGossipNames.contains(name)
         else { return nil }
@@ -20,8 +24,11 @@ extension Scenario {
 
     /// The names of the settings for which `textbookGossipName` stands; empty if it is nil.
     package var textbookGossipSettingNames: [String] {
-        let options = textbookGossipName.flatMap(BareWord.gossipOptions)
-        return options.flatMap(GivenSetting.parseAll(in:))?.map(\.name) ?? []
+        guard let name = textbookGossipName,
+            let options = BareWord.gossipOptions(called: name),
+            let settings = GivenSetting.parseAll(in: options)
+        else { return [] }
+        return settings.map(\.name)
     }
 
     /// Returns the scenario with the built-in protocol called `name`; unchanged if there is none.
@@ -32,26 +39,33 @@ extension Scenario {
     }
 
     /// Returns this scenario's `arguments` with the name of its gossip in place of the options
-    /// that the name implies.
+    /// that the name implies: `--protocol push` for `--dissemination none --gossip-mode push …`.
+    ///
+    /// A setting whose value differs from the implied value follows the name, as in
+    /// `--protocol push --fanout 2`.
     func abbreviatingTextbookGossip(in arguments: [String]) -> [String] {
         guard let name = textbookGossipName,
-            let place = arguments.firstRange(of: ["--dissemination", "none"])
+            let dissemination = arguments.firstRange(of: ["--dissemination", "none"])
         else { return arguments }
 
-        let implied = adoptingProtocol(called: name)
-        var named = ["--protocol", name]
-        var rest = Array(arguments[place.upperBound...])
+        let before = Array(arguments[..<dissemination.lowerBound])
+        var protocolArguments = ["--protocol", name]
+        var after = Array(arguments[dissemination.upperBound...])
+
         // Relaying is on, unless a preset has switched it off.
-        if !arguments.contains("--preset") { rest.removeAll { $0 == "--gossip-relay" } }
+        if !arguments.contains("--preset") { after.removeAll { $0 == "--gossip-relay" } }
+
+        let implied = adoptingProtocol(called: name)
         for setting in textbookGossipSettingNames.map(Setting.requireNamed) {
             let value = setting.value(self)
-            if let range = rest.firstRange(of: value.arguments(of: setting.name)) {
-                rest.removeSubrange(range)
+            if let range = after.firstRange(of: value.arguments(of: setting.name)) {
+                after.removeSubrange(range)
             }
             if value != setting.value(implied) {
-                named += value.arguments(of: setting.isFanout ? Setting.fanout.name : setting.name)
+                let optionName = setting.isFanout ? Setting.fanout.name : setting.name
+                protocolArguments += value.arguments(of: optionName)
             }
         }
-        return Array(arguments[..<place.lowerBound]) + named + rest
+        return before + protocolArguments + after
     }
 }

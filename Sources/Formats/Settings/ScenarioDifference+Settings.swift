@@ -1,6 +1,7 @@
 package import Engine
 
-/// A difference between two scenarios in the terms of the table of settings.
+/// The settings in which the two sides of a comparison differ, such as `topology` and `tcp` after
+/// the command `:topology heap tcp`. The settings are the rows of the table `Setting.all`.
 extension ScenarioDifference {
     /// All settings in which the two sides differ, in the order of the table.
     package var differingSettings: [Setting] {
@@ -18,7 +19,8 @@ extension ScenarioDifference {
 
     /// True if a link may have another mean latency on each side.
     package var changesLatencies: Bool {
-        scenarios.differs { $0.network.latency.mean } || scenarios.differs { $0.network.latencyMap }
+        scenarios.differs { $0.network.latency.mean }
+            || scenarios.differs { $0.network.latencyMap }
             || scenarios.differs { $0.network.linkLatencies }
     }
 }
@@ -28,25 +30,29 @@ extension Scenario {
     /// before them in the table. For example, `gossip-mode push` implies an interval of 5 s, and
     /// `d 8` implies `d-low 6`.
     package var protocolSettingsAtDefault: [Setting] {
+        // `implied` starts with the default protocol, and receives each value that differs. It thus
+        // has the defaults that follow from the settings so far.
         var implied = self
         implied.broadcastProtocol = Scenario().broadcastProtocol
         if let name = textbookGossipName { implied = implied.adoptingProtocol(called: name) }
 
-        var settings: [Setting] = []
-        for setting in Setting.all.dropFirst() where setting.dependsOnProtocol {
+        var settingsAtDefault: [Setting] = []
+        let settingsAfterPreset = Setting.all.dropFirst()
+        for setting in settingsAfterPreset where setting.dependsOnProtocol {
             let value = setting.value(self)
-            var usual = setting.value(implied)
-            if setting.isFanout, case .integer(let fanout) = usual {
-                usual = .integer(min(fanout, UInt64(highestFanout)))
+            var defaultValue = setting.value(implied)
+            // A small cluster lowers a default fan-out to the number of other nodes.
+            if setting.isFanout, case .integer(let fanout) = defaultValue {
+                defaultValue = .integer(min(fanout, UInt64(highestFanout)))
             }
 
-            if value == usual {
-                settings.append(setting)
+            if value == defaultValue {
+                settingsAtDefault.append(setting)
             } else {
                 setting.givenSetting(value)?.apply(&implied)
             }
         }
-        return settings
+        return settingsAtDefault
     }
 
     /// The largest fan-out that the cluster has nodes for.

@@ -1,13 +1,25 @@
 import Engine
 
-/// The table of settings, in the order of menus and files. A setting may depend on those before it.
+/// The table of all settings, and its rows for the cluster, the clients, the faults and the run.
+///
+/// A row defines an option such as `--node-count 25`. It gives the name, the group in the menu, the
+/// help and the format of the value, and then:
+///
+/// - `isLive: false` if a change restarts the run;
+/// - `steps`, the values that the menu steps through;
+/// - `get` and `set`, which read and write the value in a `Scenario`;
+/// - `ifAbsent`, the reason why the setting has no use where `get` returns nil.
 extension Setting {
+    /// The table, in the order of menus and files. Given values are applied in this order too, so a
+    /// setting may depend on those before it.
     package static let all: [Setting] = [
         [preset], cluster, clients, [untilConverged], network, [roundTrip], bandwidth, faults,
         disseminationSettings, rounds, antiEntropySettings, gossipPeerSettings, run, [tcp],
         membership, [legacyConvergence], valueScheduleSettings,
         gossipSub, [retryInterval, batchClock, legacyRestarts, legacyCopying],
     ].flatMap { (settings: [Setting]) in settings }
+
+    // MARK: Preset and cluster
 
     static let preset = Setting(
         "preset", .run, isLive: false,
@@ -16,7 +28,7 @@ extension Setting {
             + "The blog- presets follow the article \"Efficient Gossip in Distributed Systems\".",
         .choice(among: presets) { $0.name },
         get: { scenario in presets.first { $0.scenario == scenario } },
-        set: { $0 = $1.scenario })
+        set: { scenario, preset in scenario = preset.scenario })
 
     private static let presets = NamedScenario.all
 
@@ -37,12 +49,16 @@ extension Setting {
         Setting(
             "rate", .clients, "Client operations per second; 0 for no clients. (default: 100)",
             .number("a number from 0.001 to 1000000, such as 100, or 0 for no clients at all") {
-                OptionText.rate($0).flatMap { $0 == 0 || (0.001...1e6).contains($0) ? $0 : nil }
+                text in
+                guard let rate = OptionText.rate(text) else { return nil }
+                let isValid = rate == 0 || (0.001...1e6).contains(rate)
+                return isValid ? rate : nil
             },
             example: "100, operations a second",
             steps: ["0", "1", "2", "5", "10", "20", "50", "100", "200", "500", "1000"],
             get: { $0.workload.rate },
-            set: { LiveChange.rate($1).apply(to: &$0) }),
+            set: { scenario, rate in LiveChange.rate(rate).apply(to: &scenario) }),
+
         Setting(
             "rest", .clients, isLive: false,
             """
@@ -53,6 +69,7 @@ extension Setting {
             steps: ["100ms", "250ms", "500ms", "1s", "2s"],
             get: { $0.workload.pauseAfterSpread },
             set: { $0.workload.pace = .pauseAfterSpread($1) }),
+
         Setting(
             "time-limit", .clients, isLive: false,
             "The workload's duration, in seconds. (default: 20)",
@@ -60,6 +77,7 @@ extension Setting {
                 "With memberlist's probes, later faults raise the default to 10 s after the last.",
             .seconds, example: "20, seconds",
             get: { $0.workload.timeLimit }, set: { $0.workload.timeLimit = $1 }),
+
         Setting(
             "value-size", .clients, isLive: false,
             "The payload size of a value, in bytes. (default: 0)",
@@ -79,6 +97,7 @@ extension Setting {
             steps: ["100ms", "500ms", "1s", "2s", "6s", "12s"],
             get: { $0.workload.valueInterval },
             set: { $0.workload.pace = .interval($1) }),
+
         Setting(
             "warm-up", .clients, isLive: false,
             "The time before the first request, as a part of --time-limit. (default: 0s)",
@@ -91,15 +110,12 @@ extension Setting {
         Setting(
             "nemesis", .faults,
             "The kinds of faults to inject at random during the workload, such as partition,kill. (default: none)",
-            discussion: "none, or any of " + families.joined(separator: ","),
-            SettingFormat<[Nemesis.Family]>(
-                parse: OptionText.families,
-                value: {
-                    .text($0.isEmpty ? "none" : $0.map(\.rawValue).joined(separator: ","))
-                }, choices: ["none"] + families),
-            placeholder: "list", steps: ["none"] + families + [families.joined(separator: ",")],
+            discussion: "none, or any of " + familyNames.joined(separator: ","),
+            familyListFormat, placeholder: "list",
+            steps: ["none"] + familyNames + [familyNames.joined(separator: ",")],
             hasCommas: true,
             get: { $0.nemesis.families }, set: { $0.nemesis.families = $1 }),
+
         Setting(
             "nemesis-interval", .faults,
             "The mean time between a fault of --nemesis and its end, in seconds. (default: 10)",
@@ -113,223 +129,16 @@ extension Setting {
         fault,
     ]
 
-    private static let families = Nemesis.Family.allCases.map(\.rawValue)
+    /// The names of the kinds of random faults.
+    private static let familyNames = Nemesis.Family.allCases.map(\.rawValue)
 
-    // MARK: Protocol
-
-    static let disseminationSettings = [
-        Setting(
-            "dissemination", .spreading,
-            "A built-in protocol, as for --protocol.",
-            SettingFormat<DisseminationRule>(
-                parse: { try OptionText.choice($0, among: rules.map { ($0.name, $0) }) },
-                value: { .text($0.name) }, choices: rules.map(\.name)),
-            get: { $0.protocolFile == nil ? $0.broadcastProtocol.rule : nil },
-            set: { $0.broadcastProtocol.switchRule($1) }
-        ).parsingFirst(builtInProtocol),
-        protocolFile, assignments,
-        Setting(
-            "dissemination-fanout", .spreading,
-            "The fan-out: the number of random peers that a node sends a value to. (default: 5)",
-            .wholeNumber(1...999_999), example: "5", steps: fanouts, isFanout: true,
-            get: { $0.broadcastProtocol.rule.fanout },
-            set: { $0.broadcastProtocol.rule.fanout = $1 },
-            ifAbsent: Inactivity(
-                reason: "no random nodes",
-                advice: "needs random nodes to send to: choose '--protocol infect-and-die'.")),
-        Setting(
-            "retransmit-mult", .spreading,
-            """
-            memberlist's retransmit multiplier: a node sends a value this many times per decimal \
-            digit of the node count. (default: 4)
-            """,
-            .wholeNumber(1...1_000), example: "4",
-            steps: ["1", "2", "3", "4", "5", "6", "8"],
-            get: { $0.broadcastProtocol.rule.retransmitMultiplier },
-            set: { $0.broadcastProtocol.rule.retransmitMultiplier = $1 },
-            ifAbsent: Inactivity(
-                reason: "not memberlist",
-                advice: "needs a retransmit queue: choose '--protocol memberlist'.")),
-        Setting(
-            "probes", .spreading,
-            """
-            Run memberlist's failure detector (SWIM): nodes probe each other, and piggyback \
-            updates on the probes. (default: on)
-            """, .flag, steps: [], neutral: false,
-            get: { $0.broadcastProtocol.rule.runsFailureDetector },
-            set: {
-                $0.broadcastProtocol.rule.runsFailureDetector = $1
-                if !$1 { $0.broadcastProtocol = $0.broadcastProtocol.withoutProbes }
-            },
-            ifAbsent: Inactivity(
-                reason: "not memberlist",
-                advice: "needs memberlist: choose '--protocol memberlist'.")),
-        legacyMemberlist,
-        Setting(
-            "graft-after", .spreading,
-            """
-            Plumtree's graft time-out: the time until a node requests a value that was only \
-            announced. (default: 1s)
-            """,
-            .interval, example: "1s", steps: ["200ms", "500ms", "1s", "2s", "5s"],
-            get: { $0.broadcastProtocol.rule.graftTimeout },
-            set: { $0.broadcastProtocol.rule.graftTimeout = $1 },
-            ifAbsent: Inactivity(
-                reason: "not plumtree",
-                advice: "needs announcements: choose '--protocol plumtree'.")),
-        Setting(
-            "batch-interval", .spreading,
-            "The batch interval for new values; 0ms sends them at once. (default: 0ms)",
-            .duration(in: .milliseconds), example: "50ms, 0ms for at once",
-            steps: ["0ms", "10ms", "20ms", "50ms", "100ms", "200ms", "500ms", "1s", "2s"],
-            neutral: .zero,
-            get: { $0.broadcastProtocol.batching.interval ?? .zero },
-            set: { scenario, interval in
-                let sendsEmpty = scenario.broadcastProtocol.batching.sendsEmpty
-                scenario.broadcastProtocol.batching =
-                    interval == .zero ? .eager : .every(interval, sendsEmpty: sendsEmpty)
-            },
-            inactivity: noValuesToCollect),
-        Setting(
-            "send-empty-batches", .spreading,
-            "Send a batch even when there is nothing new. (default: off)", .flag, neutral: false,
-            get: { $0.broadcastProtocol.batching.sendsEmpty },
-            set: { scenario, sendsEmpty in
-                guard let interval = scenario.broadcastProtocol.batching.interval else { return }
-                scenario.broadcastProtocol.batching = .every(interval, sendsEmpty: sendsEmpty)
-            },
-            inactivity: {
-                if $0.broadcastProtocol.batching != .eager { return nil }
-                return Inactivity(
-                    reason: "no batches",
-                    advice: noValuesToCollect($0)?.advice
-                        ?? "needs batches: add '--batch-interval 50ms'.")
-            }),
-    ]
-
-    private static let retryInterval = Setting(
-        "retry-interval", .spreading,
-        "The time after which acked-flood resends a value. (default: 1s)",
-        .interval, example: "1s", steps: ["100ms", "200ms", "500ms", "1s", "2s", "5s"],
-        get: { $0.broadcastProtocol.rule[DisseminationRule.retryInterval] },
-        set: { $0.broadcastProtocol.rule[DisseminationRule.retryInterval] = $1 },
-        ifAbsent: Inactivity(
-            reason: "no acknowledgements",
-            advice: "needs acknowledgements: choose '--protocol acked-flood'."))
-
-    static let batchClock = Setting(
-        "batch-clock", .spreading,
-        """
-        The timing of batches: periodic (each node with its own phase), poisson (exponential \
-        gaps) or synchronous (together, as in nodes that start together). (default: periodic)
-        """,
-        SettingFormat<AntiEntropy.Clock>.choice, steps: [], neutral: .periodic,
-        get: { $0.broadcastProtocol.batchClock }, set: { $0.broadcastProtocol.batchClock = $1 },
-        inactivity: {
-            let spreading = $0.broadcastProtocol
-            guard spreading.batchTimerInterval == nil else { return nil }
-            let reason =
-                spreading.batching == .eager
-                ? "no batches" : "\(spreading.rule.name) times its own batches"
-            return Inactivity(reason: reason, advice: nil)
-        })
-
-    private static let rules = DisseminationRule.all
-
-    private static let fanouts = ["1", "2", "3", "5", "8", "13"]
-
-    @Sendable private static func noValuesToCollect(_ scenario: Scenario) -> Inactivity? {
-        if scenario.protocolFile != nil {
-            return Inactivity(
-                reason: "the file decides",
-                advice:
-                    "has no use with '--protocol', whose file decides when to send: leave it out.")
-        }
-        if case let traits = scenario.broadcastProtocol.traits, traits.sending.decidesWhenToSend {
-            return Inactivity(
-                reason: "\(traits.name) sends at once",
-                advice: "has no use with '--protocol \(traits.name)', which forwards each "
-                    + "value by itself: leave one out.")
-        }
-        if scenario.broadcastProtocol.rule.roundInterval != nil {
-            return Inactivity(
-                reason: "nodes send in rounds",
-                advice: "has no use in a protocol that sends once a round: take '--round-interval'."
-            )
-        }
-        if let name = scenario.textbookGossipName {
-            return Inactivity(
-                reason: "nodes send in rounds",
-                advice: "has no use with '--protocol \(name)', which sends once a round: take "
-                    + "'--gossip-interval'.")
-        }
-        guard scenario.broadcastProtocol.rule.sendsNothing else { return nil }
-        return Inactivity(
-            reason: "no dissemination",
-            advice: "needs values to batch, and '--protocol none' sends none: leave one out."
-        )
-    }
-
-    static let antiEntropySettings = [
-        Setting(
-            "gossip-mode", .repair,
-            "The anti-entropy mode: periodic exchanges with random peers, which repair losses.",
-            discussion: modes.choices.joined(separator: ", "), modes,
-            neutral: .some(nil),
-            get: { .some($0.broadcastProtocol.antiEntropyMode) },
-            set: { $0.broadcastProtocol.antiEntropyMode = $1 },
-            inactivity: nothingToRepair),
-        Setting(
-            "gossip-interval", .repair,
-            "The time between a node's anti-entropy exchanges. (default: 5s)",
-            .interval, example: "5s",
-            steps: ["100ms", "200ms", "500ms", "1s", "2s", "5s", "10s"],
-            get: { $0.broadcastProtocol.antiEntropy?.interval },
-            set: { $0.broadcastProtocol.antiEntropy?.interval = $1 }, ifAbsent: noRepair,
-            inactivity: nothingToRepair),
-        Setting(
-            "gossip-fanout", .repair,
-            "The anti-entropy fan-out: the number of random peers per round. (default: 5)",
-            .wholeNumber(1...999_999), example: "5", steps: fanouts, isFanout: true,
-            get: { $0.broadcastProtocol.antiEntropy?.fanout },
-            set: { $0.broadcastProtocol.antiEntropy?.fanout = $1 }, ifAbsent: noRepair,
-            inactivity: nothingToRepair),
-        Setting(
-            "gossip-clock", .repair,
-            """
-            The timing of exchanges: periodic (each node with its own phase), poisson (exponential \
-            gaps) or synchronous (in rounds). (default: periodic)
-            """,
-            SettingFormat<AntiEntropy.Clock>.choice,
-            get: { $0.broadcastProtocol.antiEntropy?.clock },
-            set: { $0.broadcastProtocol.antiEntropy?.clock = $1 }, ifAbsent: noRepair,
-            inactivity: nothingToRepair),
-        Setting(
-            "gossip-relay", .repair,
-            "Relay the values that were learned by anti-entropy. (default: on)",
-            .flag,
-            get: { $0.broadcastProtocol.antiEntropy?.relays },
-            set: { $0.broadcastProtocol.antiEntropy?.relays = $1 }, ifAbsent: noRepair,
-            inactivity: nothingToRepair),
-    ]
-
-    private static let modes = SettingFormat<AntiEntropyMode?>.choice(
-        among: [nil] + AntiEntropyMode.all
-    ) {
-        $0?.name ?? "none"
-    }
-
-    @Sendable private static func nothingToRepair(_ scenario: Scenario) -> Inactivity? {
-        let traits = scenario.broadcastProtocol.traits
-        guard traits.recovery.hasBuiltInFullRepair, traits.goal != nil else { return nil }
-        return Inactivity(
-            reason: "\(traits.name) has no repair",
-            advice: "has no use with '--protocol \(traits.name)', whose rounds have "
-                + "'--round-interval': leave one out.")
-    }
-
-    private static let noRepair = Inactivity(
-        reason: "no anti-entropy", advice: "needs anti-entropy: add '--gossip-mode push'.")
+    /// The format of `partition,kill` and `none`.
+    private static let familyListFormat = SettingFormat<[Nemesis.Family]>(
+        parse: OptionText.families,
+        value: { families in
+            .text(families.isEmpty ? "none" : families.map(\.rawValue).joined(separator: ","))
+        },
+        choices: ["none"] + familyNames)
 
     // MARK: Run
 
@@ -349,6 +158,7 @@ extension Setting {
             crash. (default: off)
             """, .flag, neutral: false,
             get: { $0.hasDurableNodes }, set: { $0.hasDurableNodes = $1 }),
+
         Setting(
             "recovery", .run, isLive: false,
             """
@@ -357,6 +167,7 @@ extension Setting {
             """,
             .duration(in: .seconds), example: "10s",
             get: { $0.recovery }, set: { $0.recovery = $1 }),
+
         Setting(
             "seed", .run, isLive: false, "The seed of all random numbers. (default: 42)",
             SettingFormat<UInt64>(parse: OptionText.seed, value: { .integer($0) }),

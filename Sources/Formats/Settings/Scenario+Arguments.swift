@@ -1,0 +1,112 @@
+package import Engine
+import Text
+
+/// A scenario as the command-line arguments that describe it, such as
+/// `--topology heap --rate 50 --seed 42`. `GivenSettings` goes in the opposite direction.
+extension Scenario {
+    /// All settings except the preset, with their names and values. Together they describe the
+    /// scenario, except for the contents of a latency map.
+    package var settingValues: [(name: String, value: SettingValue)] {
+        Setting.all.dropFirst().map { ($0.name, $0.value(self)) }
+    }
+
+    /// Returns the value of the setting called `name`, which must be in the table, as text.
+    package func text(of name: String) -> String { Setting.requireNamed(name).value(self).text }
+
+    /// The command-line arguments for all settings that differ from the defaults, and for the seed.
+    package var arguments: [String] { arguments(in: nil) }
+
+    /// Returns those arguments after the option for `challenge`, which changes the defaults.
+    package func arguments(in challenge: BroadcastChallenge?) -> [String] {
+        let defaults = defaultsForArguments(in: challenge)
+        let requiredNames = namesOfRequiredArguments(given: defaults)
+
+        var result: [String] = []
+        if let challenge { result = ["--challenge", challenge.name] }
+        for (own, standard) in zip(settingValues, defaults.settingValues) {
+            guard own.value != standard.value || requiredNames.contains(own.name) else { continue }
+            result += arguments(ofSetting: own.name, value: own.value)
+        }
+        return result
+    }
+
+    /// Returns the scenario whose settings need no argument: the default scenario, changed by
+    /// `challenge` and by the protocol's own defaults.
+    private func defaultsForArguments(in challenge: BroadcastChallenge?) -> Scenario {
+        var defaults = Scenario()
+        challenge?.apply(to: &defaults)
+        guard broadcastProtocol.traits.tuning.hasOwnDefaults else { return defaults }
+
+        let builtInRule = DisseminationRule.all.first { $0.name == broadcastProtocol.rule.name }
+        defaults.broadcastProtocol.switchRule(builtInRule ?? broadcastProtocol.rule)
+        if challenge == nil { defaults.recovery = recoveryForExchanges }
+        defaults.hasLegacyCopying = false
+        return defaults
+    }
+
+    /// Returns the names of the settings that get an argument even if they agree with `defaults`.
+    private func namesOfRequiredArguments(given defaults: Scenario) -> Set<String> {
+        var names: Set = ["seed"]
+
+        // In this case, `defaults` has the protocol already, so it would not count as a difference.
+        if broadcastProtocol.traits.tuning.hasOwnDefaults {
+            names.formUnion(["dissemination", Setting.protocolFile.name, Setting.assignments.name])
+        }
+
+        // The argument of a leading setting also changes its followers: `--d 8` sets `--d-low`.
+        for setting in Setting.all {
+            guard let leader = setting.leadingSettingName else { continue }
+            if text(of: leader) != defaults.text(of: leader) { names.insert(setting.name) }
+        }
+        return names
+    }
+
+    /// Returns the arguments for the setting called `name`, which has `value` in this scenario.
+    private func arguments(ofSetting name: String, value: SettingValue) -> [String] {
+        if let file = fileArgument(of: name) { return ["--\(name)", file] }
+        if name == "fault" { return faults.flatMap { ["--fault", text(of: $0)] } }
+        return value.arguments(of: name)
+    }
+
+    // MARK: Files
+
+    /// Returns the value of a setting that refers to a file: with the contents in place of a file
+    /// that cannot be read again, such as a pipe. Nil for other settings.
+    package func fileArgument(of name: String) -> String? {
+        switch name {
+        case Setting.topology.name: overlay.argument
+        case Setting.linkLatency.name: linkLatencyArgument
+        case Setting.latencyMap.name: latencyMapArgument
+        default: nil
+        }
+    }
+
+    /// The value of `--link-latency`: the name of a column if `--topology` names the file with that
+    /// column, and otherwise the latencies themselves.
+    private var linkLatencyArgument: String? {
+        guard let latencies = network.linkLatencies else { return nil }
+        let isInTopologyFile =
+            latencies.file == overlay.givenGraph?.name && overlay.argument == overlay.name
+        if isInTopologyFile { return latencies.name }
+        return InlineFile(name: latencies.name, contents: latencies.text).argument
+    }
+
+    private var latencyMapArgument: String? {
+        guard let map = network.latencyMap else { return nil }
+        guard InlineFile.isNeeded(for: map.name) else { return map.name }
+        return InlineFile(name: map.name, contents: "\(map)").argument
+    }
+}
+
+extension SettingValue {
+    /// Returns the command-line arguments that give this value to the setting called `name`, such
+    /// as `--rate 50` or `--no-gossip-relay`.
+    package func arguments(of name: String) -> [String] {
+        switch self {
+        case .absent: []
+        case .flag(let isSet): [isSet ? "--\(name)" : "--no-\(name)"]
+        case .texts(let texts): texts.flatMap { ["--\(name)", $0] }
+        default: ["--\(name)", text]
+        }
+    }
+}
