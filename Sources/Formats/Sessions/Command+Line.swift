@@ -1,30 +1,34 @@
 import ArgumentParser
 import Engine
 
-/// A line is a verb with its arguments, or a series of settings.
+/// Parses the text of a command, which has one of three forms:
+///
+///     cut n3 n7           a verb with its arguments
+///     loss 0.1 rate 5     a series of settings, written like options without their dashes
+///     heap                the name of a topology, which is short for `topology heap`
 extension Command {
     /// Parses `line`, which has no time. Throws a `ValidationError` that says what is expected.
     package init(_ line: String) throws {
         var reader = CommandReader(line)
-        if let verb = reader.readWord().flatMap(CommandSyntax.named),
-            !Self.isSetting(line, despite: verb)
-        {
+        let verb = reader.readWord().flatMap(CommandSyntax.named)
+        if let verb, !Self.isSetting(line, despite: verb) {
             self = try verb.parseCommand(from: reader, example: verb.example)
             return
         }
+
         let words = Self.words(of: line)
         let name = words.first ?? ""
-        guard Setting(word: name) != nil else {
-            let names = CommandSyntax.all.map(\.name) + Setting.all.map(\.name) + Overlay.choices
-            throw ValidationError(
-                "there is no command '\(name)'"
-                    + name.didYouMeanSuffix(
-                        among: names,
-                        or: ": it must begin with a topology such as heap, a fault such as cut or "
-                            + "kill, the end of one such as heal, broadcast, or a setting such as "
-                            + "rate"))
-        }
+        guard Setting(word: name) != nil else { throw Self.unknownCommandError(name) }
         self = .settings(Setting.arguments(for: words))
+    }
+
+    private static func unknownCommandError(_ name: String) -> ValidationError {
+        let knownNames = CommandSyntax.all.map(\.name) + Setting.all.map(\.name) + Overlay.choices
+        let advice = name.didYouMeanSuffix(
+            among: knownNames,
+            or: ": it must begin with a topology such as heap, a fault such as cut or "
+                + "kill, the end of one such as heal, broadcast, or a setting such as rate")
+        return ValidationError("there is no command '\(name)'\(advice)")
     }
 
     /// Returns true if `word` is a verb, a setting or the name of a topology.
@@ -37,31 +41,48 @@ extension Command {
     /// links, whereas `loss 0.1` and `loss 0.1 rate 5` are settings.
     private static func isSetting(_ line: String, despite verb: CommandSyntax) -> Bool {
         guard Setting.named(verb.name) != nil else { return false }
+
+        // A setting's value is followed by the end of the line, or by the next setting.
         let words = CommandWord.split(line).map(\.text).filter { $0 != "%" }
-        return words.count < 3 || Setting(word: words[2]) != nil
+        guard let wordAfterValue = words.dropFirst(2).first else { return true }
+        return Setting(word: wordAfterValue) != nil
     }
 
     /// Returns the words of a line without nodes, such as settings. A number and its unit are one
     /// word, and so is a quotation. The name of a topology is short for `topology` and that name.
+    ///
+    ///     heap latency 50 ms   →   ["topology", "heap", "latency", "50ms"]
     package static func words(of line: String) -> [String] {
         var words: [String] = []
         for word in CommandWord.split(line).map(\.text.unquoted) {
-            // 'requests' is a unit in 'rate 5 requests', and a setting in 'loss 0.1 requests 5'.
-            let owner = words.dropLast().last.flatMap(Setting.init(word:))
-            let isSetting = Setting(word: word).map { $0.name != owner?.name } ?? false
-            if let last = words.last, !isSetting, word == "%" || isQuantity("\(last) \(word)"[...])
-            {
+            if isUnit(word, after: words) {
                 words[words.count - 1] += word
             } else {
                 words.append(word)
             }
         }
-        return words.first.map(Overlay.isFilelessTopology) == true ? ["topology"] + words : words
+
+        guard let first = words.first, Overlay.isFilelessTopology(first) else { return words }
+        return ["topology"] + words
     }
 
+    /// Returns true if `word` is the unit of the last of the `earlier` words, as in `50 ms`.
+    private static func isUnit(_ word: String, after earlier: [String]) -> Bool {
+        guard let number = earlier.last else { return false }
+
+        // 'requests' is a unit in 'rate 5 requests', and a setting in 'loss 0.1 requests 5'.
+        let settingOfNumber = earlier.dropLast().last.flatMap(Setting.init(word:))
+        if let setting = Setting(word: word), setting.name != settingOfNumber?.name { return false }
+
+        return word == "%" || isQuantity("\(number) \(word)"[...])
+    }
+
+    /// Returns true for a duration, a size, a bandwidth or a rate: `2 min`, `10 kB`, `100 ops/s`.
     private static func isQuantity(_ text: Substring) -> Bool {
-        OptionText.timeSpan(text) != nil || OptionText.bytes(text) != nil
+        let beginsWithDigit = text.first?.isNumber ?? false
+        return OptionText.timeSpan(text) != nil
+            || OptionText.bytes(text) != nil
             || OptionText.bitsPerSecond(text) != nil
-            || text.first?.isNumber == true && OptionText.rate(text) != nil
+            || (beginsWithDigit && OptionText.rate(text) != nil)
     }
 }

@@ -1,14 +1,16 @@
 import ArgumentParser
 package import Engine
 
-/// The effect of a `Command` on a particular cluster. Each place that takes commands decides which
-/// effects it accepts.
+/// The effect of a `Command` on a particular cluster, once its nodes have been looked up. Each
+/// place that takes commands decides which effects it accepts.
 package enum CommandEffect: Hashable, Sendable {
-    /// Commands for the running cluster.
+    /// Commands for the running cluster, as for `kill n3` or `broadcast n4`.
     case commands([LiveCommand])
-    /// The scenario after an edit of its topology. It needs a new run if it has other nodes.
+    /// The scenario after an edit of its topology, such as `link n0 n24`. It needs a new run if it
+    /// has other nodes.
     case edit(Scenario)
-    /// Settings as command-line arguments, whose values have not been checked yet.
+    /// Settings as command-line arguments, whose values have not been checked yet: `rate 5` gives
+    /// `["--rate", "5"]`.
     case settings([String])
 
     /// Parses `line`, and looks up its nodes in `scenario`, or else in `nodes` if that is given.
@@ -21,48 +23,65 @@ package enum CommandEffect: Hashable, Sendable {
             let checked = try command.checkedCommand(
                 line: line, nodes, nodeCount: scenario.nodeCount)
             self = .commands(checked.resolved(in: scenario))
+
         case .message(let effect, .number(let number)):
             self = .commands([.message(MessageCommand(effect, .number(number)))])
+
         case .message(let effect, .next(let source, let destination)):
             let target = MessageCommand.Target.next(
                 from: try nodes.node(source), to: try nodes.node(destination))
             self = .commands([.message(MessageCommand(effect, target))])
-        case .broadcast(let node): self = .commands([.broadcast(at: try nodes.node(node))])
+
+        case .broadcast(let node):
+            self = .commands([.broadcast(at: try nodes.node(node))])
+
         case .link(let references, let isPresent, let isOneWay):
             let ends = try nodes.endpoints(ofLink: references)
             guard ends.count == 2 else {
-                let verb = isPresent ? "link" : "unlink"
-                throw ValidationError(
-                    "'\(verb)' needs two nodes, such as '\(verb) n0 n1', or '\(verb) n0>n1' for "
-                        + "one direction")
+                throw Self.linkUsageError(verb: isPresent ? "link" : "unlink")
             }
             do {
-                self = .edit(
-                    try scenario.editing(
-                        link: (ends[0], ends[1]), isPresent: isPresent, isOneWay: isOneWay))
+                let edited = try scenario.editing(
+                    link: (ends[0], ends[1]), isPresent: isPresent, isOneWay: isOneWay)
+                self = .edit(edited)
             } catch {
                 throw ValidationError(nodes.nodeNames.naming("\(error)"))
             }
+
         case .addNode(let neighbors):
             self = .edit(try scenario.addingNode(linkedTo: neighbors.map(nodes.node)))
-        case .removeNode(let node): self = .edit(try scenario.removingNode(nodes.node(node)))
-        case .settings(let arguments): self = .settings(arguments)
+
+        case .removeNode(let node):
+            self = .edit(try scenario.removingNode(nodes.node(node)))
+
+        case .settings(let arguments):
+            self = .settings(arguments)
         }
     }
 
-    /// The settings that the command names.
+    private static func linkUsageError(verb: String) -> ValidationError {
+        ValidationError(
+            "'\(verb)' needs two nodes, such as '\(verb) n0 n1', or '\(verb) n0>n1' for "
+                + "one direction")
+    }
+
+    /// The settings that the command names. With the name of a built-in protocol, `protocol` stands
+    /// for the setting `dissemination`.
     var namedSettings: [Setting] {
         guard case .settings(let arguments) = self else { return [] }
-        return zip(arguments, arguments.dropFirst() + [""]).compactMap { option, value in
-            let isBuiltInProtocol = option == "--protocol" && Setting.isBuiltInProtocol(value)
-            return Setting(option: isBuiltInProtocol ? "--dissemination" : option)
+
+        let nextArguments = arguments.dropFirst() + [""]
+        return zip(arguments, nextArguments).compactMap { argument, next in
+            let isBuiltInProtocol = argument == "--protocol" && Setting.isBuiltInProtocol(next)
+            return Setting(option: isBuiltInProtocol ? "--dissemination" : argument)
         }
     }
 }
 
 extension ScriptCommand {
     /// Parses `line` if its effect may depend on the seed or on the size of the cluster; nil for
-    /// any other line, whose `CommandEffect` is the same in all runs.
+    /// any other line, whose `CommandEffect` is the same in all runs. Such lines are faults and
+    /// their ends (`kill 30%`, `restart`), and edits of a link in a random topology (`link n0 n1`).
     ///
     /// Throws a `ValidationError` if `line` is malformed, or does not fit the cluster.
     init?(runDependentLine line: String, in scenario: Scenario) throws {
@@ -70,13 +89,18 @@ extension ScriptCommand {
         switch try Command(line) {
         case .fault(let command):
             self = try command.checkedCommand(line: line, nodes, nodeCount: scenario.nodeCount)
+
         case .link(let references, let isPresent, let isOneWay) where scenario.overlay.isRandom:
+            // `CommandEffect` reports the mistake if these are not two different nodes.
             let ends = try nodes.endpoints(ofLink: references)
             guard ends.count == 2, ends[0] != ends[1] else { return nil }
-            self = .edit(
-                try scenario.topologyEdit(
-                    forLink: (ends[0], ends[1]), isPresent: isPresent, isOneWay: isOneWay))
-        default: return nil
+
+            let edit = try scenario.linkEdit(
+                from: ends[0], to: ends[1], isPresent: isPresent, isOneWay: isOneWay)
+            self = .edit(edit)
+
+        default:
+            return nil
         }
     }
 }

@@ -2,7 +2,8 @@ import ArgumentParser
 package import Engine
 import JSON
 
-/// The place of a change in its run.
+/// Identifies a change, such as a switch of topology, by its place in its run. The dashboard
+/// compares the cluster with and without such a change.
 package struct ChangeID: Hashable, Sendable {
     /// The place of a change that has started a new run.
     package static let newRun = ChangeID(start: .zero, commandCount: 0)
@@ -32,32 +33,34 @@ package struct ComparisonFacts: Equatable, Sendable {
 }
 
 extension ComparisonFacts {
-    /// Reads the facts from the JSON of a session, whose scenario was `stored` there and has become
-    /// `loaded`, with the code of its protocol file.
+    /// Reads the facts from the JSON of a session. `stored` is the session's scenario as the JSON
+    /// has it, and `loaded` is that scenario with the code of its protocol file.
     init(in json: JSONValue, stored: Scenario, loaded: Scenario) throws {
         // Swift 6.2 crashes if this initializer assigns to its own wrapped property.
         var facts = ComparisonFacts()
         if let member = json.value(at: "predecessor") {
             facts.predecessor = try Self.predecessor(in: member, stored: stored, loaded: loaded)
         }
-        facts.closedChange = try json.value(at: "closed-comparison").map(Self.change)
+        if let member = json.value(at: "closed-comparison") {
+            facts.closedChange = try Self.change(in: member)
+        }
         self = facts
     }
 
     /// Returns the JSON of a `session` with these facts added.
     func added(to session: JSONValue) -> JSONValue {
-        let closed = closedChange.map { change -> JSONValue in
-            [
-                "us": JSONValue(change.start.microseconds),
-                "commands": JSONValue(change.commandCount),
-            ]
-        }
-        return session.appendingMember("predecessor", predecessor?.json).appendingMember(
-            "closed-comparison", closed)
+        let withPredecessor = session.appendingMember("predecessor", predecessor?.json)
+        guard let closedChange else { return withPredecessor }
+
+        let closed: JSONValue = [
+            "us": JSONValue(closedChange.start.microseconds),
+            "commands": JSONValue(closedChange.commandCount),
+        ]
+        return withPredecessor.appendingMember("closed-comparison", closed)
     }
 
-    /// Returns nil if the predecessor needs another protocol file than the run itself, because a
-    /// session starts no code.
+    /// Reads the predecessor's scenario. Returns nil if it needs another protocol file than the run
+    /// itself, because a session starts no code.
     private static func predecessor(in json: JSONValue, stored: Scenario, loaded: Scenario) throws
         -> Scenario?
     {
@@ -68,13 +71,13 @@ extension ComparisonFacts {
             throw ValidationError("in 'predecessor', \(error)")
         }
 
-        guard let own = predecessor.protocolFile else { return predecessor }
-        guard own.path == stored.protocolFile?.path, let file = loaded.protocolFile else {
-            return nil
-        }
-        return predecessor.swappingProtocolFile(own, with: file)
+        guard let neededFile = predecessor.protocolFile else { return predecessor }
+        let isSameFile = neededFile.path == stored.protocolFile?.path
+        guard isSameFile, let loadedFile = loaded.protocolFile else { return nil }
+        return predecessor.swappingProtocolFile(neededFile, with: loadedFile)
     }
 
+    /// Reads `{"us": 1200000, "commands": 1}`.
     private static func change(in json: JSONValue) throws -> ChangeID {
         guard let microseconds = json.value(at: "us")?.integer,
             let commandCount = json.value(at: "commands")?.integer

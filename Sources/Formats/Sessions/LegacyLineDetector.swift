@@ -1,13 +1,28 @@
 import Engine
 
-/// A `--do` line with its options, as a candidate for a line that an earlier release has printed.
+/// Guesses whether an earlier release has printed a `--do` line and its options.
+///
+/// Those releases printed their lines without a version. To repeat the same run, such a line needs
+/// the *models* of its release: the behaviour that has since been corrected (see `LegacyModel`).
 ///
 /// The lines that those releases composed have one form of each option and command, and no bare
-/// name. A line that a report merely echoed counts as typed. The order of options is not compared.
-/// For example, `kill n3@2 end@9` may have been printed, but not `kill n3@2s end@9s`, nor a line
-/// without an `end`. The line of a sweep or a race is always typed.
+/// name, so any other form shows that a person has typed the line:
+///
+///     kill n3@2 end@9       may have been printed
+///     kill n3@2s end@9s     typed, because the times have units
+///     kill n3@2             typed, because it has no `end`
+///
+/// A line that a report merely echoed counts as typed, and so does the line of a sweep or a race.
+/// The order of options is not compared.
 struct LegacyLineDetector {
+    /// A command of the session, with the text that would be printed for it.
+    private struct PrintedCommand {
+        let entry: RunHistory.Entry
+        let text: String
+    }
+
     let line: SessionLine
+    /// The options that were given with the line.
     let given: GivenSettings
     /// The line's session under today's models.
     let session: Session
@@ -16,19 +31,24 @@ struct LegacyLineDetector {
     ///
     /// If several releases print the same line, it counts as a line of the latest.
     var printingRelease: ReleaseNumber? {
-        let affecting = session.plannedRun.modelsOfUnmarkedLines
-        guard !affecting.isEmpty, session.end != nil, hasPrintedValues, hasPrintedCommands else {
-            return nil
-        }
-        return affecting.map(\.lastRelease).first { release in
-            hasStart(of: release, needsEngine: affecting.contains { $0.lastRelease < release })
-                && words(of: release).allSatisfy(release.hasInVocabulary)
+        let candidates = session.plannedRun.modelsOfUnmarkedLines.map(\.lastRelease)
+        guard !candidates.isEmpty else { return nil }
+        guard session.end != nil, hasPrintedValues, hasPrintedCommands else { return nil }
+
+        return candidates.first { release in
+            // If the run differs from that of a still earlier release, `release` would have marked
+            // the line with `engine=`.
+            let needsEngine = candidates.contains { $0 < release }
+            return hasPrefixWords(of: release, needsEngine: needsEngine)
+                && neededWords(for: release).allSatisfy(release.hasInVocabulary)
         }
     }
 
-    /// Returns true if the words before the first command are those of `release`.
-    private func hasStart(of release: ReleaseNumber, needsEngine: Bool) -> Bool {
+    /// Returns true if `release` would have printed the words before the first command, such as
+    /// `engine=4 endless`.
+    private func hasPrefixWords(of release: ReleaseNumber, needsEngine: Bool) -> Bool {
         guard line.release == nil, line.originWord == nil else { return false }
+
         let hasLatencyMap = given.contains("latency-map")
         guard let engine = line.engine else {
             return !needsEngine && !line.isEndless && !hasLatencyMap
@@ -41,63 +61,77 @@ struct LegacyLineDetector {
         return isFromLaboratory || (needsEngine && !hasLatencyMap)
     }
 
-    /// True if the numbers, durations and faults among the options have their printed forms.
+    /// True if the numbers, durations and faults among the options have their printed forms, as in
+    /// `--rest 250ms --fault 'kill n3 at 1s'`.
     private var hasPrintedValues: Bool {
         let scenario = session.scenario
-        let faults = scenario.faults.flatMap { ["\($0)", scenario.text(of: $0)] }
-        guard hasNames || given.faultTexts.allSatisfy(faults.contains) else { return false }
+        let printedFaults = scenario.faults.flatMap { ["\($0)", scenario.text(of: $0)] }
+        guard mayHaveNodeNames || given.faultTexts.allSatisfy(printedFaults.contains) else {
+            return false
+        }
 
-        return given.settingsByName.values.allSatisfy { given in
-            switch Setting.named(given.name)?.value(scenario) {
-            case .integer?, .number?, .duration?: given.text == scenario.text(of: given.name)
+        return given.settingsByName.values.allSatisfy { option in
+            switch Setting.named(option.name)?.value(scenario) {
+            case .integer?, .number?, .duration?: option.text == scenario.text(of: option.name)
             default: true
             }
         }
     }
 
-    /// True if the times and the commands have their printed forms. The words of a change of
-    /// settings varied between releases, and are left to `words(of:)`.
+    /// True if the times and the commands have their printed forms, as in `kill n6@7.2 end@37`.
     private var hasPrintedCommands: Bool {
-        let commands = commands
-        guard commands.count == line.timedCommands.count - 1, !line.hasCommas else { return false }
+        let commands = printedCommands
+        let typedCountWithoutEnd = line.timedCommands.count - 1
+        guard commands.count == typedCountWithoutEnd, !line.hasCommas else { return false }
 
-        let moments = commands.map(\.entry.moment) + [session.end].compactMap(\.self)
-        guard line.timedCommands.map(\.time?.text) == moments.map({ "@\($0.instant.secondsText)" })
-        else {
-            return false
-        }
-        return zip(line.timedCommands, commands).allSatisfy { typed, command in
-            guard command.entry.liveCommand.changesSettings else {
-                return hasNames || typed.command == command.text
-            }
-            // Commands have always used the names that files use.
-            return !typed.settingWords.contains { Setting.named($0) == nil || $0 == "protocol" }
+        var moments = commands.map(\.entry.moment)
+        if let end = session.end { moments.append(end) }
+        let printedTimes: [String?] = moments.map { "@\($0.instant.secondsText)" }
+        guard line.timedCommands.map(\.time?.text) == printedTimes else { return false }
+
+        return zip(line.timedCommands, commands).allSatisfy { typed, printed in
+            isSpelling(typed, of: printed)
         }
     }
 
-    /// The session's commands with their printed texts, without the first broadcast of an endless
-    /// run, which a line leaves out.
-    private var commands: [(entry: RunHistory.Entry, text: String)] {
-        let skippedCount = session.scenario.firstBroadcast == nil ? 0 : 1
-        return zip(session.entries, session.commandTexts).dropFirst(skippedCount).map { ($0, $1) }
+    /// Returns true if a release may have printed `typed` for this command.
+    private func isSpelling(_ typed: TimedCommandText, of printed: PrintedCommand) -> Bool {
+        guard printed.entry.liveCommand.changesSettings else {
+            return mayHaveNodeNames || typed.command == printed.text
+        }
+
+        // The words of a change of settings varied between releases, and are left to
+        // `neededWords(for:)`. But commands have always used the names that files use.
+        return typed.settingWords.allSatisfy { Setting.named($0) != nil && $0 != "protocol" }
     }
 
-    /// True if the nodes may have names, whose quoting has changed.
-    private var hasNames: Bool { session.scenario.overlay.givenGraph != nil }
+    /// The session's commands without the first broadcast of an endless run, which a line leaves
+    /// out.
+    private var printedCommands: [PrintedCommand] {
+        zip(session.entries, session.commandTexts)
+            .dropFirst(session.scenario.firstBroadcastCount)
+            .map { entry, text in PrintedCommand(entry: entry, text: text) }
+    }
 
-    /// Returns the names of the options, presets, protocols and features that the line needs.
-    private func words(of release: ReleaseNumber) -> [String] {
+    /// True if the topology is a given graph, whose nodes may have names. The quoting of names has
+    /// changed, so texts with nodes cannot be compared.
+    private var mayHaveNodeNames: Bool { session.scenario.overlay.givenGraph != nil }
+
+    /// Returns the names of the options, presets, protocols and features that `release` must have
+    /// known to print the line.
+    private func neededWords(for release: ReleaseNumber) -> [String] {
         let scenarios = session.plannedRun.successiveScenarios
+
         var words = given.settingsByName.values.map { $0.typedOptionName ?? $0.name }
         words += ["preset", "dissemination"].compactMap { given.settingsByName[$0]?.text }
         words += scenarios.filter { $0.protocolFile == nil }.map(\.broadcastProtocol.rule.name)
 
-        for (typed, entry) in zip(line.timedCommands, commands.map(\.entry)) {
-            if entry.liveCommand.changesSettings { words += typed.settingWords }
-            if case .message = entry.liveCommand {
-                words.append(ReleaseNumber.singleMessagesFeature)
-            }
+        for (typed, printed) in zip(line.timedCommands, printedCommands) {
+            let command = printed.entry.liveCommand
+            if command.changesSettings { words += typed.settingWords }
+            if case .message = command { words.append(ReleaseNumber.singleMessagesFeature) }
         }
+
         if session.scenario.faults.contains(where: { $0.share != nil }) {
             words.append(ReleaseNumber.percentagesFeature)
         }
@@ -118,7 +152,8 @@ extension LiveCommand {
 extension TimedCommandText {
     /// The words of the command that name settings, without `no-`.
     fileprivate var settingWords: [String] {
-        command.split(separator: " ").map { String($0.trimmingPrefix("no-")) }
+        command.split(separator: " ")
+            .map { String($0.trimmingPrefix("no-")) }
             .filter { Setting(word: $0) != nil }
     }
 }

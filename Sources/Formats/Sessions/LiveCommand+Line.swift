@@ -1,24 +1,30 @@
 import ArgumentParser
 package import Engine
 
-/// Commands as text in a session, in the grammar of `Command`.
+/// Converts the commands of a running cluster to and from the text that a session stores, such as
+/// `heap`, `loss 0.3 *|*` or `broadcast n4`. The text has the grammar of `Command`.
+///
+/// Both directions need the scenario in force at that moment, because the text of a change names
+/// only some settings, and leaves the others as they are.
 extension LiveCommand {
-    /// Returns the command as text, such as `heap`, `loss 0.3 *|*` or `broadcast n4`.
+    private typealias SettingWithValue = (setting: Setting, value: SettingValue)
+
+    // MARK: Writing
+
+    /// Returns the command as text.
     ///
     /// A change names the `typedSettings` if they are enough, and otherwise the settings that
     /// differ from `scenario`, the current scenario.
     package func line(over scenario: Scenario, typedSettings: [String] = []) -> String {
-        let line = numberedLine(over: scenario, naming: typedSettings)
+        let line = lineWithNumberedNodes(over: scenario, typedSettings: typedSettings)
         if case .change = self { return line }
         return scenario.disambiguatingNodeNames(line)
     }
 
-    private func numberedLine(over scenario: Scenario, naming typedSettings: [String]) -> String {
+    private func lineWithNumberedNodes(over scenario: Scenario, typedSettings: [String]) -> String {
         switch self {
         case .broadcast(let node): "broadcast \(node)"
-        case .change(let change):
-            change.overlay.map(scenario.commandText(changingTo:))
-                ?? Self.line(of: change, over: scenario, naming: typedSettings)
+        case .change(let change): Self.line(of: change, over: scenario, naming: typedSettings)
         case .partition(let kind): "partition \(kind.rawValue)"
         case .strike(let fault): "\(fault)"
         case .heal: "heal"
@@ -32,29 +38,37 @@ extension LiveCommand {
     private static func line(
         of change: LiveChange, over scenario: Scenario, naming typedSettings: [String]
     ) -> String {
-        let text = { (settings: [(setting: Setting, value: SettingValue)]) in
-            settings.flatMap { setting, value in
-                value.arguments(of: setting.name).map { String($0.trimmingPrefix("--")) }
-            }.joined(separator: " ")
-        }
-        let differing = change.settings.filter { $0.value != $0.setting.value(scenario) }
-        let candidates = [
-            change.settings.filter { typedSettings.contains($0.setting.name) },
-            // Switching anti-entropy on gives its other settings their defaults.
-            differing.prefix(1).filter { $0.setting.name == "gossip-mode" }, differing,
-        ]
-        for line in candidates.map(text) where !line.isEmpty {
+        if let overlay = change.overlay { return scenario.commandText(changingTo: overlay) }
+
+        let covered = change.settings
+        let typed = covered.filter { typedSettings.contains($0.setting.name) }
+        let differing = covered.filter { $0.value != $0.setting.value(scenario) }
+        // Switching anti-entropy on gives its other settings their defaults.
+        let gossipModeAlone = differing.prefix(1).filter { $0.setting.name == "gossip-mode" }
+
+        // Take the first choice of settings whose text is parsed as the same change.
+        for settings in [typed, gossipModeAlone, differing] {
+            let line = text(of: settings)
+            guard !line.isEmpty else { continue }
             if (try? LiveCommand(line: line, over: scenario)) == .change(change) { return line }
         }
 
-        // Some settings reset others, which must then be named as well.
-        // Sessions from before the batch clock are compared with this line.
+        // Some settings reset others, which must then be named as well. An unchanged batch clock is
+        // left out, because sessions from before that setting existed are compared with this line.
         let clock = Setting.batchClock
-        return text(
-            change.settings.filter {
-                $0.setting.name != clock.name || $0.value != clock.value(scenario)
-            })
+        let named = covered.filter {
+            $0.setting.name != clock.name || $0.value != clock.value(scenario)
+        }
+        return text(of: named)
     }
+
+    /// Returns the settings as options without their dashes: `batch-interval 50ms`.
+    private static func text(of settings: [SettingWithValue]) -> String {
+        let arguments = settings.flatMap { $0.value.arguments(of: $0.setting.name) }
+        return arguments.map { String($0.trimmingPrefix("--")) }.joined(separator: " ")
+    }
+
+    // MARK: Reading
 
     /// Creates a command from its text. Changes of settings apply to `scenario`, which must be the
     /// one in force at that moment.
@@ -82,27 +96,43 @@ extension LiveCommand {
         with effect: CommandEffect, of line: String, over scenario: Scenario
     ) throws -> [LiveCommand] {
         switch effect {
-        case .commands(let commands): return commands
+        case .commands(let commands):
+            return commands
+
         case .edit(let edited):
-            try checkSize(of: edited, after: line, over: scenario)
+            try checkNodeCount(of: edited, after: line, over: scenario)
             return [.change(.overlay(edited.overlay.withDefaultSeed))]
+
         case .settings(let arguments):
             let settings = effect.namedSettings
-            if let fixed = settings.first(where: { !$0.isLive && !$0.isPace }) {
-                throw ValidationError(
-                    "'\(fixed.name)' cannot change while the cluster runs: give it as the option "
-                        + "'--\(fixed.name)'")
-            }
+            try checkCanChangeWhileRunning(settings)
+
             let changed = try ScenarioOptions.parse(reading: arguments).scenario(base: scenario)
-            try checkSize(of: changed, after: line, over: scenario)
-            return settings.compactMap { $0.change(to: changed) }
-                .reduce(into: []) { changes, change in
-                    if !changes.contains(change) { changes.append(change) }
-                }.map(LiveCommand.change)
+            try checkNodeCount(of: changed, after: line, over: scenario)
+            return changes(of: settings, to: changed).map(LiveCommand.change)
         }
     }
 
-    private static func checkSize(
+    /// Returns the changes that give `settings` their values in `changed`. One change covers a
+    /// whole group of settings, and is listed only once.
+    private static func changes(of settings: [Setting], to changed: Scenario) -> [LiveChange] {
+        var changes: [LiveChange] = []
+        for setting in settings {
+            guard let change = setting.change(to: changed) else { continue }
+            if !changes.contains(change) { changes.append(change) }
+        }
+        return changes
+    }
+
+    private static func checkCanChangeWhileRunning(_ settings: [Setting]) throws {
+        guard let fixed = settings.first(where: { !$0.isLive && !$0.isPace }) else { return }
+        throw ValidationError(
+            "'\(fixed.name)' cannot change while the cluster runs: give it as the option "
+                + "'--\(fixed.name)'")
+    }
+
+    /// Throws a `ValidationError` if `line` has changed the number of nodes.
+    private static func checkNodeCount(
         of changed: Scenario, after line: String, over scenario: Scenario
     ) throws {
         guard changed.nodeCount != scenario.nodeCount else { return }

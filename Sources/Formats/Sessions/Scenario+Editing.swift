@@ -5,21 +5,23 @@ package import Engine
 /// `remove-node n7`.
 ///
 /// A link changes in the running cluster. The number of nodes is fixed for a run, so an edit of
-/// nodes gives the scenario of a new run.
+/// nodes gives the scenario of a new run. A `TopologyEdit` names its nodes by *edit numbers*, which
+/// unlike `NodeID`s stay the same when another node is removed.
 extension Scenario {
     /// The verbs of edits.
     package static let editVerbs = ["link", "unlink", "add-node", "remove-node"]
 
     /// Returns the edit that adds or removes the link. Throws if the topology cannot have it.
-    func topologyEdit(forLink link: (NodeID, NodeID), isPresent: Bool, isOneWay: Bool) throws
-        -> TopologyEdit
-    {
-        guard link.0 != link.1 || !isPresent else {
+    func linkEdit(
+        from source: NodeID, to destination: NodeID, isPresent: Bool, isOneWay: Bool
+    ) throws -> TopologyEdit {
+        if isPresent, source == destination {
             throw ValidationError("a link needs two different nodes")
         }
         try checkEditable()
+
         return TopologyEdit(
-            adding: isPresent, overlay.editNumber(of: link.0), overlay.editNumber(of: link.1),
+            adding: isPresent, overlay.editNumber(of: source), overlay.editNumber(of: destination),
             isOneWay: isOneWay)
     }
 
@@ -28,14 +30,21 @@ extension Scenario {
         link: (NodeID, NodeID), isPresent: Bool, isOneWay: Bool = false
     ) throws -> Scenario {
         let (one, other) = link
-        let edit = try topologyEdit(forLink: link, isPresent: isPresent, isOneWay: isOneWay)
+        let edit = try linkEdit(from: one, to: other, isPresent: isPresent, isOneWay: isOneWay)
+
         let neighbors = overlay.neighbors(nodeCount: nodeCount)
-        let arcs = isOneWay ? [(one, other)] : [(one, other), (other, one)]
-        guard arcs.contains(where: { neighbors[$0.0.index].contains($0.1) != isPresent }) else {
-            throw ValidationError(
-                "\(one) has \(isPresent ? "a" : "no") link to \(other)\(isPresent ? " already" : "")"
-            )
+        func changesDirection(from source: NodeID, to destination: NodeID) -> Bool {
+            neighbors[source.index].contains(destination) != isPresent
         }
+        let hasEffect =
+            changesDirection(from: one, to: other)
+            || (!isOneWay && changesDirection(from: other, to: one))
+        guard hasEffect else {
+            throw ValidationError(
+                isPresent
+                    ? "\(one) has a link to \(other) already" : "\(one) has no link to \(other)")
+        }
+
         var changed = self
         changed.overlay = overlay.editing(edit, nodeCount: nodeCount)
         return changed
@@ -46,8 +55,9 @@ extension Scenario {
         guard nodeCount <= NodeRangeText.maxNodeIndex else {
             throw ValidationError("a cluster has at most \(nodeCount) nodes")
         }
-        let new = overlay.editNumber(of: NodeID(nodeCount))
-        let links = NodeSet(nodes).map { TopologyEdit.link(overlay.editNumber(of: $0), new) }
+
+        let newNode = overlay.editNumber(of: NodeID(nodeCount))
+        let links = NodeSet(nodes).map { TopologyEdit.link(overlay.editNumber(of: $0), newNode) }
         return try resized(by: [.addNode] + links)
     }
 
@@ -71,28 +81,40 @@ extension Scenario {
             throw ValidationError(
                 "the links' latencies fix the nodes: add and remove them after 'link-latency none'")
         }
-        let setting = GivenSetting(overlay.appending(edits, nodeCount: nodeCount))
-        return try GivenSettings([setting]).scenario(base: self)
+
+        let topology = GivenSetting(overlay.appending(edits, nodeCount: nodeCount))
+        return try GivenSettings([topology]).scenario(base: self)
     }
 
     /// Returns the command that changes the topology to `next`: the edit of a link if that is the
     /// only difference, and otherwise the topology's text.
     func commandText(changingTo next: Overlay) -> String {
-        let undone = overlay.edits.filter { !next.edits.contains($0) }.compactMap(\.inverse)
-        for edit in next.edits.suffix(1) + undone.prefix(1) where !edit.changesNodes {
-            let nodes = edit.editNumbers.map(overlay.node(withEditNumber:))
-            guard nodes.allSatisfy({ $0.index < nodeCount }) else { continue }
-            let edited = try? editing(
-                link: (nodes[0], nodes[1]), isPresent: edit.addsLink, isOneWay: edit.isOneWay)
-            if edited?.overlay == next.seeded(seed) { return commandText(for: edit) }
+        // One command either appends an edit, or undoes an earlier edit, which `next` then lacks.
+        let undone = overlay.edits.filter { !next.edits.contains($0) }
+        let candidates = next.edits.suffix(1) + undone.compactMap(\.inverse).prefix(1)
+
+        guard let edit = candidates.first(where: { isLinkEdit($0, leadingTo: next) }) else {
+            return next.text
         }
-        return next.text
+        return commandText(for: edit)
     }
 
-    /// Returns the command for the `edit` of a link.
+    /// Returns true if `edit` adds or removes a link, and so turns the topology into `next`.
+    private func isLinkEdit(_ edit: TopologyEdit, leadingTo next: Overlay) -> Bool {
+        guard !edit.changesNodes else { return false }
+        let ends = edit.editNumbers.map(overlay.node(withEditNumber:))
+        guard ends.allSatisfy({ $0.index < nodeCount }) else { return false }
+
+        let edited = try? editing(
+            link: (ends[0], ends[1]), isPresent: edit.addsLink, isOneWay: edit.isOneWay)
+        return edited?.overlay == next.seeded(seed)
+    }
+
+    /// Returns the command for the `edit` of a link: `link n0 n24`, `unlink n0>n1`.
     func commandText(for edit: TopologyEdit) -> String {
+        let verb = edit.addsLink ? "link" : "unlink"
         let ends = edit.editNumbers.map { "\(overlay.node(withEditNumber: $0))" }
-            .joined(separator: edit.isOneWay ? ">" : " ")
-        return disambiguatingNodeNames("\(edit.addsLink ? "link" : "unlink") \(ends)")
+        let link = ends.joined(separator: edit.isOneWay ? ">" : " ")
+        return disambiguatingNodeNames("\(verb) \(link)")
     }
 }

@@ -1,6 +1,9 @@
 package import Engine
 
-/// Scenarios as the dashboard runs them.
+/// The scenarios with which the dashboard opens, and the broadcast that begins their runs.
+///
+/// Such a run is *endless*: it has no time limit. It also has *anti-entropy*, the periodic
+/// exchanges between nodes that repair losses.
 extension Scenario {
     /// The dashboard's base scenario: slow enough to follow, and without a time limit.
     package static var dashboardBase: Scenario {
@@ -11,10 +14,11 @@ extension Scenario {
         return scenario
     }
 
-    /// The interactive default: like `opening`, but each value is sent after the previous value has
-    /// reached all nodes.
+    /// The interactive default: like `dashboardBase`, but each value is sent after the previous
+    /// value has reached all nodes.
     ///
-    /// The options of stored commands still apply to `opening`, so that they repeat the same run.
+    /// The options of stored commands still apply to `dashboardBase`, so that they repeat the same
+    /// run.
     package static var interactiveDefault: Scenario {
         var scenario = dashboardBase
         scenario.workload.pauseAfterSpread = .milliseconds(250)
@@ -27,13 +31,16 @@ extension Scenario {
         return scenario
     }
 
-    /// The scenario with the anti-entropy of `opening`, unless it repairs losses.
+    /// The scenario with the anti-entropy of `dashboardBase`, unless it already repairs losses.
     package var withAntiEntropy: Scenario {
         guard !broadcastProtocol.hasFullLossRepair else { return self }
+
         var scenario = self
         scenario.broadcastProtocol.antiEntropy = Self.dashboardBase.broadcastProtocol.antiEntropy
-        let fanout = scenario.broadcastProtocol.antiEntropy?.fanout ?? 1
-        scenario.broadcastProtocol.antiEntropy?.fanout = max(1, min(fanout, nodeCount - 1))
+
+        let usualFanout = scenario.broadcastProtocol.antiEntropy?.fanout ?? 1
+        let peerCount = nodeCount - 1
+        scenario.broadcastProtocol.antiEntropy?.fanout = max(1, min(usualFanout, peerCount))
         return scenario
     }
 
@@ -49,27 +56,34 @@ extension Scenario {
         broadcastAtMiddleNode == nil ? nil : .broadcast(at: defaultOrigin)
     }
 
+    /// The number of commands that a run gets before those of the user: 1 if it has a
+    /// `firstBroadcast`, and otherwise 0.
+    var firstBroadcastCount: Int { firstBroadcast == nil ? 0 : 1 }
+
     /// The broadcast that starts a new run on the dashboard. If values follow the links of a grid,
     /// one at a time, the first starts in a corner, because the middle is the grid's best case.
     ///
     /// A `--do` line keeps the `firstBroadcast` unless it names another origin.
     package var firstBroadcastOnDashboard: LiveCommand? {
+        guard let firstBroadcast else { return nil }
+
         let followsLinks =
             broadcastProtocol.routing == .scenarioTopology && !broadcastProtocol.fileIgnoresTopology
         let isPlainGrid = overlay == .grid && followsLinks && faults.isEmpty
-        guard firstBroadcast != nil, isPlainGrid, workload.pauseAfterSpread != nil else {
-            return firstBroadcast
-        }
-        return .broadcast(at: NodeID(0))
+        let sendsOneValueAtATime = workload.pauseAfterSpread != nil
+        return isPlainGrid && sendsOneValueAtATime ? .broadcast(at: NodeID(0)) : firstBroadcast
     }
 
-    /// The `firstBroadcast` at the middle node, whatever the faults. Without clients, a
-    /// protocol file that ignores values gets none, except as in version 0.8.0.
+    /// The `firstBroadcast` at the middle node, whatever the faults.
     var broadcastAtMiddleNode: LiveCommand? {
-        let isIgnored =
-            !hasClients && broadcastProtocol.antiEntropy == nil
-            && protocolFile?.declarations?.spreadsValues == false && !hasLegacyCopying
-        return workload.timeLimit == nil && workload.warmUp == .zero && !isIgnored && script == nil
-            ? .broadcast(at: NodeID(nodeCount / 2)) : nil
+        guard workload.timeLimit == nil, workload.warmUp == .zero, script == nil else { return nil }
+
+        // Without clients, a protocol file that ignores values gets none, except with the legacy
+        // model of version 0.8.0.
+        let spreadsValues = protocolFile?.declarations?.spreadsValues ?? true
+        let hasUseForValue = hasClients || broadcastProtocol.antiEntropy != nil || spreadsValues
+        guard hasUseForValue || hasLegacyCopying else { return nil }
+
+        return .broadcast(at: NodeID(nodeCount / 2))
     }
 }

@@ -1,83 +1,113 @@
 package import Engine
 
-/// The shortest command lines for scenarios.
+/// Finds the shortest options that describe a scenario, for the command lines that people pass on,
+/// such as `--preset memberlist-lan --node-count 12`.
+///
+/// A line may start from the dashboard's defaults or from a preset. Each start gives one candidate,
+/// which adds the settings that differ. The shortest candidate that gives back the scenario wins.
 extension Scenario {
+    /// The options with which a command line may begin, and the scenario that they give.
+    private struct LineStart {
+        var options: [String]
+        var scenario: Scenario
+    }
+
     /// The options of a preset with a failure detector that the dashboard runs without its time
     /// limit; nil for any other scenario.
     var endlessPresetArguments: [String]? {
         guard detectsFailures, workload.timeLimit == nil else { return nil }
+
         var limited = self
         limited.workload.timeLimit = Workload().timeLimit
-        return limited.shortestArguments().flatMap { $0.first == "--preset" ? $0 : nil }
+        guard let options = limited.shortestArguments() else { return nil }
+        return options.first == "--preset" ? options : nil
     }
 
-    /// The shortest options that describe the scenario, relative to `opening` or to a preset. Nil
-    /// if there are none, as with a latency map, which needs a file.
+    /// Returns the shortest options that describe the scenario, relative to `dashboardBase` or to a
+    /// preset. Nil if there are none, as with a latency map, which needs a file.
     ///
     /// With a `preset`, only that is tried. With a `challenge`, the options name it.
     package func shortestArguments(
         preset: String? = nil, challenge: BroadcastChallenge? = nil
     ) -> [String]? {
-        guard network.latencyMap == nil else { return nil }
+        guard network.latencyMap == nil, let topology = topologyArgument else { return nil }
+
+        var candidates: [[String]] = []
+        for start in Self.lineStarts(preset: preset, challenge: challenge) {
+            // No option lifts a time limit.
+            if workload.timeLimit == nil, start.scenario.workload.timeLimit != nil { continue }
+            candidates.append(start.options + arguments(over: start.scenario, topology: topology))
+        }
+
+        let base = baseForCheckingOptions
+        let correct = candidates.filter { options in
+            (try? ScenarioOptions.parse(reading: options).scenario(base: base)) == self
+        }
+        return correct.min { $0.joined(separator: " ").count < $1.joined(separator: " ").count }
+    }
+
+    /// The value of `--topology`; nil if it would be too long.
+    private var topologyArgument: String? {
         let inline = overlay.text
         let needsFile = inline.isLongGraph || network.linkLatencies != nil
-        let topology = needsFile ? overlay.argument : inline
-        guard !topology.isLongGraph else { return nil }
-        let candidates = Self.starts(preset: preset, challenge: challenge)
-            // No option lifts a time limit.
-            .filter { workload.timeLimit != nil || $0.base.workload.timeLimit == nil }
-            .map { $0.options + arguments(over: $0.base, topology: topology) }
-        // With the protocol file in the base, checking the options starts no code.
+        let argument = needsFile ? overlay.argument : inline
+        return argument.isLongGraph ? nil : argument
+    }
+
+    /// The `dashboardBase` with this scenario's protocol file, if it has one. With the file already
+    /// in the base, checking the options starts no code.
+    private var baseForCheckingOptions: Scenario {
         var base = Scenario.dashboardBase
         if var file = protocolFile {
             file.settings = []
             file.hasLegacyCopying = false
             base.broadcastProtocol.switchRule(DisseminationRule(file))
         }
-        return candidates.filter {
-            (try? ScenarioOptions.parse(reading: $0).scenario(base: base)) == self
-        }.min { $0.joined(separator: " ").count < $1.joined(separator: " ").count }
+        return base
     }
 
-    /// Returns the options with which a command line may begin, each with the scenario they give.
-    private static func starts(
-        preset: String?, challenge: BroadcastChallenge?
-    ) -> [(options: [String], base: Scenario)] {
-        let presets = NamedScenario.all.map { (options: ["--preset", $0.name], base: $0.scenario) }
-        let chosen = presets.filter { $0.options.last == preset }
-        guard let challenge else {
-            return preset == nil ? [([], .dashboardBase)] + presets : chosen
+    private static func lineStarts(preset: String?, challenge: BroadcastChallenge?) -> [LineStart] {
+        let presets = NamedScenario.all.map {
+            LineStart(options: ["--preset", $0.name], scenario: $0.scenario)
         }
+        let chosen = presets.filter { $0.options.last == preset }
 
-        var start = chosen.first ?? ([], Scenario())
-        start.options += ["--challenge", challenge.name]
-        challenge.apply(to: &start.base)
-        return [start]
+        if let challenge {
+            var start = chosen.first ?? LineStart(options: [], scenario: Scenario())
+            start.options += ["--challenge", challenge.name]
+            challenge.apply(to: &start.scenario)
+            return [start]
+        }
+        if preset != nil { return chosen }
+        return [LineStart(options: [], scenario: .dashboardBase)] + presets
     }
 
     /// Returns the options that turn `base` into this scenario, without those that earlier options
     /// imply, such as the defaults of a protocol.
     private func arguments(over base: Scenario, topology: String) -> [String] {
-        var implied = base
         var arguments: [String] = []
+        // The values that the remaining settings get if no option names them.
+        var implied = base
+
+        // The first setting is the preset, which belongs to the start of the line.
         for setting in Setting.all.dropFirst() {
-            let value = setting.value(self)
-            switch setting.name {
-            case "node-count" where overlay.requiredNodeCount != nil: continue
-            case Setting.topologyFormat.name where topology.hasPrefix(InlineGraph.prefix): continue
-            case "recovery" where broadcastProtocol.traits.sending.mayMissNodesWithoutFaults:
+            let name = setting.name
+            if isSettingNeedless(name, withTopology: topology) { continue }
+            if name == "recovery", broadcastProtocol.traits.sending.mayMissNodesWithoutFaults {
                 implied.recovery = recoveryForExchanges
-            default: break
             }
+
+            let value = setting.value(self)
             guard value != setting.value(implied) else { continue }
-            if let text = setting.name == Setting.topology.name
-                ? topology : fileArgument(of: setting.name)
-            {
-                arguments += ["--\(setting.name)", text]
+
+            let topologyOrFile = name == Setting.topology.name ? topology : fileArgument(of: name)
+            if let topologyOrFile {
+                arguments += ["--\(name)", topologyOrFile]
                 continue
             }
-            arguments += value.arguments(of: setting.name)
-            if setting.name == Setting.protocolFile.name {
+
+            arguments += value.arguments(of: name)
+            if name == Setting.protocolFile.name {
                 implied.broadcastProtocol.antiEntropy = nil
             } else if !setting.isRepeatable {
                 setting.givenSetting(value)?.apply(&implied)
@@ -85,9 +115,21 @@ extension Scenario {
         }
         return arguments
     }
+
+    /// Returns true if the argument `topology` already decides the setting called `name`.
+    private func isSettingNeedless(_ name: String, withTopology topology: String) -> Bool {
+        switch name {
+        case "node-count": overlay.requiredNodeCount != nil
+        case Setting.topologyFormat.name: topology.hasPrefix(InlineGraph.prefix)
+        default: false
+        }
+    }
 }
 
 extension String {
     /// True if the text has an inline graph that is too long for a line that people pass on.
-    var isLongGraph: Bool { hasPrefix(InlineGraph.prefix) && utf8.count > 2_500 }
+    var isLongGraph: Bool {
+        let maxByteCount = 2_500
+        return hasPrefix(InlineGraph.prefix) && utf8.count > maxByteCount
+    }
 }

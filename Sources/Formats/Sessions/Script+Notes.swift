@@ -1,50 +1,58 @@
 import Engine
 
-/// The notes on commands of `--do` that may not do what was meant. They are no errors, because
-/// stored lines must keep their runs.
+/// Notes on the commands of `--do` that may not do what was meant, such as a `resume` of a node
+/// that was killed. They are not errors, because stored lines must keep their runs.
 extension Script {
     /// Returns the notes for a run of `scenario`.
     func notes(in scenario: Scenario) -> [String] {
-        var named: [LiveCommand] = []
-        var editNote: String?
-        for step in steps {
-            if case .fixed(let command) = step.command { named.append(command) }
-            if case .edit(let edit) = step.command, editNote == nil {
-                editNote =
-                    "the topology is random, so '\(scenario.commandText(for: edit))' has no effect with "
-                    + "seeds that \(edit.addsLink ? "draw" : "do not draw") this link"
-            }
-        }
+        let isolationNote = fixedCommands.isolationNote(in: scenario)
+        let editNote = randomTopologyNote(in: scenario)
         let idleEndNote = wrongVerbNote(in: scenario) ?? idleHealNote(in: scenario)
-        return [named.isolationNote(in: scenario), editNote, idleEndNote].compactMap(\.self)
+        return [isolationNote, editNote, idleEndNote].compactMap(\.self)
+    }
+
+    /// The commands that are the same in every run.
+    private var fixedCommands: [LiveCommand] {
+        steps.compactMap { step in
+            if case .fixed(let command) = step.command { command } else { nil }
+        }
+    }
+
+    /// Returns a note on the first edit of a random topology; nil if there is none.
+    ///
+    ///     the topology is random, so 'link n0 n1' has no effect with seeds that draw this link
+    private func randomTopologyNote(in scenario: Scenario) -> String? {
+        for step in steps {
+            guard case .edit(let edit) = step.command else { continue }
+
+            let command = scenario.commandText(for: edit)
+            let draw = edit.addsLink ? "draw" : "do not draw"
+            return "the topology is random, so '\(command)' has no effect with "
+                + "seeds that \(draw) this link"
+        }
+        return nil
     }
 
     /// Returns a note on the first `heal`, `restart` or `resume` that follows only faults of other
-    /// kinds, as in `kill n3@1s resume n3@2s`; nil if there is none.
+    /// kinds; nil if there is none. For `kill n3@1s resume n3@2s`, the note is:
+    ///
+    ///     'resume' at 2s ends nothing: after a kill, use 'restart'
+    ///
+    /// Scheduled or random faults rule the note out, since the command may be meant for them.
     private func wrongVerbNote(in scenario: Scenario) -> String? {
-        // The command may be meant for a scheduled or random fault.
         guard !scenario.hasFaults else { return nil }
 
         // The verbs that would end the faults so far.
-        var fitting: [FaultEnd] = []
+        var fittingVerbs: [FaultEnd] = []
         for step in steps {
             for command in step.command.resolved(in: scenario) {
-                let verb: FaultEnd
-                switch command {
-                case .strike(let fault):
-                    fitting.append(FaultEnd(of: fault).withoutTarget)
-                    continue
-                case .partition:
-                    fitting.append(.heal(nil))
-                    continue
-                case .change(.nemesis): return nil
-                case .heal, .healLinks: verb = .heal(nil)
-                case .restart: verb = .restart(nil)
-                case .resume: verb = .resume(nil)
-                case .broadcast, .change, .message: continue
+                if case .change(.nemesis) = command { return nil }
+                if let fault = command.startedFault {
+                    fittingVerbs.append(FaultEnd(of: fault).withoutTarget)
                 }
 
-                if let latest = fitting.last, !fitting.contains(verb) {
+                guard let verb = command.endingVerb else { continue }
+                if let latest = fittingVerbs.last, !fittingVerbs.contains(verb) {
                     return "'\(verb)' at \(step.instant.secondsText)s ends nothing: after a "
                         + "\(latest.faultVerbs), use '\(latest)'"
                 }
@@ -55,38 +63,68 @@ extension Script {
 
     /// Returns a note on the first `heal LINKS` that ends nothing; nil if there is none.
     ///
-    /// Such a command ends only the faults that commands have begun on exactly its links.
+    /// Such a command ends only the faults that commands have begun on exactly its links. For
+    /// example, `heal n1|n2@2s` ends nothing after `cut n1|*@1s`.
     private func idleHealNote(in scenario: Scenario) -> String? {
-        var open: [Fault] = []
+        // The faults of links that have begun and not ended.
+        var openFaults: [Fault] = []
         for step in steps {
             for command in step.command.resolved(in: scenario) {
                 switch command {
-                case .strike(let fault) where fault.isOfLinks: open.append(fault)
+                case .strike(let fault) where fault.isOfLinks:
+                    openFaults.append(fault)
                 case .partition(let kind):
-                    open.removeAll(where: \.isCut)
-                    open.append(.partition(kind))
-                case .heal: open = []
+                    openFaults.removeAll(where: \.isCut)
+                    openFaults.append(.partition(kind))
+                case .heal:
+                    openFaults = []
                 case .healLinks(let links):
-                    let end = FaultEnd.heal(links)
-                    guard open.contains(where: end.undoes) else {
-                        return Self.note(on: end, at: step.instant, among: open, in: scenario)
+                    let heal = FaultEnd.heal(links)
+                    guard openFaults.contains(where: heal.undoes) else {
+                        return Self.note(
+                            on: heal, at: step.instant, among: openFaults, in: scenario)
                     }
-                    open.removeAll(where: end.undoes)
-                default: break
+                    openFaults.removeAll(where: heal.undoes)
+                default:
+                    break
                 }
             }
         }
         return nil
     }
 
+    /// Returns a note such as:
+    ///
+    ///     'heal n1|n2@2s' ends nothing: no earlier command has left a fault on these links
     private static func note(
-        on end: FaultEnd, at instant: Instant, among open: [Fault], in scenario: Scenario
+        on heal: FaultEnd, at instant: Instant, among openFaults: [Fault], in scenario: Scenario
     ) -> String {
-        let command = "\(scenario.disambiguatingNodeNames("\(end)"))@\(instant.secondsText)s"
+        let command = scenario.disambiguatingNodeNames("\(heal)")
         let advice =
-            open.isEmpty
+            openFaults.isEmpty
             ? "no earlier command has left a fault on these links"
             : "give exactly the links of a fault, or 'heal' alone for all faults of links"
-        return "'\(command)' ends nothing: \(advice)"
+        return "'\(command)@\(instant.secondsText)s' ends nothing: \(advice)"
+    }
+}
+
+extension LiveCommand {
+    /// The fault that the command begins; nil if it begins none.
+    fileprivate var startedFault: Fault? {
+        switch self {
+        case .strike(let fault): fault
+        case .partition(let kind): .partition(kind)
+        default: nil
+        }
+    }
+
+    /// The command's verb without a target, if it is `heal`, `restart` or `resume`; otherwise nil.
+    fileprivate var endingVerb: FaultEnd? {
+        switch self {
+        case .heal, .healLinks: .heal(nil)
+        case .restart: .restart(nil)
+        case .resume: .resume(nil)
+        case .strike, .partition, .broadcast, .change, .message: nil
+        }
     }
 }

@@ -9,9 +9,13 @@ struct ScriptWriter {
     let initialScenario: Scenario
     /// The scenario after the commands so far.
     private(set) var currentScenario: Scenario
-    /// The commands so far, as a run of `start` gets them.
+    /// The commands so far, as a run of `initialScenario` gets them. One command may give several
+    /// entries: `restart` gives one for each node.
     private(set) var entries: [RunHistory.Entry] = []
+    /// The commands so far, before a run has chosen their nodes.
     private var steps: [Script.Step] = []
+    /// The texts of the commands with their times, such as `kill n3@2`. The first broadcast has no
+    /// text, unless it needs a word such as `origin=n0`.
     private var lines: [String] = []
 
     /// Begins a script for `scenario`. If that is endless, its first value goes to `origin` or, if
@@ -21,6 +25,7 @@ struct ScriptWriter {
         currentScenario = scenario
         guard scenario.firstBroadcast != nil else { return }
 
+        // If the usual node depends on the seed, only `origin=` keeps the node for all seeds.
         if let origin, origin != scenario.defaultOrigin || scenario.hasRandomOrigin {
             lines.append("\(SessionLine.originPrefix)\(origin)")
             append(.fixed(.broadcast(at: origin)), at: .start)
@@ -37,12 +42,19 @@ struct ScriptWriter {
         append(command, at: WatchedRun.Moment(instant: instant, eventCount: .max))
     }
 
-    /// Returns the script, which stops the run at `end` unless that is nil.
+    /// Returns the script, which stops the run at `end` unless that is nil. An example of its text
+    /// is `engine=4 endless kill n3@2 end@9`.
     func script(endingAt end: Instant?) -> Script {
-        let lines = lines + (end.map { ["end@\($0.secondsText)"] } ?? [])
-        var words = ["\(SessionLine.enginePrefix)\(EngineVersion.current.number)"]
-        if initialScenario.workload.timeLimit == nil { words.append(SessionLine.endlessKeyword) }
-        return Script((words + lines).joined(separator: " "), lines: lines, steps: steps, end: end)
+        var lines = lines
+        if let end { lines.append("end@\(end.secondsText)") }
+
+        var prefixWords = ["\(SessionLine.enginePrefix)\(EngineVersion.current.number)"]
+        if initialScenario.workload.timeLimit == nil {
+            prefixWords.append(SessionLine.endlessKeyword)
+        }
+
+        let text = (prefixWords + lines).joined(separator: " ")
+        return Script(text, lines: lines, steps: steps, end: end)
     }
 
     private mutating func append(_ command: ScriptCommand, at moment: WatchedRun.Moment) {
@@ -55,22 +67,27 @@ struct ScriptWriter {
 
     private func line(of command: ScriptCommand, typedSettings: [String]) -> String {
         switch command {
-        case .fixed(let command): command.line(over: currentScenario, typedSettings: typedSettings)
+        case .fixed(let command):
+            command.line(over: currentScenario, typedSettings: typedSettings)
         case .firstBroadcast:
             LiveCommand.broadcast(at: currentScenario.defaultOrigin).line(over: currentScenario)
-        case .edit(let edit): currentScenario.commandText(for: edit)
+        case .edit(let edit):
+            currentScenario.commandText(for: edit)
         case .strike(let fault, let share):
             currentScenario.disambiguatingNodeNames(fault.text(with: share))
         case .heal(let links, let share):
             currentScenario.disambiguatingNodeNames("heal \(share.targetText(in: links))")
-        case .restart(let nodes, let share): line("restart", nodes, or: share)
-        case .resume(let nodes, let share): line("resume", nodes, or: share)
+        case .restart(let nodes, let share):
+            line(verb: "restart", nodes: nodes, share: share)
+        case .resume(let nodes, let share):
+            line(verb: "resume", nodes: nodes, share: share)
         }
     }
 
-    private func line(_ verb: String, _ nodes: NodeGroup, or share: FaultShare?) -> String {
+    /// Returns a line such as `restart 10%`, `restart` or `restart n1-n2`.
+    private func line(verb: String, nodes: NodeGroup, share: FaultShare?) -> String {
         if let share { return "\(verb) \(share.targetText(in: nil))" }
-        return nodes == .everyone
-            ? verb : currentScenario.disambiguatingNodeNames("\(verb) \(nodes)")
+        if nodes == .everyone { return verb }
+        return currentScenario.disambiguatingNodeNames("\(verb) \(nodes)")
     }
 }

@@ -17,37 +17,50 @@ extension Session {
     /// Throws a `ValidationError` that says what is wrong.
     package static func parseScript(_ text: String, in scenario: Scenario) throws -> Session {
         let session = try Session(commandText: text, in: scenario)
-        let entries = session.entries.dropFirst(session.scenario.firstBroadcast == nil ? 0 : 1)
+        let entries = session.entries.dropFirst(session.scenario.firstBroadcastCount)
         return Session(scenario: session.scenario, entries: Array(entries), end: session.end)
     }
 
     /// The arguments that repeat the session in any of our programs; nil if arguments cannot
     /// express it.
+    ///
+    ///     ["--challenge", "3c", "--protocol", "hub", "--do", "heap@1 end@9"]
     package var arguments: [String]? {
-        let preset = scenario.endlessPresetArguments
-        let judged = challenge.flatMap { scenario.shortestArguments(challenge: $0) }
-        guard let options = preset ?? judged ?? scenario.shortestArguments() else { return nil }
-        guard let lines = timedLines, lines.allSatisfy({ !$0.isLongGraph }) else { return nil }
-
-        var words = plannedRun.linePrefixWords(hasEnd: end != nil, isEndless: preset != nil) + lines
-        if !engine.hasSameEvents(as: .current) {
-            words.insert("\(SessionLine.enginePrefix)\(engine.number)", at: 0)
+        let endlessPreset = scenario.endlessPresetArguments
+        let withChallenge = challenge.flatMap { scenario.shortestArguments(challenge: $0) }
+        guard let options = endlessPreset ?? withChallenge ?? scenario.shortestArguments() else {
+            return nil
         }
-        return scenario.usualSpelling(of: options)
-            + (words.isEmpty ? [] : ["--do", words.joined(separator: " ")])
+        guard let lines = timedLines, !lines.contains(where: \.isLongGraph) else { return nil }
+
+        var words: [String] = []
+        if !engine.hasSameEvents(as: .current) {
+            words.append("\(SessionLine.enginePrefix)\(engine.number)")
+        }
+        words += plannedRun.linePrefixWords(hasEnd: end != nil, isEndless: endlessPreset != nil)
+        words += lines
+
+        var arguments = scenario.usualSpelling(of: options)
+        if !words.isEmpty { arguments += ["--do", words.joined(separator: " ")] }
+        return arguments
     }
 
-    /// The commands and the end with their times. Of the first broadcast of an endless run, only an
-    /// unusual origin is given. Nil if that broadcast is missing.
+    /// The commands and the end with their times: `["kill n3@1", "restart@2", "end@4"]`.
+    ///
+    /// Of the first broadcast of an endless run, only an unusual origin is given. Nil if that
+    /// broadcast is missing.
     package var timedLines: [String]? { recordedScript(endingAt: end?.instant)?.lines }
 }
 
 extension PlannedRun {
-    /// Returns the words before the commands of a line for this run. They name the version if the
-    /// line could otherwise be taken for that of an earlier one.
+    /// Returns the words before the commands of a line for this run, such as `version=0.14.0` and
+    /// `endless`. They name the version if the line could otherwise be taken for that of an earlier
+    /// release (see `LegacyLineDetector`).
     package func linePrefixWords(hasEnd: Bool, isEndless: Bool) -> [String] {
-        let needsVersion = hasEnd && !modelsOfUnmarkedLines.isEmpty
-        return (needsVersion ? ["\(SessionLine.versionPrefix)\(ReleaseNumber.current)"] : [])
-            + (isEndless ? [SessionLine.endlessKeyword] : [])
+        var words: [String] = []
+        let mayLookOld = hasEnd && !modelsOfUnmarkedLines.isEmpty
+        if mayLookOld { words.append("\(SessionLine.versionPrefix)\(ReleaseNumber.current)") }
+        if isEndless { words.append(SessionLine.endlessKeyword) }
+        return words
     }
 }

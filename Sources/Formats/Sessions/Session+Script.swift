@@ -1,14 +1,17 @@
 import ArgumentParser
 package import Engine
 
-/// Sessions as scenarios with a script, which the laboratory runs with any seed.
+/// Turns a session into a scenario with a script, which the laboratory can run with any seed.
+///
+/// A session's `entries` are the commands of one run, such as "kill n2, n5 and n7". A `Script` is a
+/// part of the scenario, and may leave the choice of nodes to each run, as in `kill 30%@1`.
 extension Session {
     /// Returns the scenario with the session's commands as its script, which files and commands can
     /// express. Throws a `ValidationError`.
     package func scriptedScenario() throws -> Scenario {
         // A run that finished by itself may take longer with another seed.
-        try scenario(
-            with: scriptAsTyped ?? recordedScript(endingAt: isFinished ? nil : end?.instant))
+        let scriptEnd = isFinished ? nil : end?.instant
+        return try scenario(with: scriptAsTyped ?? recordedScript(endingAt: scriptEnd))
     }
 
     /// Returns the scenario with a script that names the nodes of this run, and has one `restart`
@@ -18,19 +21,21 @@ extension Session {
     }
 
     /// Returns the scenario that repeats a stored session up to its last event. Unlike the result
-    /// of `scripted`, it may have no text. Throws a `ValidationError`.
+    /// of `scriptedScenario()`, its script may have no text. Throws a `ValidationError`.
     package func replayScenario() throws -> Scenario {
         try checkEnd()
         guard hasActivity else { return scenario }
 
-        // The dashboard may have added commands to a scenario that had a script.
-        let added = entries.map { Script.Step(.fixed($0.liveCommand), at: $0.moment.instant) }
-        let steps = ((scenario.script?.steps ?? []) + added).sorted { $0.instant < $1.instant }
-        var script = (try? scriptedScenario())?.script ?? Script("", steps: steps, end: nil)
+        var script = (try? scriptedScenario())?.script ?? scriptWithoutText
         script.end = end?.instant
         script.eventCountAtEnd = end?.eventCount
-        if !hasPermanentFaults || scenario.script != nil {
-            script.faultsPermanentAfter = scenario.script?.faultsPermanentAfter
+
+        // The scenario's own script says when faults become permanent. Without one, they do so only
+        // if they did in the stored run.
+        if let ownScript = scenario.script {
+            script.faultsPermanentAfter = ownScript.faultsPermanentAfter
+        } else if !hasPermanentFaults {
+            script.faultsPermanentAfter = nil
         }
 
         var replayed = scenario
@@ -38,25 +43,40 @@ extension Session {
         return replayed
     }
 
+    /// The steps of the scenario's own script, if it has one, merged with the `entries`. The
+    /// dashboard may have added commands to a scenario that had a script.
+    private var scriptWithoutText: Script {
+        let ownSteps = scenario.script?.steps ?? []
+        let addedSteps = entries.map { Script.Step(.fixed($0.liveCommand), at: $0.moment.instant) }
+        let steps = (ownSteps + addedSteps).sorted { $0.instant < $1.instant }
+        return Script("", steps: steps, end: nil)
+    }
+
     /// Returns the script of the `entries`; nil if the first broadcast of an endless run is
     /// missing, as in the scenes of a lesson.
     ///
     /// If `joinsNodes` is true, the entries that restart or resume every node become one command.
     func recordedScript(endingAt end: Instant?, joinsNodes: Bool = true) -> Script? {
-        var rest = entries[...]
+        var remaining = entries[...]
+
+        // The writer adds the first broadcast itself, and needs only an unusual origin.
         var origin: NodeID?
         if scenario.firstBroadcast != nil {
-            guard let first = rest.popFirst(), first.moment.instant == .zero,
+            guard let first = remaining.popFirst(), first.moment.instant == .zero,
                 case .broadcast(let node) = first.liveCommand
             else { return nil }
             if node != scenario.defaultOrigin { origin = node }
         }
 
         var writer = ScriptWriter(scenario, origin: origin)
-        while let entry = rest.first {
-            let joined = joinsNodes ? commandForAllNodes(startingWith: rest) : nil
-            writer.add(joined ?? .fixed(entry.liveCommand), at: entry.moment.instant)
-            rest.removeFirst(joined == nil ? 1 : scenario.nodeCount)
+        while let entry = remaining.first {
+            if joinsNodes, let joined = commandForAllNodes(startingWith: remaining) {
+                writer.add(joined, at: entry.moment.instant)
+                remaining.removeFirst(scenario.nodeCount)
+            } else {
+                writer.add(.fixed(entry.liveCommand), at: entry.moment.instant)
+                remaining.removeFirst()
+            }
         }
         return writer.script(endingAt: end)
     }
@@ -65,17 +85,22 @@ extension Session {
     private func commandForAllNodes(
         startingWith entries: ArraySlice<RunHistory.Entry>
     ) -> ScriptCommand? {
+        guard let first = entries.first else { return nil }
+
         let command: ScriptCommand
-        switch entries.first?.liveCommand {
+        switch first.liveCommand {
         case .restart(NodeID(0)): command = .restart(.everyone, share: nil)
         case .resume(NodeID(0)): command = .resume(.everyone, share: nil)
         default: return nil
         }
-        let simultaneous = entries.prefix { $0.moment.instant == entries.first?.moment.instant }
+
+        let simultaneous = entries.prefix { $0.moment.instant == first.moment.instant }
         let isForAll = simultaneous.map(\.liveCommand).starts(with: command.resolved(in: scenario))
         return isForAll ? command : nil
     }
 
+    /// Returns the scenario with `script`. Throws a `ValidationError` if the session needs a script
+    /// and `script` is nil, or if the scenario has one already.
     private func scenario(with script: Script?) throws -> Scenario {
         try checkEnd()
         guard hasActivity else { return scenario }
@@ -92,13 +117,17 @@ extension Session {
     /// Throws a `ValidationError` if the session would run for ever.
     private func checkEnd() throws {
         guard end == nil, scenario.plannedDuration == nil else { return }
-        let last = Int(entries.last?.moment.instant.sinceStart.inSeconds ?? 0)
-        let seconds = last < 20 ? 20 : last + 20
-        let start = plannedRun.linePrefixWords(hasEnd: true, isEndless: false).first
+
+        let lastSecond = Int(entries.last?.moment.instant.sinceStart.inSeconds ?? 0)
+        let usualSeconds = 20
+        let suggestedEnd = lastSecond < usualSeconds ? usualSeconds : lastSecond + usualSeconds
+
+        var advice = "add one, such as end@\(suggestedEnd) after the commands"
+        if let versionWord = plannedRun.linePrefixWords(hasEnd: true, isEndless: false).first {
+            advice += " with \(versionWord) before them"
+        }
         throw ValidationError(
-            "the session has no end: add one, such as end@\(seconds) after the commands"
-                + (start.map { " with \($0) before them" } ?? "")
-                + ", or '--time-limit \(seconds)'.")
+            "the session has no end: \(advice), or '--time-limit \(suggestedEnd)'.")
     }
 }
 

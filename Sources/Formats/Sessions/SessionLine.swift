@@ -2,9 +2,12 @@ import ArgumentParser
 import Engine
 import Text
 
-/// The text of `--do`:
+/// The text of `--do`, split into its parts, from which it builds a `Session`:
 ///
 ///     [version=0.9.0] [engine=4] [endless] [origin=n0] COMMAND@TIME … [end@TIME]
+///
+/// An example is `origin=n0 heap@2s kill n3@5s end@9s`. A line of an earlier release runs with that
+/// release's *models*: the behaviour that has since been corrected (see `LegacyModel`).
 struct SessionLine {
     /// The word that lifts the time limit of a preset.
     static let endlessKeyword = "endless"
@@ -20,11 +23,12 @@ struct SessionLine {
     /// The word that names the node of the first broadcast; nil for the usual node.
     private(set) var originWord: String?
     let timedCommands: [TimedCommandText]
-    /// True if a comma follows a time.
+    /// True if a comma follows a time, as in `kill n3@2, end@20`.
     let hasCommas: Bool
 
     /// Splits `text`. Throws a `ValidationError` that says what is wrong.
     init(_ text: String) throws {
+        // The words before the commands may come in any order, but each only once.
         var words = CommandWord.split(text)[...]
         while let word = words.first?.text {
             if word.hasPrefix(Self.versionPrefix), release == nil {
@@ -40,10 +44,12 @@ struct SessionLine {
             }
             words.removeFirst()
         }
+
         timedCommands = try TimedCommandText.parseSeries(words.text)
         hasCommas = text.contains(/@[\d.]+\s*,/)
     }
 
+    /// Parses `version=0.9.0`.
     private static func release(in word: String) throws -> ReleaseNumber {
         guard let release = ReleaseNumber(word.dropFirst(versionPrefix.count)) else {
             throw ValidationError(
@@ -52,12 +58,15 @@ struct SessionLine {
         return release
     }
 
+    /// Parses `engine=4`.
     private static func engine(in word: String) throws -> EngineVersion {
         guard let number = Int(digits: word.dropFirst(enginePrefix.count)), number > 0 else {
             throw ValidationError("'\(word)' must have a whole number from 1, such as engine=2")
         }
         return EngineVersion(number)
     }
+
+    // MARK: Building the session
 
     /// Returns the session under the models of the release that the line names, unless the `given`
     /// settings overrule them. Without a name, the models are today's.
@@ -67,16 +76,20 @@ struct SessionLine {
     func session(in scenario: Scenario, given: GivenSettings, mayBePrinted: Bool) throws -> Session
     {
         let today = try session(in: scenario, with: [])
-        let named = release ?? engine.flatMap(ReleaseNumber.init(having:))
-        let printed = LegacyLineDetector(line: self, given: given, session: today)
-        guard let release = named ?? (mayBePrinted ? printed.printingRelease : nil) else {
-            return today
+
+        let namedRelease = release ?? engine.flatMap(ReleaseNumber.init(having:))
+        var guessedRelease: ReleaseNumber?
+        if namedRelease == nil, mayBePrinted {
+            let detector = LegacyLineDetector(line: self, given: given, session: today)
+            guessedRelease = detector.printingRelease
         }
+        guard let release = namedRelease ?? guessedRelease else { return today }
 
         let models = LegacyModel.modelsForLine(from: release, in: today.plannedRun)
             .filter { !$0.isOverruled(by: given) }
         var session = models.isEmpty ? today : try session(in: scenario, with: models)
-        if named == nil {
+
+        if guessedRelease != nil {
             session.assumedLegacyModel = models.first
         } else {
             session.protocolWarning = release.correctionNotice(for: today.plannedRun)
@@ -91,32 +104,31 @@ struct SessionLine {
         var scenario = scenario
         if isEndless { scenario.workload.timeLimit = nil }
         for model in models { model.apply(to: &scenario) }
-        let origin = try originNode(in: scenario)
-        let begin = { (scenario: Scenario) in
-            let named = origin.flatMap { $0.index < scenario.nodeCount ? $0 : nil }
-            return ScriptWriter(scenario, origin: named ?? models.origin(in: scenario))
-        }
 
-        var writer = begin(scenario)
+        let origin = try originNode(in: scenario)
+        var writer = Self.makeWriter(for: scenario, origin: origin, models: models)
         var end: WatchedRun.Moment?
-        var last = Instant.zero
+        var previousInstant = Instant.zero
         for timed in timedCommands {
             let line = timed.command
             let instant = try Self.instant(of: timed, in: writer.currentScenario)
             guard end == nil else {
                 throw ValidationError("'\(line)' comes after the end: nothing can follow that")
             }
-            guard instant >= last else {
+            guard instant >= previousInstant else {
                 throw ValidationError(
-                    "'\(line)' is at \(instant.secondsText) s, after a later time: write commands in the order "
-                        + "of their times")
+                    "'\(line)' is at \(instant.secondsText) s, after a later time: "
+                        + "write commands in the order of their times")
             }
-            last = instant
+            previousInstant = instant
 
             if line == "end" {
                 end = WatchedRun.Moment(instant: instant, eventCount: .max)
-            } else if let resized = try writer.add(line, at: instant, with: models) {
-                writer = begin(resized)
+                continue
+            }
+            let outcome = try writer.add(line, at: instant, with: models)
+            if case .beginAgain(let resized) = outcome {
+                writer = Self.makeWriter(for: resized, origin: origin, models: models)
             }
         }
 
@@ -127,7 +139,18 @@ struct SessionLine {
         return session
     }
 
-    /// Returns the node that `origin` names; nil if there is no such word.
+    /// Returns an empty script for `scenario`. It ignores an `origin` that is no longer in the
+    /// cluster, as may happen after `remove-node`.
+    private static func makeWriter(
+        for scenario: Scenario, origin: NodeID?, models: [LegacyModel]
+    ) -> ScriptWriter {
+        if let origin, origin.index < scenario.nodeCount {
+            return ScriptWriter(scenario, origin: origin)
+        }
+        return ScriptWriter(scenario, origin: models.origin(in: scenario))
+    }
+
+    /// Returns the node that a word such as `origin=n0` names; nil if there is no such word.
     private func originNode(in scenario: Scenario) throws -> NodeID? {
         guard let originWord else { return nil }
         guard scenario.firstBroadcast != nil else {
@@ -147,6 +170,8 @@ struct SessionLine {
         return NodeID(index)
     }
 
+    // MARK: Times
+
     /// Returns the time of a command. Throws a `ValidationError` if it has none, or a duration.
     ///
     /// Only `--fault` takes a duration. Here, `for` would have to become a later `heal` or
@@ -158,58 +183,85 @@ struct SessionLine {
         if let word = line.split(separator: " ").first, word.hasPrefix(versionPrefix) {
             throw ValidationError("'\(word)' must stand once, before the first command")
         }
+        guard let time = timed.time else { throw missingTimeError(for: line, in: scenario) }
+
+        let start = Instant.zero + time.start
+        if let end = time.end {
+            let commands = try separateCommands(
+                for: line, from: start, to: .zero + end, in: scenario)
+            throw ValidationError("only '--fault' takes 'for' and 'until': write \(commands)")
+        }
+        return start
+    }
+
+    private static func missingTimeError(for line: String, in scenario: Scenario) -> ValidationError
+    {
         // No release has printed a time with its unit, so this advice never leads to an old model.
-        guard let time = timed.time else {
-            let isWhole = (try? CommandEffect(line: line, in: scenario)) != nil || line == "end"
-            let advice =
-                isWhole ? "add one, as in '\(line)@3.2s'" : "end each command with '@' and a time"
-            throw ValidationError("'\(line)' has no time: \(advice)")
-        }
-        guard let end = time.end else { return .zero + time.start }
-        var advice = "write '\(line)@\((Instant.zero + time.start).secondsText)s'"
-        if case .fault(let command) = try Command(line),
+        let isOneCommand = (try? CommandEffect(line: line, in: scenario)) != nil || line == "end"
+        let advice =
+            isOneCommand ? "add one, as in '\(line)@3.2s'" : "end each command with '@' and a time"
+        return ValidationError("'\(line)' has no time: \(advice)")
+    }
+
+    /// Returns the commands to suggest in place of one with a duration. For `kill n3@2s for 4s`,
+    /// they are `'kill n3@2s' and 'restart n3@6s'`.
+    private static func separateCommands(
+        for line: String, from start: Instant, to end: Instant, in scenario: Scenario
+    ) throws -> String {
+        let beginning = "'\(line)@\(start.secondsText)s'"
+        guard case .fault(let command) = try Command(line),
             case .begin(let fault) = try command.resolvedChange(NodeResolver(scenario))
-        {
-            var undo = FaultEnd(of: fault)
-            // Nodes that were chosen at random cannot be named.
-            if (try? FaultChange.end(undo).scriptCommand(share: nil)) == nil {
-                undo = undo.withoutTarget
-            }
-            advice +=
-                " and '\(scenario.disambiguatingNodeNames("\(undo)"))@\((Instant.zero + end).secondsText)s'"
-        }
-        throw ValidationError("only '--fault' takes 'for' and 'until': \(advice)")
+        else { return beginning }
+
+        // Nodes that were chosen at random cannot be named.
+        let exactEnd = FaultEnd(of: fault)
+        let canNameTarget = (try? FaultChange.end(exactEnd).scriptCommand(share: nil)) != nil
+        let faultEnd = canNameTarget ? exactEnd : exactEnd.withoutTarget
+
+        let ending = scenario.disambiguatingNodeNames("\(faultEnd)")
+        return "\(beginning) and '\(ending)@\(end.secondsText)s'"
     }
 }
 
 extension ScriptWriter {
-    /// Adds the command in `line`, with its meaning under `models`. If it adds or removes a node
-    /// before anything has happened, returns the scenario with which the run begins instead.
+    /// The result of giving the writer the text of a command.
+    fileprivate enum Outcome {
+        case added
+        /// The command adds or removes a node before anything has happened. It is not added:
+        /// instead, the run must begin with this scenario.
+        case beginAgain(with: Scenario)
+    }
+
+    /// Adds the command in `line`, with its meaning under `models`.
     ///
     /// Throws a `ValidationError` that says what is wrong.
     fileprivate mutating func add(
         _ line: String, at instant: Instant, with models: [LegacyModel]
-    ) throws -> Scenario? {
+    ) throws -> Outcome {
         if let command = try ScriptCommand(runDependentLine: line, in: currentScenario) {
             add(command, at: instant)
-            return nil
+            return .added
         }
 
         let effect = try CommandEffect(line: line, in: currentScenario)
-        let isUntouched = entries.dropFirst(initialScenario.firstBroadcast == nil ? 0 : 1)
-            .allSatisfy(\.liveCommand.changesTopology)
-        if instant == .zero, isUntouched, case .edit(let resized) = effect,
-            resized.nodeCount != currentScenario.nodeCount
+        if case .edit(let edited) = effect, edited.nodeCount != currentScenario.nodeCount,
+            instant == .zero, hasOnlyChangedTopology
         {
-            return resized
+            return .beginAgain(with: edited)
         }
 
-        for command in try LiveCommand.commands(with: effect, of: line, over: currentScenario) {
-            add(
-                .fixed(models.reinterpreting(command: command, in: currentScenario)), at: instant,
-                typedSettings: models.settingNames(typedAs: effect.namedSettings.map(\.name)))
+        let typedSettings = models.settingNames(typedAs: effect.namedSettings.map(\.name))
+        for typed in try LiveCommand.commands(with: effect, of: line, over: currentScenario) {
+            let command = models.reinterpreting(command: typed, in: currentScenario)
+            add(.fixed(command), at: instant, typedSettings: typedSettings)
         }
-        return nil
+        return .added
+    }
+
+    /// True if the user's commands so far, if any, are all changes of the topology.
+    private var hasOnlyChangedTopology: Bool {
+        entries.dropFirst(initialScenario.firstBroadcastCount)
+            .allSatisfy(\.liveCommand.changesTopology)
     }
 }
 
@@ -222,8 +274,10 @@ extension LiveCommand {
 extension Instant {
     /// The seconds since the start, as a line has them: `8.2`.
     var secondsText: String {
-        let (seconds, rest) = microseconds.quotientAndRemainder(dividingBy: 1_000_000)
-        var digits = "\(1_000_000 + rest)".dropFirst()
+        let (seconds, fraction) = microseconds.quotientAndRemainder(dividingBy: 1_000_000)
+
+        // Adding a million and dropping its 1 pads the fraction to six digits.
+        var digits = "\(1_000_000 + fraction)".dropFirst()
         while digits.last == "0" { digits.removeLast() }
         return digits.isEmpty ? "\(seconds)" : "\(seconds).\(digits)"
     }

@@ -1,8 +1,11 @@
 package import ArgumentParser
 package import Engine
 
-/// The arguments that name a scenario, or repeat a session: a file, or the commands that were given
-/// in it.
+/// The arguments that name a scenario, or repeat a `Session` (a run with the user's commands):
+///
+///     heap plumtree                 bare words, each of which stands for an option
+///     --scenario session.json       an exported session, or the report of a run
+///     --do 'kill n3@2s end@9s'      commands with their times
 package struct SessionOptions: ParsableArguments {
     @Argument(
         help: ArgumentHelp(
@@ -32,22 +35,25 @@ package struct SessionOptions: ParsableArguments {
     /// Creates an empty set of options.
     package init() {}
 
-    /// True if one of the options is given.
+    /// True if `--scenario` or `--do` is given.
     package var areGiven: Bool { scenario != nil || !commands.isEmpty }
 
     /// True if the commands come from `--do`.
     package var hasCommands: Bool { !commands.isEmpty }
 
-    /// Removes the bare words, and returns `options` with those for which they stand. Throws a
-    /// `ValidationError`.
+    /// Removes the bare words, and returns `options` with the options for which they stand, such as
+    /// `--topology heap` for `heap`. Throws a `ValidationError`.
     package mutating func moveBareWords(to options: ScenarioOptions) throws -> ScenarioOptions {
         var options = options
         for word in words {
-            switch try BareWord.requireOption(for: word) {
-            case "--scenario" where scenario != nil:
-                throw ValidationError("a run has one scenario: leave '\(word)' out.")
-            case "--scenario": scenario = word
-            case let option: try options.addBareWord(option, word)
+            let option = try BareWord.requireOption(for: word)
+            if option == "--scenario" {
+                guard scenario == nil else {
+                    throw ValidationError("a run has one scenario: leave '\(word)' out.")
+                }
+                scenario = word
+            } else {
+                try options.addBareWord(option, word)
             }
         }
         words = []
@@ -67,41 +73,47 @@ package struct SessionOptions: ParsableArguments {
     package func fallbackSession(for session: Session, replayDigest digest: UInt64?) throws
         -> Session?
     {
-        guard session.digest ?? digest != digest, session.engine.hasSameDigests(as: .current) else {
-            return nil
+        guard let savedDigest = session.digest, savedDigest != digest else { return nil }
+        guard session.engine.hasSameDigests(as: .current) else { return nil }
+        if let approximation = session.approximateReplay { return approximation }
+
+        var causes = "was edited"
+        if session.scenario.protocolFile != nil {
+            causes += ", or made with another version of Python or another math library"
         }
-        if let approximated = session.approximateReplay { return approximated }
-        let python =
-            session.scenario.protocolFile == nil
-            ? "" : ", or made with another version of Python or another math library"
         throw ValidationError(
-            "'--scenario \(scenario ?? "")' was edited\(python): "
+            "'--scenario \(scenario ?? "")' \(causes): "
                 + "its commands do not lead to its digest. Use the file as it was exported.")
     }
 
-    /// Returns the session that the options describe, together with those of a scenario; nil if
-    /// none of them is given.
+    /// Returns the session of `--scenario` or `--do`, with the `options` of its scenario; nil if
+    /// neither is given.
     ///
     /// Throws a `ValidationError` that says what is wrong. That includes the number of a message
     /// that the run does not have in flight, unless `checksMessages` is false.
     package func session(
         with options: ScenarioOptions, checksMessages: Bool = true
     ) throws -> Session? {
-        if let scenario {
-            let session = try Session(fileAt: scenario, loading: options.given)
-            guard !options.presetWasGiven, commands.isEmpty,
-                try options.scenario(base: session.scenario) == session.scenario
-            else {
-                throw ValidationError(
-                    "'--scenario' describes the whole run: leave the other scenario options out.")
-            }
-            return session
-        }
-        guard !commands.isEmpty else { return nil }
+        if let scenario { return try storedSession(at: scenario, with: options) }
+        guard hasCommands else { return nil }
+
+        // The lines that earlier releases printed have no bare words.
         return try options.given.session(
             commandText: commands.joined(separator: " "),
             in: options.scenario(base: .dashboardBase),
             mayBePrinted: !options.hasBareWords, checksMessages: checksMessages)
+    }
+
+    /// Reads the session at `path`. Throws a `ValidationError` if other options would change it.
+    private func storedSession(at path: String, with options: ScenarioOptions) throws -> Session {
+        let session = try Session(fileAt: path, loading: options.given)
+        guard !options.presetWasGiven, !hasCommands,
+            try options.scenario(base: session.scenario) == session.scenario
+        else {
+            throw ValidationError(
+                "'--scenario' describes the whole run: leave the other scenario options out.")
+        }
+        return session
     }
 }
 
