@@ -1,7 +1,8 @@
 import Engine
 import Text
 
-/// The settings of gossip in rounds, and among neighbours.
+/// The settings of epidemic protocols: gossip in rounds, and among neighbours. For example,
+/// `--protocol rumor --rumor-counter 4 --gossip-peers neighbors --until-converged`.
 extension Setting {
     /// The settings that every protocol has, but that logs and traces name only if they are on, so
     /// that the other runs read as in earlier versions.
@@ -45,14 +46,9 @@ extension Setting {
             The nodes from which random peers are drawn: all, or the neighbors in the topology. \
             (default: all)
             """,
-            SettingFormat<Bool>(
-                parse: { text in
-                    try text == "neighbours"
-                        || OptionText.choice(text, among: [("all", false), ("neighbors", true)])
-                }, value: { .text($0 ? "neighbors" : "all") }, choices: ["all", "neighbors"]),
-            neutral: false,
+            peersFormat, neutral: false,
             get: { $0.broadcastProtocol.gossipsWithNeighbors },
-            set: { $0.broadcastProtocol.gossipsWithNeighbors = $1 }, inactivity: noRandomPeers),
+            set: { $0.broadcastProtocol.gossipsWithNeighbors = $1 }, inactivity: ifNoRandomPeers),
         Setting(
             "strict-rounds", .repair,
             """
@@ -61,13 +57,21 @@ extension Setting {
             """, .flag, neutral: false,
             get: { $0.broadcastProtocol.antiEntropy?.hasStrictRounds ?? false },
             set: { $0.broadcastProtocol.antiEntropy?.hasStrictRounds = $1 },
-            inactivity: {
-                guard $0.broadcastProtocol.antiEntropy == nil else { return nil }
+            inactivity: { scenario in
+                guard scenario.broadcastProtocol.antiEntropy == nil else { return nil }
                 return Inactivity(
                     reason: "no anti-entropy",
                     advice: "needs anti-entropy: add '--gossip-mode push'.")
             }),
     ]
+
+    /// `all` is false, and `neighbors` or `neighbours` is true.
+    private static let peersFormat = SettingFormat<Bool>(
+        parse: { text in
+            if text == "neighbours" { return true }
+            return try OptionText.choice(text, among: [("all", false), ("neighbors", true)])
+        },
+        value: { .text($0 ? "neighbors" : "all") }, choices: ["all", "neighbors"])
 
     static let untilConverged = Setting(
         "until-converged", .clients, isLive: false,
@@ -85,8 +89,8 @@ extension Setting {
         may start at a node that is down, and all nodes restart for the verdict. (default: off)
         """, .flag, steps: [], neutral: false,
         get: { $0.workload.hasLegacyConvergence }, set: { $0.workload.hasLegacyConvergence = $1 },
-        inactivity: {
-            guard !$0.workload.isUntilConverged else { return nil }
+        inactivity: { scenario in
+            guard !scenario.workload.isUntilConverged else { return nil }
             return Inactivity(reason: "not until converged", advice: "needs '--until-converged'.")
         })
 
@@ -94,15 +98,17 @@ extension Setting {
     ///
     /// The `gossip` of course assignments is a rumour that a node gives up after ten tries.
     static func rule(called text: String) -> DisseminationRule? {
-        switch text.normalizedName {
+        let key = text.normalizedName
+        return switch key {
         case "swim": rule(called: "memberlist")
         case "gossip": .rumor(counter: 10)
         case "rumour", "rumormongering", "rumourmongering": .rumor()
-        case let key: DisseminationRule.all.first { $0.name.normalizedName == key }
+        default: DisseminationRule.all.first { $0.name.normalizedName == key }
         }
     }
 
-    @Sendable private static func noRandomPeers(_ scenario: Scenario) -> Inactivity? {
+    /// Returns the reason why `--gossip-peers` is inactive; nil if it is active.
+    @Sendable private static func ifNoRandomPeers(_ scenario: Scenario) -> Inactivity? {
         let spreading = scenario.broadcastProtocol
         guard spreading.canGossipWithNeighbors else {
             return Inactivity(
@@ -110,7 +116,8 @@ extension Setting {
                 advice: "has no use with '--protocol \(spreading.rule.name)', in which every "
                     + "node knows all others: leave one out.")
         }
-        guard spreading.traits.routing != .random, spreading.antiEntropy == nil else { return nil }
-        return Inactivity(reason: "no random peers", advice: nil)
+
+        let drawsRandomPeers = spreading.traits.routing == .random || spreading.antiEntropy != nil
+        return drawsRandomPeers ? nil : Inactivity(reason: "no random peers", advice: nil)
     }
 }

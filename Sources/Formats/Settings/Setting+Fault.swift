@@ -1,5 +1,6 @@
 import Engine
 
+/// The setting that schedules a fault: `--fault 'cut n3|* at 2s for 4s'`.
 extension Setting {
     static let fault = Setting(
         "fault", .faults, isLive: false,
@@ -16,19 +17,24 @@ extension Setting {
             Examples: --fault 'cut n3|* at 2s for 4s'
             --fault 'kill one at 5s' --fault 'restart at 8s'
             """,
-        SettingFormat<[String]>(
-            parse: { text in
-                // The nodes are looked up later, when the topology is known.
-                _ = try FaultStatement.parse(text)
-                return [text]
-            },
-            value: { .texts($0) }),
-        placeholder: "text", example: "cut n3|* at 2s", hasCommas: true,
+        faultFormat, placeholder: "text", example: "cut n3|* at 2s", hasCommas: true,
+        get: { scenario in
+            scenario.faults.map { fault in scenario.disambiguatingNodeNames("\(fault)") }
+        },
         // Faults take effect only together and after all other settings, in `GivenSettings`,
         // because a `heal` ends earlier faults.
-        get: { scenario in scenario.faults.map { scenario.disambiguatingNodeNames("\($0)") } },
         set: { _, _ in })
 
+    /// A fault such as `kill one at 5s`. Only its syntax is checked; the nodes are looked up later,
+    /// when the topology is known.
+    private static let faultFormat = SettingFormat<[String]>(
+        parse: { text in
+            _ = try FaultStatement.parse(text)
+            return [text]
+        },
+        value: { .texts($0) })
+
+    /// The line of the help for each verb that `--fault` takes, such as `cut LINKS`.
     private static let faultForms = CommandSyntax.all.compactMap { verb in
         verb.faultArguments.map { "\(verb.name) \($0)" }
     }

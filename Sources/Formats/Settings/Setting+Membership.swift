@@ -1,6 +1,11 @@
 import Engine
 
-/// The settings of memberlist's failure detector (SWIM with Lifeguard).
+/// The settings of memberlist's failure detector (SWIM with Lifeguard), such as
+/// `--probe-interval 500ms`.
+///
+/// Nodes *probe* each other. A node that answers neither a direct nor an indirect probe becomes a
+/// *suspect*, and is declared dead unless it refutes the suspicion in time. These settings are
+/// inactive in a scenario without probes.
 extension Setting {
     static let membership = [
         Setting(
@@ -33,36 +38,15 @@ extension Setting {
             ifAbsent: noProbes),
         Setting(
             "lifeguard", .run, isLive: false,
-            """
-            The Lifeguard extensions to use; they reduce false positives. (default: all)
-            """,
+            "The Lifeguard extensions to use; they reduce false positives. (default: all)",
             discussion: """
                 none, or any of health,confirmation,buddy: a node that gets no replies extends its \
                 own time-outs (local health); a suspicion lasts longer until others confirm it; a \
                 probe tells a suspect that it is suspected, so it can refute
                 """,
-            SettingFormat<[LifeguardPart]>(
-                parse: { text in
-                    if text == "none" { return [] }
-                    if text == "all" { return LifeguardPart.allCases }
-                    let part = SettingFormat<LifeguardPart>.choice
-                    return try text.split(separator: ",").map { try part.parse(String($0)) }
-                },
-                value: { parts in
-                    let names = parts.map(\.rawValue).joined(separator: ",")
-                    let isWhole = parts.count == LifeguardPart.allCases.count
-                    return .text(parts.isEmpty ? "none" : isWhole ? "all" : names)
-                }, choices: ["all", "none"] + LifeguardPart.allCases.map(\.rawValue)),
-            placeholder: "list", steps: [], hasCommas: true,
-            get: { scenario in
-                scenario.probeSettings.map { settings in LifeguardPart.allCases.filter(settings.has)
-                }
-            },
-            set: { scenario, parts in
-                for part in LifeguardPart.allCases {
-                    scenario.membership.set(part, isOn: parts.contains(part))
-                }
-            }, ifAbsent: noProbes),
+            LifeguardPart.listFormat, placeholder: "list", steps: [], hasCommas: true,
+            get: { $0.probeSettings?.lifeguardParts }, set: { $0.membership.lifeguardParts = $1 },
+            ifAbsent: noProbes),
         Setting(
             "stall", .run, isLive: false,
             """
@@ -78,12 +62,7 @@ extension Setting {
             The time between a node's attempts to rejoin nodes that it considers dead, as in \
             Consul and Alertmanager. (default: 0s, never)
             """,
-            SettingFormat<TimeSpan>(
-                parse: { text in
-                    if OptionText.timeSpan(text[...], in: .seconds) == .zero { return .zero }
-                    return try OptionText.duration(text, in: .seconds, from: .milliseconds(1))
-                }, value: { .duration($0) }, placeholder: "duration"),
-            example: "30s, 0s for never", neutral: .zero,
+            rejoinFormat, example: "30s, 0s for never", neutral: .zero,
             get: { $0.probeSettings?.rejoinInterval },
             set: { $0.membership.rejoinInterval = $1 == .zero ? nil : $1 },
             inactivity: ifLegacyOrNoProbes),
@@ -105,18 +84,29 @@ extension Setting {
         declared dead. (default: off)
         """, .flag, steps: [], neutral: false,
         get: { $0.detectsFailures ? $0.broadcastProtocol.rule.usesLegacyMemberlist : nil },
-        set: {
-            if $1 {
-                $0.makeLegacy()
+        set: { scenario, isOn in
+            if isOn {
+                scenario.useLegacyMemberlist()
             } else {
-                $0.broadcastProtocol.rule.usesLegacyMemberlist = false
+                scenario.broadcastProtocol.rule.usesLegacyMemberlist = false
             }
         },
         ifAbsent: noProbes)
 
+    /// An interval of at least 1 ms, such as `30s`, or `0s` for never.
+    private static let rejoinFormat = SettingFormat<TimeSpan>(
+        parse: { text in
+            if OptionText.timeSpan(text[...], in: .seconds) == .zero { return .zero }
+            return try OptionText.duration(text, in: .seconds, from: .milliseconds(1))
+        },
+        value: { .duration($0) }, placeholder: "duration")
+
+    /// Returns the reason why a setting that legacy memberlist lacks is inactive; nil if it is
+    /// active.
     @Sendable private static func ifLegacyOrNoProbes(_ scenario: Scenario) -> Inactivity? {
         guard scenario.detectsFailures else { return noProbes }
-        guard scenario.broadcastProtocol.rule.usesLegacyMemberlist == true else { return nil }
+        let isLegacy = scenario.broadcastProtocol.rule.usesLegacyMemberlist ?? false
+        guard isLegacy else { return nil }
         return Inactivity(
             reason: "legacy memberlist",
             advice: "has no effect with '--legacy-memberlist': add '--no-legacy-memberlist'.")
@@ -132,10 +122,33 @@ private enum LifeguardPart: String, CaseIterable {
     case health
     case confirmation
     case buddy
+
+    /// A list of parts, such as `health,buddy`, or `all` or `none`.
+    static let listFormat = SettingFormat<[LifeguardPart]>(
+        parse: { text in
+            if text == "none" { return [] }
+            if text == "all" { return allCases }
+            let partFormat = SettingFormat<LifeguardPart>.choice
+            return try text.split(separator: ",").map { try partFormat.parse(String($0)) }
+        },
+        value: { parts in
+            if parts.isEmpty { return .text("none") }
+            if parts.count == allCases.count { return .text("all") }
+            return .text(parts.map(\.rawValue).joined(separator: ","))
+        },
+        choices: ["all", "none"] + allCases.map(\.rawValue))
 }
 
 extension MembershipSettings {
-    fileprivate func has(_ part: LifeguardPart) -> Bool {
+    /// The parts of Lifeguard that are switched on.
+    fileprivate var lifeguardParts: [LifeguardPart] {
+        get { LifeguardPart.allCases.filter(has) }
+        set {
+            for part in LifeguardPart.allCases { switchPart(part, isOn: newValue.contains(part)) }
+        }
+    }
+
+    private func has(_ part: LifeguardPart) -> Bool {
         switch part {
         case .health: maxHealthMultiplier > 1
         case .confirmation: suspicionMaxMultiplier > 1
@@ -143,11 +156,11 @@ extension MembershipSettings {
         }
     }
 
-    fileprivate mutating func set(_ part: LifeguardPart, isOn: Bool) {
-        let usual = MembershipSettings()
+    private mutating func switchPart(_ part: LifeguardPart, isOn: Bool) {
+        let defaults = MembershipSettings()
         switch part {
-        case .health: maxHealthMultiplier = isOn ? usual.maxHealthMultiplier : 1
-        case .confirmation: suspicionMaxMultiplier = isOn ? usual.suspicionMaxMultiplier : 1
+        case .health: maxHealthMultiplier = isOn ? defaults.maxHealthMultiplier : 1
+        case .confirmation: suspicionMaxMultiplier = isOn ? defaults.suspicionMaxMultiplier : 1
         case .buddy: usesBuddySystem = isOn
         }
     }
@@ -155,7 +168,7 @@ extension MembershipSettings {
 
 extension Scenario {
     /// Makes memberlist behave as in engine 3, which lacks the later settings.
-    fileprivate mutating func makeLegacy() {
+    fileprivate mutating func useLegacyMemberlist() {
         guard detectsFailures else { return }
         broadcastProtocol.rule.usesLegacyMemberlist = true
         membership.rejoinInterval = nil

@@ -1,7 +1,11 @@
 import ArgumentParser
 import Engine
 
-/// The settings of the network between nodes.
+/// The settings of the network between nodes, such as `--latency 50 --loss 0.05`.
+///
+/// Latencies come from one of three sources: a mean for all messages (`--latency`), a *latency map*
+/// with a mean for each pair of groups of nodes (`--latency-map`), or the links in the topology's
+/// file (`--link-latency`).
 extension Setting {
     static let network = [
         Setting(
@@ -10,9 +14,9 @@ extension Setting {
             .milliseconds, placeholder: "ms", example: "100, milliseconds",
             steps: ["0", "1", "5", "10", "20", "50", "100", "200", "500", "1000"],
             get: { $0.network.latencyMap == nil ? $0.network.latency.meanMilliseconds : nil },
-            set: {
-                $0.network.latency.meanMilliseconds = $1
-                $0.network.removePerLinkLatencies()
+            set: { scenario, milliseconds in
+                scenario.network.latency.meanMilliseconds = milliseconds
+                scenario.network.removePerLinkLatencies()
             },
             ifAbsent: Inactivity(reason: "the run has a latency map", advice: nil)),
         latencyMap, linkLatency,
@@ -52,7 +56,7 @@ extension Setting {
             parse: LatencyMapParser.readMap(fromFileAt:), value: { .text($0.name) }),
         placeholder: "file", example: "the name of a file with groups and latencies",
         hasCommas: true,
-        get: { $0.network.latencyMap }, set: { use($1, in: &$0) })
+        get: { $0.network.latencyMap }, set: { $0.useLatencyMap($1) })
 
     /// A property of the map: a new map is not halved unless this flag is given again.
     static let roundTrip = Setting(
@@ -61,16 +65,18 @@ extension Setting {
         The latency map, or the column of --link-latency, has round-trip times, as cloud providers \
         publish them. They are halved; a map's are rounded up to whole milliseconds. (default: off)
         """, .flag, steps: [], neutral: false,
-        get: {
-            $0.network.latencyMap?.isRoundTrip ?? $0.network.linkLatencies?.isRoundTrip ?? false
+        get: { scenario in
+            let network = scenario.network
+            return network.latencyMap?.isRoundTrip ?? network.linkLatencies?.isRoundTrip ?? false
         },
-        set: {
-            $0.network.latencyMap?.isRoundTrip = $1
-            $0.network.linkLatencies?.isRoundTrip = $1
+        set: { scenario, isRoundTrip in
+            scenario.network.latencyMap?.isRoundTrip = isRoundTrip
+            scenario.network.linkLatencies?.isRoundTrip = isRoundTrip
         },
-        inactivity: {
-            if case .arcs? = $0.network.linkLatencies?.basis { return nil }
-            guard $0.network.latencyMap == nil else { return nil }
+        inactivity: { scenario in
+            // Link latencies count if they come from a column, and not from distances.
+            if case .arcs? = scenario.network.linkLatencies?.basis { return nil }
+            guard scenario.network.latencyMap == nil else { return nil }
             return Inactivity(
                 reason: "no latency map",
                 advice: "needs a table of latencies: add '--latency-map FILE'.")
@@ -81,7 +87,7 @@ extension Setting {
     /// Throws a `ValidationError` if `text` is not a latency map.
     static func latencyMap(_ text: String, called name: String) throws -> GivenSetting {
         let map = try LatencyMapParser.parseMap(from: text, fileName: name)
-        return GivenSetting(name: "latency-map", text: name, apply: { use(map, in: &$0) })
+        return GivenSetting(name: "latency-map", text: name, apply: { $0.useLatencyMap(map) })
     }
 
     static let tcp = Setting(
@@ -91,29 +97,32 @@ extension Setting {
         arrive, and memberlist packets can be up to 10 MiB. (default: off)
         """, .flag, steps: [], neutral: false,
         get: { $0.network.opensConnections }, set: { $0.network.opensConnections = $1 })
+}
 
-    private static func use(_ map: LatencyMap, in scenario: inout Scenario) {
-        scenario.network.removePerLinkLatencies()
-        scenario.network.latencyMap =
-            map.nodeCount > 0 ? map : map.divided(among: scenario.nodeCount)
-        scenario.network.latency.meanMilliseconds = NetworkModel().latency.meanMilliseconds
+extension Scenario {
+    /// Makes `map` the only source of latencies. If it lists no nodes, its groups share them
+    /// evenly.
+    fileprivate mutating func useLatencyMap(_ map: LatencyMap) {
+        network.removePerLinkLatencies()
+        network.latencyMap = map.nodeCount > 0 ? map : map.divided(among: nodeCount)
+        network.latency.meanMilliseconds = NetworkModel().latency.meanMilliseconds
     }
 }
 
 /// The bandwidth limits of nodes and links.
 extension Setting {
     static let bandwidth = [
-        limit(
-            "bandwidth", "node, shared by all its links", get: { $0.network.nodeBandwidth },
-            set: { $0.network.nodeBandwidth = $1 }),
-        limit(
-            "link-bandwidth", "link", get: { $0.network.linkBandwidth },
-            set: { $0.network.linkBandwidth = $1 }),
+        bandwidthLimit(
+            "bandwidth", per: "node, shared by all its links",
+            get: { $0.network.nodeBandwidth }, set: { $0.network.nodeBandwidth = $1 }),
+        bandwidthLimit(
+            "link-bandwidth", per: "link",
+            get: { $0.network.linkBandwidth }, set: { $0.network.linkBandwidth = $1 }),
     ]
 
     /// Returns a setting in bits per second, such as `10Mbit`; `none` for no limit.
-    private static func limit(
-        _ name: String, _ scope: String, get: @escaping @Sendable (Scenario) -> Int?,
+    private static func bandwidthLimit(
+        _ name: String, per scope: String, get: @escaping @Sendable (Scenario) -> Int?,
         set: @escaping @Sendable (inout Scenario, Int?) -> Void
     ) -> Setting {
         Setting(
@@ -122,7 +131,8 @@ extension Setting {
             SettingFormat(parse: BandwidthText.parse, value: { .text(BandwidthText.text(of: $0)) }),
             placeholder: "bits", example: "10Mbit, or none for no limit",
             steps: ["100kbit", "1Mbit", "10Mbit", "100Mbit", "1Gbit", "none"],
-            get: { get($0).map { .some($0) } }, set: set)
+            // Without a limit, the value is absent rather than `none`.
+            get: { scenario in get(scenario).map { bits in .some(bits) } }, set: set)
     }
 }
 
@@ -132,12 +142,13 @@ enum BandwidthText {
     private static let units: [(name: String, size: Int64)] = [
         ("Gbit", 1_000_000_000), ("Mbit", 1_000_000), ("kbit", 1_000), ("bit", 1),
     ]
-    private static let range = 1_000...1_000_000_000_000
+    private static let validRange = 1_000...1_000_000_000_000
 
-    /// Parses a number with its unit: `10Mbit`, `38Mbps`, `5MB/s`. Throws a `ValidationError`.
+    /// Parses a number with its unit: `10Mbit`, `38Mbps`, `5MB/s`. Returns nil for `none`.
+    /// Throws a `ValidationError`.
     static func parse(_ text: String) throws -> Int? {
         if text == "none" { return nil }
-        if let bits = OptionText.bitsPerSecond(text[...]).map(Int.init), range.contains(bits) {
+        if let bits = OptionText.bitsPerSecond(text[...]).map(Int.init), validRange.contains(bits) {
             return bits
         }
         throw ValidationError(
@@ -145,6 +156,7 @@ enum BandwidthText {
                 + "1000Gbit, or none for no limit")
     }
 
+    /// Returns the number in the largest unit that divides it, such as `1500kbit`; `none` for nil.
     static func text(of bitsPerSecond: Int?) -> String {
         guard let bitsPerSecond else { return "none" }
         let unit = units.first { bitsPerSecond % Int($0.size) == 0 } ?? units[units.count - 1]

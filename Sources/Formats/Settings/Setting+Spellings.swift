@@ -2,7 +2,11 @@ import ArgumentParser
 package import Engine
 import Text
 
-/// The options that stand for settings of the table. Files store those under their own names.
+/// The options that stand for settings of the table, `Setting.all`.
+///
+/// Files store a setting under its *canonical* name, the one in the table, but users may spell it
+/// otherwise. For example, `--protocol plumtree` sets `dissemination`, and `--fanout` sets
+/// `dissemination-fanout`, `d` or `gossip-fanout`, depending on the protocol.
 extension Setting {
     /// The settings whose usual option has another name. The help shows only that name.
     private static let usualNames = [
@@ -10,8 +14,9 @@ extension Setting {
     ]
 
     /// All options that describe a scenario.
-    static let allOptions =
-        all + [challenge, fanout, requireNamed("node-count").alias("nodes", "")] + memberlistAliases
+    static let allOptions = all + [challenge, fanout, nodesAlias] + memberlistAliases
+
+    private static let nodesAlias = requireNamed("node-count").alias("nodes", "")
 
     /// `GivenSettings` passes its value to the setting of the protocol in use.
     package static let fanout = Setting(
@@ -19,27 +24,31 @@ extension Setting {
         """
         The fan-out of the protocol in use: the random peers per value or round, GossipSub's D, or \
         a protocol file's setting fanout.
-        """, .wholeNumber(1...999_999), example: "3", get: { _ in nil }, set: { _, _ in })
+        """,
+        .wholeNumber(1...999_999), example: "3",
+        get: { _ in nil }, set: { _, _ in })
 
     static let challenge = Setting(
         "challenge", .run, isLive: false,
         "The size, load and faults of a broadcast challenge: 3a, 3b, 3c, 3d or 3e.",
-        .choice(among: BroadcastChallenge.all.map(\.name)) { $0 }, get: { _ in nil },
-        set: { scenario, name in
-            BroadcastChallenge.named(name)?.apply(to: &scenario)
-        })
+        .choice(among: BroadcastChallenge.all.map(\.name)) { $0 },
+        get: { _ in nil },
+        set: { scenario, name in BroadcastChallenge.named(name)?.apply(to: &scenario) })
 
     /// The names in memberlist's configuration, which `advise` also takes.
     private static let memberlistAliases = [
-        (
+        memberlistAlias(
             "gossip-nodes",
-            "The number of peers that get each packet of gossip; the same as --fanout."
-        ),
-        (
+            "The number of peers that get each packet of gossip; the same as --fanout."),
+        memberlistAlias(
             "push-pull-interval",
-            "The time between full exchanges of state. The time between packets of gossip is --batch-interval."
-        ),
-    ].map { name, help in
+            """
+            The time between full exchanges of state. The time between packets of gossip is \
+            --batch-interval.
+            """),
+    ]
+
+    private static func memberlistAlias(_ name: String, _ help: String) -> Setting {
         requireNamed(MemberlistNames.settingName(of: name) ?? name).alias(name, help)
     }
 
@@ -47,98 +56,118 @@ extension Setting {
     package static func usualName(of name: String) -> String { usualNames[name] ?? name }
 
     /// The settings for which `--fanout` can stand, in the order in which they are tried.
-    fileprivate static let fanouts = ["dissemination-fanout", "d", "gossip-fanout"].map(
-        requireNamed)
+    private static let fanoutCandidates =
+        ["dissemination-fanout", "d", "gossip-fanout"].map(requireNamed)
+
+    /// Returns the setting for which `--fanout` stands in `scenario`; nil if none is active.
+    fileprivate static func activeFanout(in scenario: Scenario) -> Setting? {
+        fanoutCandidates.first { $0.inactivity(scenario) == nil }
+    }
 
     /// Returns the names in the table for which `word` can stand, whichever spelling it is; empty
     /// if there are none. `protocol` means a built-in protocol. Given a `scenario` that has a
     /// fan-out, `fanout` means only that.
     package static func canonicalNames(for word: String, in scenario: Scenario? = nil) -> [String] {
         guard let name = Setting(word: word)?.name else { return [] }
+
         if name == fanout.name {
-            let active = scenario.flatMap { scenario in
-                fanouts.first { $0.inactivity(scenario) == nil }
-            }
-            return active.map { [$0.name] } ?? fanouts.map(\.name)
+            if let scenario, let active = activeFanout(in: scenario) { return [active.name] }
+            return fanoutCandidates.map(\.name)
         }
         if name == protocolFile.name { return ["dissemination"] }
+
         let spellings = [name, usualName(of: name), MemberlistNames.settingName(of: name) ?? name]
-        return Array(spellings.filter { named($0) != nil }.prefix(1))
+        guard let canonical = spellings.first(where: { named($0) != nil }) else { return [] }
+        return [canonical]
     }
 
     // MARK: Protocols
 
     /// The names of all built-in protocols, each with its description.
-    static let builtInProtocols: [(name: String, summary: String)] =
-        DisseminationRule.all.map { ($0.name, summary(of: $0)) }
-        + BareWord.textbookGossipNames.map {
-            ($0, "only \($0) gossip, with one random peer per round")
+    static let builtInProtocols: [(name: String, summary: String)] = {
+        var protocols = DisseminationRule.all.map { (name: $0.name, summary: summary(of: $0)) }
+        for name in BareWord.textbookGossipNames {
+            protocols.append((name, "only \(name) gossip, with one random peer per round"))
         }
-        + [("swim", "another name for memberlist")]
+        protocols.append(("swim", "another name for memberlist"))
+        return protocols
+    }()
 
     private static func summary(of rule: DisseminationRule) -> String {
         rule.sendsNothing
             ? "no forwarding, so only --gossip-mode spreads values" : rule.traits.wording.summary
     }
 
-    /// Returns the choice of the built-in protocol called `name`; nil if there is none.
+    /// Returns the choice of the built-in protocol called `name`, such as `plumtree` or
+    /// `push-pull`; nil if there is none.
     static func builtInProtocol(_ name: String) -> GivenSetting? {
         if let rule = rule(called: name) {
             return GivenSetting(name: "dissemination", text: name) {
                 $0.broadcastProtocol.switchRule(rule)
             }
         }
-        guard
-            let word = BareWord.textbookGossipNames.first(where: {
-                $0.normalizedName == name.normalizedName
-            }),
-            let settings = BareWord.gossipOptions(called: word).flatMap(GivenSetting.parseAll(in:))
+
+        // Textbook gossip is not a rule, but a combination of the settings of anti-entropy.
+        let key = name.normalizedName
+        guard let mode = BareWord.textbookGossipNames.first(where: { $0.normalizedName == key }),
+            let options = BareWord.gossipOptions(called: mode),
+            let settings = GivenSetting.parseAll(in: options)
         else { return nil }
         return GivenSetting(name: "dissemination", text: name) { scenario in
             for setting in settings { setting.apply(&scenario) }
         }
     }
 
-    /// True if `--protocol` takes `text` as the name of a built-in protocol.
+    /// Returns true if `--protocol` takes `text` as the name of a built-in protocol.
     package static func isBuiltInProtocol(_ text: String) -> Bool {
         (try? protocolFile.parse(text))?.name == "dissemination"
     }
 }
 
 extension Scenario {
-    /// Returns the options of this scenario under their usual names.
+    /// Returns the options of this scenario under their usual names: `--dissemination plumtree`
+    /// becomes `--protocol plumtree`.
     package func usualSpelling(of arguments: [String]) -> [String] {
-        abbreviatingTextbookGossip(in: arguments).map { word in
-            if word == "--gossip-interval", broadcastProtocol.rule.runsFailureDetector != nil {
-                return "--push-pull-interval"
-            }
-            return word.hasPrefix("--")
-                ? "--" + Setting.usualName(of: String(word.dropFirst(2))) : word
-        }
+        abbreviatingTextbookGossip(in: arguments).map(usualSpelling(ofArgument:))
+    }
+
+    private func usualSpelling(ofArgument argument: String) -> String {
+        guard argument.hasPrefix("--") else { return argument }
+
+        // To memberlist's users, the gossip interval is our `--batch-interval`.
+        let isMemberlist = broadcastProtocol.rule.runsFailureDetector != nil
+        if argument == "--gossip-interval" && isMemberlist { return "--push-pull-interval" }
+
+        return "--" + Setting.usualName(of: String(argument.dropFirst(2)))
     }
 
     /// Returns the advice for `--fanout` with this `text`, if the protocol has no fan-out.
     func adviceInPlaceOfFanout(_ text: String) -> String {
         guard protocolFile == nil else { return "add 'fanout = 3' to its class" }
-        if Setting.requireNamed("rumor-counter").inactivity(self) == nil {
-            return "to spread a rumor further, raise '--rumor-counter'"
-        }
+
+        let isRumor = Setting.requireNamed("rumor-counter").inactivity(self) == nil
+        if isRumor { return "to spread a rumor further, raise '--rumor-counter'" }
+
         if overlay.name.hasPrefix("tree") {
             return "for that many children per node, choose the topology 'tree\(text)'"
         }
+
         let choice = "choose '--protocol push-pull' or '--protocol infect-and-die'"
-        return overlay.name == Scenario().overlay.name
-            ? choice : "\(choice), and '--gossip-peers neighbors' to keep to the topology"
+        let hasDefaultTopology = overlay.name == Scenario().overlay.name
+        if hasDefaultTopology { return choice }
+        return "\(choice), and '--gossip-peers neighbors' to keep to the topology"
     }
 
     /// Returns the setting that `--fanout` with this `text` stands for; nil if there is none.
+    ///
+    /// If a protocol file has a setting `fanout`, then `--fanout 4` is `--set fanout=4`.
     func fanoutSetting(_ text: String) throws -> GivenSetting? {
-        if let own = protocolFile?.declarations?.settings.first(where: {
-            $0.name.normalizedName == "fanout"
-        }) {
-            return try Setting.assignments.parse("\(own.name)=\(text)")
+        let fileSettings = protocolFile?.declarations?.settings ?? []
+        if let fileFanout = fileSettings.first(where: { $0.name.normalizedName == "fanout" }) {
+            return try Setting.assignments.parse("\(fileFanout.name)=\(text)")
         }
-        var given = try Setting.fanouts.first { $0.inactivity(self) == nil }?.parse(text)
+
+        var given = try Setting.activeFanout(in: self)?.parse(text)
         given?.typedOptionName = Setting.fanout.name
         return given
     }

@@ -1,31 +1,51 @@
-/// The order of the options in the help and in the manual.
+/// The order of the options in the help and in the manual, where they are listed by *subject*,
+/// under a title such as "Network" or "GossipSub".
 extension Setting {
-    /// All options by subject. The first few subjects follow from the groups of the table.
+    /// All options by subject: first the general subjects, and then the special ones.
     static let bySubject: [(title: String, settings: [Setting])] = {
-        let names = { (settings: [Setting]) in settings.map(\.name) }
-        let special: [(title: String, names: [String])] = [
-            ("Gossip in rounds", names([untilConverged] + rounds + gossipPeerSettings)),
-            ("GossipSub", names(gossipSub)),
-            (
-                "memberlist",
-                ["gossip-nodes", "push-pull-interval", "retransmit-mult", "probes", "tcp"]
-                    + names(membership)
-            ),
-            (
-                "Repeating runs of earlier versions",
-                names([legacyMemberlist, legacyConvergence, legacyRestarts, legacyCopying])
-            ),
-        ]
-        let general: [(title: String, group: Group)] = [
-            ("Run", .run), ("Cluster", .cluster), ("Protocol", .spreading),
-            ("Anti-entropy", .repair),
-            ("Clients", .clients), ("Network", .network), ("Faults", .faults),
-        ]
-        let taken = special.flatMap(\.names)
-        let rest = allOptions.filter { !taken.contains($0.name) }
-        return general.map { title, group in (title, rest.filter { $0.group == group }) }
-            + special.map { title, names in
-                (title, names.flatMap { name in allOptions.filter { $0.name == name } })
-            }
+        let specialNames = specialSubjects.flatMap(\.names)
+        let generalOptions = allOptions.filter { !specialNames.contains($0.name) }
+
+        var subjects: [(title: String, settings: [Setting])] = []
+        for (title, group) in generalSubjects {
+            subjects.append((title, generalOptions.filter { $0.group == group }))
+        }
+        for (title, names) in specialSubjects {
+            subjects.append((title, names.flatMap(options(called:))))
+        }
+        return subjects
     }()
+
+    /// The subjects that follow from the groups of the table. Each has the options of its group
+    /// that no special subject lists.
+    private static let generalSubjects: [(title: String, group: Group)] = [
+        ("Run", .run),
+        ("Cluster", .cluster),
+        ("Protocol", .spreading),
+        ("Anti-entropy", .repair),
+        ("Clients", .clients),
+        ("Network", .network),
+        ("Faults", .faults),
+    ]
+
+    /// The subjects that list their options by name, in the order in which they are shown.
+    private static let specialSubjects: [(title: String, names: [String])] = [
+        ("Gossip in rounds", names(of: [untilConverged] + rounds + gossipPeerSettings)),
+        ("GossipSub", names(of: gossipSub)),
+        (
+            "memberlist",
+            ["gossip-nodes", "push-pull-interval", "retransmit-mult", "probes", "tcp"]
+                + names(of: membership)
+        ),
+        (
+            "Repeating runs of earlier versions",
+            names(of: [legacyMemberlist, legacyConvergence, legacyRestarts, legacyCopying])
+        ),
+    ]
+
+    private static func names(of settings: [Setting]) -> [String] { settings.map(\.name) }
+
+    private static func options(called name: String) -> [Setting] {
+        allOptions.filter { $0.name == name }
+    }
 }

@@ -1,4 +1,6 @@
 /// Settings as the words of a command: `rate 50 no-gossip-relay`.
+///
+/// A *word* is a name without dashes, such as `rate`, and an *option* has them: `--rate`.
 extension Setting {
     /// Other names that commands accept. Completion and the help offer only the main names.
     private static let synonyms = ["nodes": "node-count", "requests": "rate"]
@@ -8,9 +10,9 @@ extension Setting {
 
     /// Creates the setting of an option such as `--no-gossip-relay`; nil if there is none.
     package init?(option: String) {
-        guard option.hasPrefix("--"),
-            let setting = Self.byOption[String(option.dropFirst(2).trimmingPrefix("no-"))]
-        else { return nil }
+        guard option.hasPrefix("--") else { return nil }
+        let name = option.dropFirst(2).trimmingPrefix("no-")
+        guard let setting = Self.byOption[String(name)] else { return nil }
         self = setting
     }
 
@@ -22,17 +24,31 @@ extension Setting {
     /// Returns true if `word` is an option whose value is the next argument. An unknown option is
     /// assumed to have a value.
     package static func takesNextWord(_ word: String) -> Bool {
-        word.hasPrefix("-") && !word.contains("=") && Setting(option: word)?.isFlag != true
+        guard word.hasPrefix("-"), !word.contains("=") else { return false }
+        guard let setting = Setting(option: word) else { return true }
+        return !setting.isFlag
     }
 
     /// Returns `words` as command-line arguments, with the options in place of the names of
     /// settings. Values are left as they are.
+    ///
+    /// For example, `nodes 9 no-gossip-relay` becomes `--node-count 9 --no-gossip-relay`.
     package static func arguments(for words: [String]) -> [String] {
-        var isValue = false
-        return words.map { word in
-            let setting = isValue ? nil : Setting(word: word)
-            isValue = !isValue && (setting ?? Setting(option: word))?.isFlag == false
-            return setting == nil ? word : option(for: word)
+        var arguments: [String] = []
+        var expectsValue = false
+        for word in words {
+            if expectsValue {
+                arguments.append(word)
+                expectsValue = false
+            } else if let setting = Setting(word: word) {
+                arguments.append(option(for: word))
+                expectsValue = !setting.isFlag
+            } else {
+                // The word may already be an option.
+                arguments.append(word)
+                if let setting = Setting(option: word) { expectsValue = !setting.isFlag }
+            }
         }
+        return arguments
     }
 }

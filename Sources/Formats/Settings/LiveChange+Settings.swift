@@ -1,0 +1,94 @@
+package import Engine
+
+/// The translation between settings and the changes of a running cluster.
+///
+/// A `LiveChange` replaces a whole part of the scenario, so it covers a `Setting.Group`. For
+/// example, `.network` carries the loss as well, even if the user has changed only the latency.
+extension LiveChange {
+    /// The settings that the change covers, with their new values.
+    package var settings: [(setting: Setting, value: SettingValue)] {
+        var scenario = Scenario()
+        apply(to: &scenario)
+        return coveredSettings(in: scenario).map { ($0, $0.value(scenario)) }
+    }
+
+    /// The settings that logs and traces name.
+    var loggedSettings: [(setting: Setting, value: SettingValue)] {
+        settings.filter { Setting.defaultsOmittedFromLogs[$0.setting.name] != $0.value }
+    }
+
+    /// Returns this change rebased from `own` to `other`: only the settings that it changes in
+    /// `own` change in `other`.
+    ///
+    /// For example, a rival cluster gets the user's new latency, but keeps its own loss.
+    package func rebased(from own: Scenario, to other: Scenario) -> LiveChange {
+        var changedOwn = own
+        apply(to: &changedOwn)
+
+        var changedOther = other
+        for setting in Setting.all where setting.isLive {
+            guard setting.isChanged(from: own, to: changedOwn), !setting.isSuperseded(in: other)
+            else { continue }
+            setting.givenSetting(setting.value(changedOwn))?.apply(&changedOther)
+        }
+
+        // The result is a change of the same group as this one.
+        let covered = Setting.all.first { $0.isLive && $0.group.change(to: changedOwn) == self }
+        return covered?.group.change(to: changedOther) ?? self
+    }
+
+    /// Returns the settings that the change covers. It must have been applied to `scenario`.
+    private func coveredSettings(in scenario: Scenario) -> [Setting] {
+        if case .pace = self {
+            return Setting.all.filter { $0.isPace && $0.value(scenario) != .absent }
+        }
+
+        // `Group.change(to:)` gives a topology the default seed, so ours needs it too to be equal.
+        let comparable = overlay.map { LiveChange.overlay($0.withDefaultSeed) } ?? self
+        return Setting.all.filter { $0.isLive && $0.group.change(to: scenario) == comparable }
+    }
+}
+
+extension Setting {
+    /// The settings that give the clients a `Workload.Pace`. A script or a session can change them
+    /// while the cluster runs, although a user who types one gets a new run.
+    package static let paceNames = ["rest", "value-interval"]
+
+    var isPace: Bool { Self.paceNames.contains(name) }
+
+    /// Returns the change that gives a running cluster this setting's value in `scenario`; nil if
+    /// there is none.
+    func change(to scenario: Scenario) -> LiveChange? {
+        isPace ? scenario.workload.pace.map(LiveChange.pace) : group.change(to: scenario)
+    }
+
+    /// Returns true if the value differs between the scenarios, or that of the leading setting
+    /// does, since it also sets this one.
+    fileprivate func isChanged(from old: Scenario, to new: Scenario) -> Bool {
+        if value(new) != value(old) { return true }
+        guard let leader = leadingSettingName else { return false }
+        return new.text(of: leader) != old.text(of: leader)
+    }
+
+    /// Returns true if the setting is inactive in `scenario`, but could be given anyway. For
+    /// example, a latency map supersedes the mean latency, and a rebased change must not remove it.
+    fileprivate func isSuperseded(in scenario: Scenario) -> Bool {
+        guard let inactivity = inactivity(scenario) else { return false }
+        return inactivity.advice == nil
+    }
+}
+
+extension Setting.Group {
+    /// Returns the part of `scenario` that settings of this group change while a cluster runs; nil
+    /// if they need a restart.
+    func change(to scenario: Scenario) -> LiveChange? {
+        switch self {
+        case .cluster: .overlay(scenario.overlay.withDefaultSeed)
+        case .network: .network(scenario.network)
+        case .clients: .rate(scenario.workload.rate)
+        case .faults: .nemesis(scenario.nemesis)
+        case .spreading, .repair: .broadcastProtocol(scenario.broadcastProtocol)
+        case .run: nil
+        }
+    }
+}

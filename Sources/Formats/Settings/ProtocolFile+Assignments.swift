@@ -1,0 +1,109 @@
+import ArgumentParser
+package import Engine
+import Text
+
+/// The settings of a protocol file, which the user changes with *assignments*: `--set fanout=4`.
+///
+/// The file declares its settings and their defaults as attributes of its Python class
+/// (`declarations`). Its `settings` hold only those that the user has given.
+extension ProtocolFile {
+    /// Returns the file with those settings of `other` that it also has, and with its copying.
+    package func keepingSettings(of other: ProtocolFile) -> ProtocolFile {
+        var file = self
+        file.hasLegacyCopying = other.hasLegacyCopying
+        for assignment in other.assignments {
+            if let changed = try? file.assigning([assignment]) { file = changed }
+        }
+        return file
+    }
+
+    /// Returns the file with settings such as `fanout=4`. Throws a `ValidationError`.
+    func assigning(_ assignments: [String], skipsUnknown: Bool = false) throws -> ProtocolFile {
+        var file = self
+        for assignment in assignments {
+            let name = String(assignment.prefix { $0 != "=" })
+            let value = String(assignment.dropFirst(name.count + 1))
+            try file.assign(value, to: name, skipsUnknown: skipsUnknown)
+        }
+        return file
+    }
+
+    private mutating func assign(_ value: String, to name: String, skipsUnknown: Bool) throws {
+        // The code of a stored run may not be loaded, and then nothing can be checked.
+        guard let declared = declarations?.settings else {
+            settings.append(Setting(name, value, .text))
+            return
+        }
+
+        let attribute = Self.attributeName(for: name.trimmed)
+        guard let declaration = declared.first(where: { $0.name == attribute }) else {
+            if skipsUnknown { return }
+            throw unknownSettingError(attribute, among: declared.map(\.name))
+        }
+        let assigned = try declaration.withValue(value)
+
+        // The given settings stay in the order of the file.
+        let previous = settings
+        settings = declared.compactMap { setting in
+            setting.name == attribute ? assigned : previous.first { $0.name == setting.name }
+        }
+    }
+
+    /// Returns the advice for a built-in protocol's option; nil unless the file has a setting of
+    /// the same name.
+    ///
+    /// For example: `is for a built-in protocol: for mine.py, write '--set graft_after=2s'.`
+    func advice(insteadOf given: GivenSetting) -> String? {
+        let attribute = Self.attributeName(for: given.name)
+        guard let declarations, declarations.settings.contains(where: { $0.name == attribute })
+        else { return nil }
+        return "is for a built-in protocol: for \(name), write '--set \(attribute)=\(given.text)'."
+    }
+
+    /// Returns a setting's name as Python spells it: `graft_after` for `graft-after`.
+    private static func attributeName(for name: String) -> String {
+        name.replacingBytes(of: "-", with: "_")
+    }
+
+    /// Returns an error such as `mine.py has no setting 'ttl': it has fanout, interval.`
+    private func unknownSettingError(_ name: String, among names: [String]) -> ValidationError {
+        let advice =
+            names.isEmpty
+            ? ": a setting is a number, flag or text in its class, such as '\(name) = 3'."
+            : name.didYouMeanSuffix(among: names, or: ": it has \(names.joined(separator: ", ")).")
+        return ValidationError("\(path) has no setting '\(name)'\(advice)")
+    }
+}
+
+extension ProtocolFile.Setting {
+    /// Returns the setting with the value in `text`, in its shortest form.
+    fileprivate func withValue(_ text: String) throws -> Self {
+        switch kind {
+        case .text: Self(name, text, kind)
+        case .flag: Self(name, try flagValue(in: text), kind)
+        case .number: Self(name, try numberValue(in: text), kind)
+        }
+    }
+
+    /// Returns `true` or `false` for a text such as `on` or `No`.
+    private func flagValue(in text: String) throws -> String {
+        switch text.trimmed.lowercased() {
+        case "false", "off", "no", "0": return "false"
+        case "true", "on", "yes", "1": return "true"
+        default: throw ValidationError("'--set \(name)' must be true or false, not '\(text)'.")
+        }
+    }
+
+    /// Returns the number in a text such as `4` or `0.50`. A time such as `250ms` becomes seconds.
+    private func numberValue(in text: String) throws -> String {
+        let word = text.trimmed.lowercased()
+        if let integer = Int(word) { return "\(integer)" }
+
+        let number = Double(word) ?? OptionText.timeSpan(word[...])?.inSeconds
+        guard let number, number.isFinite else {
+            throw ValidationError(
+                "'--set \(name)' must be a number such as \(value), not '\(text)'.")
+        }
+        return number.compactText
+    }
+}
