@@ -5,7 +5,7 @@ import ProtocolFiles
 /// Runs the program `gossip-lab`.
 package func runGossipLab() { GossipLab.main() }
 
-/// The program's command line.
+/// The root command, which only lists the subcommands, such as `run` in `gossip-lab run heap`.
 struct GossipLab: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gossip-lab",
@@ -24,9 +24,11 @@ struct GossipLab: ParsableCommand {
 
     static func main() {
         // `test` and `judge` use Maelstrom's exit statuses.
-        let judges = [TestCommand.configuration, JudgeCommand.configuration].map(\.commandName)
-        let isJudge = judges.contains(CommandLine.arguments.dropFirst().first)
+        let judgingCommands = [TestCommand.configuration, JudgeCommand.configuration]
+        let subcommandName = CommandLine.arguments.dropFirst().first
+        let isJudging = judgingCommands.contains { $0.commandName == subcommandName }
+
         ProtocolConsole.useStandardError(exitStatus: ExitCode.usageError.rawValue)
-        runAndExit(usageError: isJudge ? TestCommand.usageError : .usageError)
+        runAndExit(usageError: isJudging ? TestCommand.usageError : .usageError)
     }
 }

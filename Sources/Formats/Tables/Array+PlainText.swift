@@ -1,37 +1,49 @@
-/// Text in UTF-8, without what editors and other systems add. `TextFile` has decoded the file.
+/// The cleaning of a file's text before it is parsed: these remove what editors, word processors
+/// and other systems add. The bytes are UTF-8, because `TextFile` has decoded the file.
 extension Array where Element == UInt8 {
     /// The text without a byte-order mark, and with LF in place of CRLF and CR.
     var withPlainLineBreaks: [UInt8] {
+        let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
         var start = 0
-        while self[start...].starts(with: [0xEF, 0xBB, 0xBF]) { start += 3 }
+        while self[start...].starts(with: byteOrderMark) { start += byteOrderMark.count }
+
         // Ctrl-Z ends some files from Windows.
-        let text = self[start...].dropLast(last == 0x1A ? 1 : 0)
-        guard text.contains(0x0D) else { return Array(text) }
-        var (result, isAfterReturn) = ([UInt8](), false)
+        let controlZ: UInt8 = 0x1A
+        let text = self[start...].dropLast(last == controlZ ? 1 : 0)
+        guard text.contains(UInt8.carriageReturn) else { return Array(text) }
+
+        var result: [UInt8] = []
+        var isAfterReturn = false
         for byte in text {
-            if !isAfterReturn || byte != 0x0A { result.append(byte == 0x0D ? 0x0A : byte) }
-            isAfterReturn = byte == 0x0D
+            let endsCRLF = isAfterReturn && byte == .lineFeed
+            if !endsCRLF { result.append(byte == .carriageReturn ? .lineFeed : byte) }
+            isAfterReturn = byte == .carriageReturn
         }
         return result
     }
 
-    /// The text without the Markdown fence in which it was copied. Lines keep their numbers.
+    /// The text without the Markdown fence in which it was copied: the lines of three backticks
+    /// above and below it. Lines keep their numbers, because the first line break stays.
     var withoutCodeFence: [UInt8] {
         guard starts(with: "```".utf8) else { return self }
-        var text = drop { $0 != 0x0A }
-        while let last = text.last, last <= 0x20 || last.ascii == "`" { text.removeLast() }
+
+        var text = drop { $0 != .lineFeed }
+        while let last = text.last, last.isSpaceOrControl || last.ascii == "`" { text.removeLast() }
         return Array(text)
     }
 
     /// The text with the characters of word processors replaced: no-break spaces, typographic
     /// quotation marks and invisible characters.
     var withPlainTypography: [UInt8] {
-        guard contains(where: { $0 >= 0x80 }) else { return self }
+        guard contains(where: { !$0.isASCII }) else { return self }
+
         var result: [UInt8] = []
         for scalar in String(decoding: self, as: UTF8.self).unicodeScalars {
             switch scalar {
-            case "\u{A0}", "\u{202F}", "\u{2009}", "\u{3000}": result.append(0x20)
-            case "“", "”", "„": result.append(0x22)
+            // The no-break, narrow no-break, thin and ideographic spaces.
+            case "\u{A0}", "\u{202F}", "\u{2009}", "\u{3000}": result.append(.space)
+            case "“", "”", "„": result.append(UInt8(ascii: "\""))
+            // The zero-width space, two direction marks, the word joiner and the byte-order mark.
             case "\u{200B}", "\u{200E}", "\u{200F}", "\u{2060}", "\u{FEFF}": break
             default: result += scalar.utf8
             }

@@ -1,5 +1,8 @@
-/// A number in a cell, which may have a decimal comma or thousands separators: `45,5`, `1 160`,
-/// `1,160.5`.
+/// A number in a cell of a table, which may have a decimal comma or thousands separators: `45,5`,
+/// `1 160`, `1,160.5`.
+///
+/// A *mark* is a point or a comma. In `1,160`, the mark is ambiguous, so both readings are kept:
+/// `normalizedText` is `1.160`, and `textIfMarkIsThousands` is `1160`.
 struct CellNumber {
     /// The cell with a decimal point and no separators. An ambiguous mark is a decimal mark here.
     let normalizedText: String
@@ -10,19 +13,20 @@ struct CellNumber {
     /// The text after the digits, such as a unit or an exponent.
     let suffix: Substring
 
-    /// Splits `text`; nil if its separators do not fit a single number.
+    /// Splits text such as `-1,160.5ms`; nil if its separators do not fit a single number.
     init?(_ text: Substring) {
         let sign = text.prefix { $0 == "-" || $0 == "+" }
         var number = text[sign.endIndex...].prefix { $0.isNumber || Self.isSeparator($0) }
         suffix = text[number.endIndex...]
-        while number.last?.isWhitespace == true { number.removeLast() }
+        while let last = number.last, last.isWhitespace { number.removeLast() }
+
+        // `1,160.5` has the groups `1`, `160` and `5`, and two separators.
         var groups = number.split(
             omittingEmptySubsequences: false, whereSeparator: Self.isSeparator)
         var separators = Array(number.filter(Self.isSeparator))
+
         var fraction = ""
-        if let last = separators.last, last == "." || last == ",",
-            !separators.dropLast().contains(last)
-        {
+        if Self.endsWithDecimalMark(separators) {
             // With an exponent, there are no thousands.
             if Self.areThousands(groups, separators), suffix.allSatisfy(\.isLetter) {
                 textIfMarkIsThousands = "\(sign)\(groups.joined() as String)\(suffix)"
@@ -30,17 +34,32 @@ struct CellNumber {
             decimalMark = separators.removeLast()
             fraction = "." + groups.removeLast()
         }
+
+        // Any separators that are left must separate thousands.
         guard separators.isEmpty || Self.areThousands(groups, separators) else { return nil }
         normalizedText = "\(sign)\(groups.joined() as String)\(fraction)\(suffix)"
     }
 
-    /// Returns a finite number without a unit. An ambiguous mark is a decimal mark.
+    /// Returns a finite number without a unit, such as `45,5`. An ambiguous mark is a decimal mark.
     static func value(_ text: Substring) -> Double? {
-        guard text.utf8.count < 100 else { return nil }
-        let number =
-            Double(text)
-            ?? CellNumber(text.drop(while: \.isWhitespace)).flatMap { Double($0.normalizedText) }
-        return number?.isFinite == true ? number : nil
+        let lengthLimit = 100
+        guard text.utf8.count < lengthLimit else { return nil }
+
+        let number = Double(text) ?? valueWithSeparators(text)
+        guard let number, number.isFinite else { return nil }
+        return number
+    }
+
+    private static func valueWithSeparators(_ text: Substring) -> Double? {
+        guard let cell = CellNumber(text.drop(while: \.isWhitespace)) else { return nil }
+        return Double(cell.normalizedText)
+    }
+
+    /// Returns true if the last separator is a mark that occurs only once: in `1,160.5`, but not in
+    /// `1,160,500`.
+    private static func endsWithDecimalMark(_ separators: [Character]) -> Bool {
+        guard let last = separators.last, last == "." || last == "," else { return false }
+        return !separators.dropLast().contains(last)
     }
 
     private static func isSeparator(_ character: Character) -> Bool {
@@ -48,7 +67,8 @@ struct CellNumber {
             || character.isWhitespace
     }
 
-    /// True for groups of three digits with the same separator between them.
+    /// Returns true for groups of three digits with the same separator between them, as in
+    /// `12 345 678`. The first group may be shorter, but does not begin with 0.
     private static func areThousands(_ groups: [Substring], _ separators: [Character]) -> Bool {
         (1...3).contains(groups[0].count) && groups[0].first != "0"
             && groups.dropFirst().allSatisfy { $0.count == 3 }

@@ -10,10 +10,14 @@ package struct Table {
     /// Creates the table whose header is the first row that `isHeader` accepts, given the rows
     /// below it; nil if there is none.
     init?(_ rows: [TableRow], isHeader: (TableRow, ArraySlice<TableRow>) -> Bool) {
-        let first = rows.indices.prefix(Self.headerSearchRowCount)
-        guard let index = first.first(where: { isHeader(rows[$0], rows[($0 + 1)...]) }) else {
-            return nil
+        for index in rows.indices.prefix(Self.headerSearchRowCount) {
+            let rowsBelow = rows[(index + 1)...]
+            guard isHeader(rows[index], rowsBelow) else { continue }
+
+            header = rows[index]
+            body = rowsBelow
+            return
         }
-        (header, body) = (rows[index], rows[(index + 1)...])
+        return nil
     }
 }

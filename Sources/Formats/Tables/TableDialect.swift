@@ -1,5 +1,9 @@
-/// The conventions of a kind of table beyond RFC 4180, which `TableReader` always follows.
+/// The conventions that a kind of table adds to CSV (RFC 4180), which `TableReader` always follows.
+///
+/// For example, an edge list may have comments and Python literals, as in `a b {'weight': 5}`,
+/// whereas the default dialect has neither.
 struct TableDialect: Sendable {
+    /// The places where a comment may begin.
     enum Comments: Sendable {
         case never
         /// `#` ends a line wherever it is, even in quotes.
@@ -14,8 +18,8 @@ struct TableDialect: Sendable {
     /// quotes, or else white space.
     var hasSeparatorPerRow = false
     var comments = Comments.never
-    /// True if a quote may have several lines only if its end is also the end of a field. Then a
-    /// stray quotation mark, as in `5" disks`, does not swallow the rows below it.
+    /// True if quoted text may span lines only if its closing mark also ends a field. Then a stray
+    /// quotation mark, as in `5" disks`, does not swallow the rows below it.
     var expectsStrayQuotes = false
     /// True if fields may be written as Python prints them: in single quotes, with a backslash
     /// before a quotation mark, or as tuples. A dictionary after two fields is no field.

@@ -1,5 +1,8 @@
 /// A reader that splits a table into rows and fields: CSV (RFC 4180) with any separator, or columns
-/// between white space.
+/// between white space. A `TableDialect` adds comments and other kinds of quotes.
+///
+///     a,"b c",5    with a comma as the separator: the fields `a`, `b c` and `5`
+///     a "b c" 5    without a separator: the same fields
 ///
 /// It works on bytes. A `Character` would hide a separator or a quotation mark that is followed by
 /// a combining mark.
@@ -11,33 +14,58 @@ struct TableReader {
     private var isSeparatorDeclared = false
 
     private let bytes: [UInt8]
+    /// The index of the next byte. After the last line, it may be beyond the end.
     private var position = 0
+    /// The number of the line at `position`, counted from 1.
     private var line = 1
+    /// The line of the first quotation mark in the current row that is never closed.
     private var lineOfOpenQuote: Int?
 
     /// Creates a reader for UTF-8 whose lines end with LF.
     init(_ bytes: [UInt8], dialect: TableDialect) {
-        (self.bytes, self.dialect) = (bytes, dialect)
-        while position < bytes.count, peek() == "\n" { skipLineBreak() }
-        let first = bytes[position...].prefix(12).prefix { $0 != 0x0A }.filter { $0.ascii != "\"" }
-        guard first.count > 4, String(decoding: first[..<4], as: UTF8.self).lowercased() == "sep="
+        self.bytes = bytes
+        self.dialect = dialect
+
+        while position < bytes.count, isAtLineEnd { skipLineBreak() }
+        readSeparatorDeclaration()
+    }
+
+    // MARK: Separators
+
+    /// Reads a line such as `sep=;` or `"SEP=;"`, if there is one.
+    private mutating func readSeparatorDeclaration() {
+        let keyword = "sep="
+        let keywordLength = keyword.utf8.count
+        let lineStart = bytes[position...].prefix(12).prefix { $0 != .lineFeed }
+        let declaration = lineStart.filter { $0.ascii != "\"" }
+        guard declaration.count > keywordLength,
+            String(decoding: declaration[..<keywordLength], as: UTF8.self).lowercased() == keyword
         else { return }
-        separator = first[4] < 0x80 && first[4] != 0x20 ? first[4].ascii : nil
+
+        // A space, or a character beyond ASCII, selects white space.
+        let declared = declaration[keywordLength]
+        separator = declared.isASCII && declared != .space ? declared.ascii : nil
         isSeparatorDeclared = true
         skipLine()
     }
 
     /// Unless the file names its separator, chooses the one with which `isWellSplit` is true for
-    /// most of the first rows. If there is none, white space separates the fields.
+    /// most of the first rows. If there is none, the separator stays, at first white space.
     mutating func detectSeparator(isWellSplit: (TableRow) -> Bool) {
         guard !isSeparatorDeclared else { return }
-        var best = 0
+
+        var bestCount = 0
         for candidate in dialect.separators {
-            let rows = rows(separatedBy: candidate, atMost: 50).prefix { $0.lineOfOpenQuote == nil }
-            let count = rows.count(where: isWellSplit)
-            // A later candidate may be a decimal comma, so it needs a clear lead.
-            if 2 * count >= rows.count && 2 * count > 3 * best {
-                (separator, best) = (candidate, count)
+            let firstRows = rows(separatedBy: candidate, atMost: 50)
+            let sample = firstRows.prefix { $0.lineOfOpenQuote == nil }
+            let wellSplitCount = sample.count(where: isWellSplit)
+
+            let splitsAtLeastHalf = 2 * wellSplitCount >= sample.count
+            // A later candidate may be a decimal comma, so it needs over 1.5 times as many rows.
+            let hasClearLead = 2 * wellSplitCount > 3 * bestCount
+            if splitsAtLeastHalf && hasClearLead {
+                separator = candidate
+                bestCount = wellSplitCount
             }
         }
     }
@@ -45,10 +73,32 @@ struct TableReader {
     /// Makes white space separate the fields, unless the file names its separator.
     mutating func separateAtWhiteSpace() { if !isSeparatorDeclared { separator = nil } }
 
+    /// Returns the first of the dialect's separators that the next row has outside quotes, without
+    /// advancing; nil if it has none.
+    private func separatorOfRow() -> Unicode.Scalar? {
+        var reader = self
+        // The index of the best separator so far; beyond the last while there is none.
+        var bestIndex = dialect.separators.count
+        while !reader.isAtLineEnd && !reader.isAtCommentAnywhere {
+            if reader.peek() == "\"" {
+                _ = reader.readQuoted()
+            } else {
+                let betterSeparators = dialect.separators[..<bestIndex]
+                bestIndex = betterSeparators.firstIndex(of: reader.peek()) ?? bestIndex
+                reader.position += 1
+            }
+        }
+        return dialect.separators.dropFirst(bestIndex).first
+    }
+
+    // MARK: Rows
+
     /// Returns the next rows as they would be with `separator`, without advancing.
     func rows(separatedBy separator: Unicode.Scalar?, atMost limit: Int = .max) -> [TableRow] {
-        var (reader, rows) = (self, [TableRow]())
+        var reader = self
         reader.separator = separator
+
+        var rows: [TableRow] = []
         while rows.count < limit, let row = reader.next() { rows.append(row) }
         return rows
     }
@@ -62,161 +112,211 @@ struct TableReader {
         return nil
     }
 
-    // MARK: Rows
-
+    /// Reads a row such as `a,b,5`, with its comment and its line break.
     private mutating func readRow() -> TableRow {
         if dialect.hasSeparatorPerRow {
             separator = separatorOfRow()
             // In Markdown, a row begins with a bar.
             if peek() == "|" { position += 1 }
         }
+
         var row = TableRow(fields: [], line: line, separator: separator)
         lineOfOpenQuote = nil
         skipBlanks()
         if isAtCommentLine { skipLine() }
-        while peek() != "\n" {
+
+        while !isAtLineEnd {
             row.fields.append(readField())
-            let wasBlank = position > 0 && bytes[position - 1] <= 0x20
+
+            let isAfterBlank = position > 0 && bytes[position - 1].isSpaceOrControl
             let hasSeparator = isAtSeparator
             if hasSeparator { position += 1 }
             skipBlanks()
-            // networkx writes the attributes of an edge as a dictionary.
-            let isDictionary =
-                peek() == "{" && dialect.hasPythonLiterals && row.fields.count > 1
-                && separator == nil
-            let start = min(position, bytes.count)
-            if isDictionary || isAtComment(afterBlank: wasBlank) { skipLine() }
-            if isDictionary { row.pythonDictionary = Self.trimmed(bytes[start..<position]) }
-            if hasSeparator && peek() == "\n" { row.fields.append("") }
+
+            // networkx writes the attributes of an edge as a dictionary: `a b {'weight': 5}`.
+            if isAtPythonDictionary && row.fields.count > 1 {
+                row.pythonDictionary = readRestOfLine()
+            } else if isAtComment(afterBlank: isAfterBlank) {
+                skipLine()
+            }
+
+            // `a,b,` ends with an empty field.
+            if hasSeparator && isAtLineEnd { row.fields.append("") }
         }
+
         skipLineBreak()
         row.lineOfOpenQuote = lineOfOpenQuote
         return row
     }
 
-    private func separatorOfRow() -> Unicode.Scalar? {
-        var (reader, rank) = (self, dialect.separators.count)
-        while reader.peek() != "\n" && !reader.isAtHashComment {
-            if reader.peek() == "\"" {
-                _ = reader.readQuoted()
-            } else {
-                rank = dialect.separators[..<rank].firstIndex(of: reader.peek()) ?? rank
-                reader.position += 1
-            }
-        }
-        return dialect.separators.dropFirst(rank).first
+    private var isAtPythonDictionary: Bool {
+        peek() == "{" && dialect.hasPythonLiterals && separator == nil
+    }
+
+    private mutating func readRestOfLine() -> String {
+        let start = position
+        skipLine()
+        return Self.trimmed(bytes[start..<position])
     }
 
     // MARK: Comments
 
+    /// True at the start of a line that is a comment, such as `# nodes`, `% nodes` or `// nodes`.
     private var isAtCommentLine: Bool {
-        guard dialect.comments == .betweenFields else { return isAtHashComment }
-        // A first column may be called '#'.
+        guard dialect.comments == .betweenFields else { return isAtCommentAnywhere }
+
+        // A first column may be called '#', as in `#,source,target`.
         let isColumn = peek(1) == separator && separator != "\t"
         return peek() == "%" || isAtComment(afterBlank: !isColumn)
     }
 
+    /// Returns true at a comment after a field, as in `a b # slow` or `a b // slow`. With a
+    /// separator, a `#` counts only if a blank has ended the field before it, so `a,#1` has two
+    /// fields.
     private func isAtComment(afterBlank: Bool) -> Bool {
-        guard dialect.comments == .betweenFields else { return isAtHashComment }
-        return peek() == "#" && (separator == nil || afterBlank) && !isAtSpreadsheetError
-            || peek() == "/" && peek(1) == "/"
+        guard dialect.comments == .betweenFields else { return isAtCommentAnywhere }
+
+        if peek() == "#" { return (separator == nil || afterBlank) && !isAtSpreadsheetError }
+        return peek() == "/" && peek(1) == "/"
     }
 
-    /// True at a `#` that ends the line even in quotes.
-    private var isAtHashComment: Bool {
+    /// True at a `#` that ends the line even in quotes, as it does with `Comments.anywhere`.
+    private var isAtCommentAnywhere: Bool {
         peek() == "#" && dialect.comments == .anywhere && !isAtSpreadsheetError
     }
 
-    /// True at a comment that interrupts a field without quotes.
+    /// True at a comment that interrupts a field without quotes, as in `a,b # slow`. With
+    /// `Comments.betweenFields`, the `#` needs a space on both sides for that.
     private var isAtCommentInField: Bool {
-        guard dialect.comments == .betweenFields else { return isAtHashComment }
-        return peek() == "#" && position > 0 && bytes[position - 1] == 0x20 && peek(1) == " "
+        guard dialect.comments == .betweenFields else { return isAtCommentAnywhere }
+        return peek() == "#" && position > 0 && bytes[position - 1] == .space && peek(1) == " "
     }
 
+    /// True at a field such as `#N/A`.
     private var isAtSpreadsheetError: Bool {
         TableRow.spreadsheetErrors.contains { bytes[position...].starts(with: $0.utf8) }
     }
 
     // MARK: Fields
 
-    /// Reads a field, and stops at the separator, at a comment or at the end of the line.
+    /// Reads a field such as `a`, `"b c"` or `(0, 1)`, and stops at the separator, at a comment or
+    /// at the end of the line.
     private mutating func readField() -> String {
+        // A field without quotes is not copied byte by byte. `field` only has the text up to the
+        // last closing quote, and the plain text after that begins at `plainStart`.
         var field: [UInt8] = []
-        let isPython = dialect.hasPythonLiterals
-        if peek() == "\"" || isPython && peek() == "'" && isClosedInLine(by: "'") {
-            field = readQuoted()
-        }
-        var start = position
+        if peek() == "\"" || isAtPythonLiteral(from: "'", to: "'") { field = readQuoted() }
+        var plainStart = position
+
         // networkx writes a tuple without quotes.
-        if isPython && peek() == "(" && isClosedInLine(by: ")") {
+        if isAtPythonLiteral(from: "(", to: ")") {
             while peek() != ")" { position += 1 }
         }
-        while case let next = peek(), next != "\n", next != separator,
-            separator != nil || next > " ", next != "#" || !isAtCommentInField
-        {
+
+        while true {
+            let next = peek()
+            if endsField(next) { break }
+
             if next == "\"" && dialect.inlineQuoteTransform != nil {
-                field += bytes[start..<position]
+                field += bytes[plainStart..<position]
                 field += readQuoted()
-                start = position
+                plainStart = position
             } else {
                 position += 1
             }
         }
-        if field.isEmpty { return Self.trimmed(bytes[start..<position]) }
-        if start < position { field += bytes[start..<position] }
+
+        if field.isEmpty { return Self.trimmed(bytes[plainStart..<position]) }
+        if plainStart < position { field += bytes[plainStart..<position] }
         return Self.trimmed(field[...])
     }
 
+    /// Returns true if `next`, the character at `position`, ends a field outside quotes.
+    @inline(__always)
+    private func endsField(_ next: Unicode.Scalar) -> Bool {
+        if next == "\n" || next == separator { return true }
+        if separator == nil && next <= " " { return true }
+        return next == "#" && isAtCommentInField
+    }
+
+    /// Returns true at the `opener` of a Python literal whose `closer` follows soon, in this line.
+    @inline(__always)
+    private func isAtPythonLiteral(from opener: Unicode.Scalar, to closer: Unicode.Scalar) -> Bool {
+        dialect.hasPythonLiterals && peek() == opener && isClosedInLine(by: closer)
+    }
+
+    private func isClosedInLine(by closer: Unicode.Scalar) -> Bool {
+        let lookahead = bytes[(position + 1)...].prefix(100)
+        let end = lookahead.first { $0.ascii == closer || $0 == .lineFeed }
+        return end?.ascii == closer
+    }
+
     private static func trimmed(_ text: ArraySlice<UInt8>) -> String {
-        guard let first = text.firstIndex(where: { $0 > 0x20 }),
-            let last = text.lastIndex(where: { $0 > 0x20 })
+        guard let first = text.firstIndex(where: { !$0.isSpaceOrControl }),
+            let last = text.lastIndex(where: { !$0.isSpaceOrControl })
         else { return "" }
         return String(decoding: text[first...last], as: UTF8.self)
     }
 
-    /// Returns true if `mark` follows soon, in this line.
-    private func isClosedInLine(by mark: Unicode.Scalar) -> Bool {
-        bytes[(position + 1)...].prefix(100).first { $0.ascii == mark || $0 == 0x0A }?.ascii == mark
-    }
+    // MARK: Quotes
 
-    /// Reads text in quotes. A quote that is not closed ends with its line.
+    /// Reads text in quotes, such as `"b c"`. A quote that is not closed ends with its line.
     private mutating func readQuoted() -> [UInt8] {
-        let (start, firstLine) = (position, line)
-        var (text, isClosed) = readQuoted(
-            acrossLines: separator != nil || dialect.hasSeparatorPerRow)
-        let endsField =
-            peek() <= " " || isAtSeparator
-            || dialect.hasSeparatorPerRow && dialect.separators.contains(peek())
-        if line > firstLine && (!isClosed || !endsField && dialect.expectsStrayQuotes) {
-            (position, line) = (start, firstLine)
-            (text, isClosed) = readQuoted(acrossLines: false)
+        let start = position
+        let firstLine = line
+        let maySpanLines = separator != nil || dialect.hasSeparatorPerRow
+        var (text, isClosed) = readToClosingMark(acrossLines: maySpanLines)
+
+        // A stray quotation mark has swallowed the lines below it, so read its own line again.
+        let isStray =
+            line > firstLine && (!isClosed || (dialect.expectsStrayQuotes && !isQuoteAtFieldEnd))
+        if isStray {
+            position = start
+            line = firstLine
+            (text, isClosed) = readToClosingMark(acrossLines: false)
         }
         if !isClosed { lineOfOpenQuote = lineOfOpenQuote ?? firstLine }
-        guard let replace = dialect.inlineQuoteTransform else { return text }
-        return Array(replace(String(decoding: text, as: UTF8.self)).utf8)
+
+        guard let transform = dialect.inlineQuoteTransform else { return text }
+        return Array(transform(String(decoding: text, as: UTF8.self)).utf8)
     }
 
-    /// Reads from a quotation mark to the next one that is not doubled or escaped.
-    private mutating func readQuoted(acrossLines: Bool) -> (text: [UInt8], isClosed: Bool) {
+    /// True if what follows a closing quotation mark is a blank, a line break or a separator.
+    private var isQuoteAtFieldEnd: Bool {
+        if peek() <= " " || isAtSeparator { return true }
+        return dialect.hasSeparatorPerRow && dialect.separators.contains(peek())
+    }
+
+    /// Reads from a quotation mark to the next one that is not doubled, as in `"5"" disks"`, or
+    /// escaped, as in Python's `'O\'Hare'`.
+    private mutating func readToClosingMark(acrossLines: Bool) -> (text: [UInt8], isClosed: Bool) {
         let mark = peek()
         var text: [UInt8] = []
         text.reserveCapacity(32)
         position += 1
+
+        // The loop ends at a mark that is not doubled.
         while peek() != mark || peek(1) == mark {
-            guard position < bytes.count, peek() != "\n" || acrossLines, !isAtHashComment else {
+            guard position < bytes.count, !isAtLineEnd || acrossLines, !isAtCommentAnywhere else {
                 return (text, false)
             }
-            // A backslash may also be the last character of a field.
-            let isEscape =
-                peek() == "\\" && dialect.hasPythonLiterals && peek(1) == mark && peek(2) > " "
-                && peek(2) != separator
-            if peek() == mark || isEscape { position += 1 }
-            if peek() == "\n" { line += 1 }
+
+            // Of a doubled or an escaped mark, only the second character is text.
+            if peek() == mark || isAtEscape(of: mark) { position += 1 }
+            if isAtLineEnd { line += 1 }
             text.append(bytes[position])
             position += 1
         }
         position += 1
         return (text, true)
+    }
+
+    /// Returns true at a backslash that escapes `mark`.
+    @inline(__always)
+    private func isAtEscape(of mark: Unicode.Scalar) -> Bool {
+        guard peek() == "\\", dialect.hasPythonLiterals, peek(1) == mark else { return false }
+        // A backslash may also be the last character of a field, as in `"C:\"`.
+        return peek(2) > " " && peek(2) != separator
     }
 
     // MARK: Bytes
@@ -226,13 +326,20 @@ struct TableReader {
         position + offset < bytes.count ? bytes[position + offset].ascii : "\n"
     }
 
+    private var isAtLineEnd: Bool { peek() == "\n" }
+
     private var isAtSeparator: Bool { peek() == separator }
 
+    /// Skips spaces and control characters, but not a line break or a tab that is the separator.
     private mutating func skipBlanks() {
-        while peek() <= " " && peek() != "\n" && !isAtSeparator { position += 1 }
+        while peek() <= " " && !isAtLineEnd && !isAtSeparator { position += 1 }
     }
 
-    private mutating func skipLine() { while peek() != "\n" { position += 1 } }
+    /// Skips to the line break.
+    private mutating func skipLine() { while !isAtLineEnd { position += 1 } }
 
-    private mutating func skipLineBreak() { (position, line) = (position + 1, line + 1) }
+    private mutating func skipLineBreak() {
+        position += 1
+        line += 1
+    }
 }

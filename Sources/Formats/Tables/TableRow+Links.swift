@@ -1,4 +1,5 @@
-/// The headings of a table with a link in each row.
+/// The recognition of a header such as `source,target,weight`, in a table with one link of a graph
+/// in each row. Its headings tell which two columns hold the ends of the links.
 extension TableRow {
     static let sourceWords: Set = [
         "source", "src", "from", "origin", "start", "sender", "parent", "tail", "von", "quelle",
@@ -8,9 +9,15 @@ extension TableRow {
         "target", "tgt", "dst", "dest", "destination", "to", "end", "receiver", "recipient",
         "child", "head", "sink", "neighbor", "neighbour", "nach", "ziel", "destino", "cible",
     ]
+    /// The words for a node, which a heading may add to a word for an end: `source_node`.
     static let nodeWords: Set = [
         "node", "id", "name", "vertex", "host", "site", "city", "router", "station", "airport",
     ]
+
+    /// The number of first columns whose headings are examined.
+    private static var maxHeadingCount: Int { 100 }
+    /// The number of first bytes of a heading that are examined.
+    private static var maxHeadingByteCount: Int { 40 }
 
     /// The columns whose headings name the two ends of a link; nil if there are none.
     var linkColumns: (source: Int, target: Int)? {
@@ -20,23 +27,34 @@ extension TableRow {
         return (source, target)
     }
 
-    /// Returns the column with a heading such as `Source`, `from_node` or `FromNodeId`.
+    /// Returns the first column whose heading is one of `words`, such as `Source`, or else the
+    /// first with a compound of one, such as `from_node` or `FromNodeId`.
     private func column(for words: Set<String>) -> Int? {
-        let headings = fields.prefix(100).map { field in
-            String(decoding: field.utf8.prefix(40), as: UTF8.self).lowercased().filter {
-                $0.isLetter || $0.isNumber
-            }
+        let headings = fields.prefix(Self.maxHeadingCount).map(Self.normalizedHeading)
+        if let exact = headings.firstIndex(where: words.contains) { return exact }
+
+        return headings.firstIndex { heading in
+            words.contains { word in Self.isCompound(heading, of: word) }
         }
-        return headings.firstIndex(where: words.contains)
-            ?? headings.firstIndex { heading in
-                words.contains { word in
-                    guard heading.hasPrefix(word) || heading.hasSuffix(word) else { return false }
-                    let rest =
-                        heading.hasPrefix(word)
-                        ? heading.dropFirst(word.count) : heading.dropLast(word.count)
-                    return Self.nodeWords.contains(String(rest)) || rest == "nodeid" || rest == "ip"
-                }
-            }
     }
 
+    /// Returns only the letters and digits of `field`, in lower case: `fromnode` for `From_Node`.
+    private static func normalizedHeading(_ field: String) -> String {
+        let start = String(decoding: field.utf8.prefix(maxHeadingByteCount), as: UTF8.self)
+        return start.lowercased().filter { $0.isLetter || $0.isNumber }
+    }
+
+    /// Returns true if `heading` is `word` with a word for a node after it or before it, as
+    /// `fromnode` and `nodefrom` are.
+    private static func isCompound(_ heading: String, of word: String) -> Bool {
+        let rest: Substring
+        if heading.hasPrefix(word) {
+            rest = heading.dropFirst(word.count)
+        } else if heading.hasSuffix(word) {
+            rest = heading.dropLast(word.count)
+        } else {
+            return false
+        }
+        return nodeWords.contains(String(rest)) || rest == "nodeid" || rest == "ip"
+    }
 }

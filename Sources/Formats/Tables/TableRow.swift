@@ -1,4 +1,4 @@
-/// A row of a table in a file.
+/// A row of a table, as `TableReader` has split it: `a,"b c",5` has the fields `a`, `b c` and `5`.
 package struct TableRow: Hashable, Sendable {
     /// The fields, without quotes and without blanks at their ends.
     package var fields: [String]
@@ -9,7 +9,7 @@ package struct TableRow: Hashable, Sendable {
     /// The number of the line with a quotation mark that is never closed; nil if there is none.
     /// Such a quote ends with its line.
     var lineOfOpenQuote: Int?
-    /// The Python dictionary after the fields; empty if there is none.
+    /// The Python dictionary after the fields, such as `{'weight': 5}`; empty if there is none.
     var pythonDictionary = ""
 
     /// The errors that spreadsheets write into cells. They look like comments, but are fields.
@@ -25,6 +25,6 @@ package struct TableRow: Hashable, Sendable {
 
     /// Removes the empty fields at the end.
     mutating func removeTrailingEmptyFields() {
-        while fields.last?.isEmpty == true { fields.removeLast() }
+        while let last = fields.last, last.isEmpty { fields.removeLast() }
     }
 }

@@ -18,7 +18,8 @@ package enum FileScope: Hashable, Sendable {
 
     /// Returns true if the scope has a file called `name`.
     func contains(_ name: String) -> Bool {
-        (try? path(of: name)).map(LineFile.exists) ?? false
+        guard let path = try? path(of: name) else { return false }
+        return LineFile.exists(at: path)
     }
 
     /// Returns the path of the file called `name`, or throws a `ValidationError` if the scope does
@@ -27,17 +28,30 @@ package enum FileScope: Hashable, Sendable {
         switch self {
         case .anywhere: return name
         case .nowhere: throw ValidationError("'\(name)' would be a file, and none is read here")
-        case .folder(let folder):
-            let (subfolder, file) = name.pathParts
-            let path = FileIdentity.resolved("\(folder)/\(file)")
-            guard ["", "./"].contains(subfolder), !TextFile.mayBlock(path: path),
-                path == FileIdentity.resolved(folder).replacing(/^\/$/, with: "") + "/\(file)"
-            else {
-                throw ValidationError(
-                    "a lesson reads only regular files in its own folder: copy '\(name)' there, and "
-                        + "give its name alone")
-            }
-            return path
+        case .folder(let folder): return try Self.path(of: name, directlyIn: folder)
         }
+    }
+
+    /// Returns the path of a regular file in `folder`. Throws a `ValidationError` for a name such
+    /// as `../graph.csv`, for a pipe or a device, and for a symbolic link to another file.
+    private static func path(of name: String, directlyIn folder: String) throws -> String {
+        let (subfolder, file) = name.pathParts
+        let isNameAlone = subfolder == "" || subfolder == "./"
+        let resolvedPath = FileIdentity.resolved("\(folder)/\(file)")
+
+        guard isNameAlone, !TextFile.mayBlock(path: resolvedPath),
+            resolvedPath == pathWithoutFollowingLink(to: file, in: folder)
+        else {
+            throw ValidationError(
+                "a lesson reads only regular files in its own folder: copy '\(name)' there, and "
+                    + "give its name alone")
+        }
+        return resolvedPath
+    }
+
+    /// Returns the path that `file` resolves to unless it is a symbolic link itself.
+    private static func pathWithoutFollowingLink(to file: String, in folder: String) -> String {
+        // The root folder, `/`, already ends with the slash.
+        FileIdentity.resolved(folder).replacing(/^\/$/, with: "") + "/\(file)"
     }
 }

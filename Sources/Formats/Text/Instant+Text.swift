@@ -1,7 +1,11 @@
 import ArgumentParser
 package import Engine
 
+/// Moments of a run as users write them, counted from its start.
 extension Instant {
+    /// The whole minutes in `OptionText.longestSpan`.
+    private static var maxClockMinutes: Int { 16_666 }
+
     /// Creates the moment from text such as `8.2`, `8.2s` or `1m8s`, or `1:08.20` as on the
     /// screen's clock.
     ///
@@ -14,13 +18,17 @@ extension Instant {
         self = .zero + span
     }
 
-    /// Returns the time in a text with minutes, a colon and seconds; nil for any other text.
+    /// Returns the time in minutes and seconds such as `1:08.20`; nil for any other text.
     private static func span(onClock text: String) -> TimeSpan? {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
-        guard parts.count == 2, let minutes = Int(digits: parts[0]), minutes <= 16_666,
-            !parts[1].contains(where: \.isLetter), let seconds = TimeSpan(parsing: parts[1]),
-            seconds < .seconds(60)
-        else { return nil }
+        guard parts.count == 2 else { return nil }
+
+        guard let minutes = Int(digits: parts[0]), minutes <= maxClockMinutes else { return nil }
+
+        let hasUnit = parts[1].contains(where: \.isLetter)
+        guard !hasUnit, let seconds = TimeSpan(parsing: parts[1]), seconds < .seconds(60) else {
+            return nil
+        }
         return .seconds(60 * Int64(minutes)) + seconds
     }
 }

@@ -12,8 +12,9 @@ struct NodeRangeText {
     /// Creates a range from a word such as `n3` or `n0-n8`. Throws a `ValidationError`.
     init(_ word: Substring) throws {
         let ends = word.split(separator: "-", omittingEmptySubsequences: false)
-            .map(NodeID.init(name:))
-        guard ends.count <= 2, let first = ends.first ?? nil, let last = ends.last ?? nil else {
+        guard ends.count <= 2, let first = ends.first.flatMap(NodeID.init(name:)),
+            let last = ends.last.flatMap(NodeID.init(name:))
+        else {
             throw ValidationError(
                 "'\(word)' must be a node or a range of them, such as n3 or n0-n8, "
                     + "up to n\(Self.maxNodeIndex)")
@@ -26,12 +27,14 @@ struct NodeRangeText {
 
     /// Returns true if `word` begins with `n` and a digit.
     static func looksLikeNodes(_ word: Substring) -> Bool {
-        word.first == "n" && word.dropFirst().first?.isWholeNumber == true
+        guard word.first == "n", let second = word.dropFirst().first else { return false }
+        return second.isWholeNumber
     }
 }
 
 extension NodeID {
-    /// Creates the node called `name`, such as `n3`; nil if that is not the name of a node.
+    /// Creates the node called `name`, such as `n3`; nil if that is not exactly the name of a node,
+    /// as with `n03`.
     fileprivate init?(name: Substring) {
         guard name.first == "n", let number = Int(digits: name.dropFirst()),
             number <= NodeRangeText.maxNodeIndex, name == "n\(number)"

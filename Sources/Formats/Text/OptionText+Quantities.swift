@@ -1,7 +1,9 @@
 package import Engine
 
-/// One parser per quantity, shared by options, faults, goals, ranges, commands and files. Each
-/// returns nil for invalid text.
+/// Parsers for numbers with units, such as `1m30s`, `3%`, `10kB` and `38Mbps`.
+///
+/// There is one parser per quantity, shared by options, faults, goals, ranges, commands and files.
+/// Each returns nil for invalid text.
 extension OptionText {
     // MARK: Durations
 
@@ -22,17 +24,27 @@ extension OptionText {
         }
 
         private static let byName: [String: Unit] = {
-            let synonyms: [(Unit, String)] = [
-                (.nanoseconds, "nsec nanos nanosecond"), (.seconds, "sec secs second"),
-                (.microseconds, "µs μs usec micros microsecond"), (.hours, "hr hrs hour"),
-                (.milliseconds, "msec msecs millis millisecond"), (.minutes, "min mins minute"),
-                (.days, "day"),
-            ]
-            let names = synonyms.flatMap { unit, names in
-                "\(unit) \(unit.rawValue) \(names)".split(separator: " ").map { (String($0), unit) }
+            var units: [String: Unit] = [:]
+            for unit in allCases {
+                let fullName = "\(unit)"
+                for name in [fullName, unit.rawValue] + unit.synonyms { units[name] = unit }
             }
-            return Dictionary(uniqueKeysWithValues: names)
+            return units
         }()
+
+        /// The names besides the name of the case and its raw value.
+        private var synonyms: [String] {
+            switch self {
+            case .nanoseconds: ["nsec", "nanos", "nanosecond"]
+            // The micro sign and the Greek letter mu look the same.
+            case .microseconds: ["\u{B5}s", "\u{3BC}s", "usec", "micros", "microsecond"]
+            case .milliseconds: ["msec", "msecs", "millis", "millisecond"]
+            case .seconds: ["sec", "secs", "second"]
+            case .minutes: ["min", "mins", "minute"]
+            case .hours: ["hr", "hrs", "hour"]
+            case .days: ["day"]
+            }
+        }
 
         /// The length in nanoseconds.
         var nanosecondCount: Int64 {
@@ -56,59 +68,77 @@ extension OptionText {
     package static func timeSpan(
         _ text: Substring, in unit: Unit? = nil, from shortest: TimeSpan = .zero
     ) -> TimeSpan? {
-        let longest = longestSpan.microseconds * 1_000
-        var rest = text.trimmingPrefix("+")
+        guard let nanoseconds = totalNanoseconds(in: text, bareUnit: unit),
+            nanoseconds.isMultiple(of: 1_000)
+        else { return nil }
+
+        let microseconds = nanoseconds / 1_000
+        return microseconds >= shortest.microseconds ? .microseconds(microseconds) : nil
+    }
+
+    /// Adds up the parts of a duration such as `1h2m30s`; nil if the sum exceeds `longestSpan`.
+    /// `bareUnit` is the unit of a number that stands alone.
+    private static func totalNanoseconds(in text: Substring, bareUnit: Unit?) -> Int64? {
+        let maxTotal = longestSpan.microseconds * 1_000
         var total: Int64 = 0
-        var bareUnit = unit
-        var largestUnit = Int64.max
+        var rest = text.trimmingPrefix("+")
+        var impliedUnit = bareUnit
+        var maxUnitLength = Int64.max
         repeat {
-            let (number, tail) = splitNumber(rest)
-            let name = tail.prefix(while: \.isLetter)
-            guard let unit = tail.isEmpty ? bareUnit : Unit(name: name),
-                unit.nanosecondCount <= largestUnit,
-                let length = scaledDecimal(number, by: unit.nanosecondCount),
-                length <= longest - total
+            let (number, afterNumber) = splitNumber(rest)
+            let unitName = afterNumber.prefix(while: \.isLetter)
+            let unit = afterNumber.isEmpty ? impliedUnit : Unit(name: unitName)
+            guard let unit, unit.nanosecondCount <= maxUnitLength else { return nil }
+
+            guard let length = scaledDecimal(number, by: unit.nanosecondCount),
+                length <= maxTotal - total
             else { return nil }
             total += length
-            rest = tail[name.endIndex...].drop(while: \.isWhitespace)
-            bareUnit = nil
-            // '1m 30s' is one duration, but '2s 4s' are two.
-            largestUnit = rest.startIndex == name.endIndex ? .max : unit.nanosecondCount - 1
+            rest = afterNumber[unitName.endIndex...].drop(while: \.isWhitespace)
+
+            // A further part needs a unit, and after a space a smaller one: '1m 30s' is one
+            // duration, but '2s 4s' are two.
+            impliedUnit = nil
+            let isAfterSpace = rest.startIndex != unitName.endIndex
+            maxUnitLength = isAfterSpace ? unit.nanosecondCount - 1 : .max
         } while !rest.isEmpty
-        guard total.isMultiple(of: 1_000), total / 1_000 >= shortest.microseconds else {
-            return nil
-        }
-        return .microseconds(total / 1_000)
+        return total
     }
 
     // MARK: Numbers
 
     /// Parses a share from 0 to 1: `0.03`, `3%` or `3/100`.
     package static func share(_ text: Substring) -> Double? {
-        ratio(text).flatMap { $0 <= 1 ? $0 : nil }
+        guard let share = ratio(text), share <= 1 else { return nil }
+        return share
     }
 
-    /// Parses a number from 0, a percentage or a fraction.
+    /// Parses a number from 0, a percentage or a fraction: `1.5`, `150%` or `3/2`.
     package static func ratio(_ text: Substring) -> Double? {
+        guard let ratio = uncheckedRatio(text), ratio.isFinite, ratio >= 0 else { return nil }
+        // `abs` turns -0 into 0.
+        return abs(ratio)
+    }
+
+    private static func uncheckedRatio(_ text: Substring) -> Double? {
+        let (number, unit) = splitNumber(text)
+        // A division would not always give the same number as the decimal fraction.
+        if unit == "%" { return Double(number + "e-2") }
+
         let parts = text.split(separator: "/", omittingEmptySubsequences: false)
-        var ratio: Double?
-        if case let (number, unit) = splitNumber(text), unit == "%" {
-            // A division would not always give the same number as the decimal fraction.
-            ratio = Double(number + "e-2")
-        } else if parts.count == 2, let part = Double(parts[0]), let whole = Double(parts[1]) {
-            ratio = part / whole
-        } else {
-            ratio = Double(text)
+        if parts.count == 2, let numerator = Double(parts[0]), let denominator = Double(parts[1]) {
+            return numerator / denominator
         }
-        return ratio.flatMap { $0.isFinite && $0 >= 0 ? abs($0) : nil }
+        return Double(text)
     }
 
     /// Returns a number such as `0.25`, `1_000`, `10k` or `1M`, times `scale`; nil unless the
     /// product is whole.
     package static func count(_ text: Substring, scaledBy scale: Int64 = 1) -> Int64? {
-        let (number, prefix) = splitNumber(text)
+        let (number, suffix) = splitNumber(text)
         let factors: [Substring: Int64] = ["": 1, "k": 1_000, "K": 1_000, "M": 1_000_000]
-        return factors[prefix].flatMap { scaledDecimal(number, by: $0 * scale) }
+        guard let factor = factors[suffix] else { return nil }
+        return scaledDecimal(number, by: factor * scale)
     }
 
     /// Parses a number that need not be whole: `2.5`, `1e3`, `10k`.
@@ -119,14 +149,18 @@ extension OptionText {
     /// Parses operations per second: `100`, `100/s`, `10k ops/s`, `30/min`.
     static func rate(_ text: Substring) -> Double? {
         let parts = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
+
         let nouns = ["ops", "op", "requests", "req", "rps", "qps", "Hz"]
-        var amount = parts[0].dropLast(nouns.first(where: parts[0].hasSuffix)?.count ?? 0)
-        while amount.last == " " { amount.removeLast() }
-        guard parts.count == 2 else { return number(amount) }
-        guard let unit = Unit(name: parts[1]) else { return nil }
-        return number(amount).map {
-            unit == .seconds ? $0 : $0 * 1e9 / Double(unit.nanosecondCount)
+        var amountText = parts[0]
+        if let noun = nouns.first(where: amountText.hasSuffix) {
+            amountText = amountText.dropLast(noun.count)
         }
+        while amountText.last == " " { amountText.removeLast() }
+        guard let amount = number(amountText) else { return nil }
+
+        guard parts.count == 2 else { return amount }
+        guard let unit = Unit(name: parts[1]) else { return nil }
+        return unit == .seconds ? amount : amount * 1e9 / Double(unit.nanosecondCount)
     }
 
     // MARK: Data
@@ -139,7 +173,10 @@ extension OptionText {
         switch name.lowercased() {
         case "", "b", "byte", "bytes": return scaledDecimal(number, by: factor)
         case "bit", "bits":
-            return scaledDecimal(number, by: factor).flatMap { $0.isMultiple(of: 8) ? $0 / 8 : nil }
+            guard let bits = scaledDecimal(number, by: factor), bits.isMultiple(of: 8) else {
+                return nil
+            }
+            return bits / 8
         default: return nil
         }
     }
@@ -149,30 +186,37 @@ extension OptionText {
     package static func bitsPerSecond(_ text: Substring) -> Int64? {
         let (number, unit) = splitNumber(text)
         let (factor, name) = splitPrefix(unit)
-        let suffix = ["/s", "/sec", "ps"].first(where: name.lowercased().hasSuffix)
-        let noun = name.dropLast(suffix?.count ?? 0)
-        if noun == "b" || ["bit", "bits"].contains(noun.lowercased()) {
-            return scaledDecimal(number, by: factor)
-        }
-        let isBytes = noun == "B" && name != "BPS" || ["byte", "bytes"].contains(noun.lowercased())
-        return isBytes && suffix != nil ? scaledDecimal(number, by: 8 * factor) : nil
+        let perSecond = ["/s", "/sec", "ps"].first(where: name.lowercased().hasSuffix)
+        let noun = name.dropLast(perSecond?.count ?? 0)
+
+        let isBits = noun == "b" || ["bit", "bits"].contains(noun.lowercased())
+        if isBits { return scaledDecimal(number, by: factor) }
+
+        let isBytes =
+            (noun == "B" && name != "BPS") || ["byte", "bytes"].contains(noun.lowercased())
+        guard isBytes, perSecond != nil else { return nil }
+        return scaledDecimal(number, by: 8 * factor)
     }
 
-    /// Splits `unit` into the factor of its decimal or binary prefix, and the rest.
+    /// Splits `unit` into the factor of its decimal or binary prefix, and the rest: `kB` is 1,000
+    /// and `B`, and `KiB` is 1,024 and `B`.
     private static func splitPrefix(_ unit: Substring) -> (factor: Int64, name: Substring) {
-        guard let power = ["k", "m", "g", "t"].firstIndex(of: unit.prefix(1).lowercased()) else {
+        let prefixes = ["k", "m", "g", "t"]
+        guard let index = prefixes.firstIndex(of: unit.prefix(1).lowercased()) else {
             return (1, unit)
         }
+
         let isBinary = unit.dropFirst().prefix(1).lowercased() == "i"
-        let factor = (0...power).reduce(1 as Int64) { factor, _ in
-            factor * (isBinary ? 1_024 : 1_000)
-        }
+        let base: Int64 = isBinary ? 1_024 : 1_000
+        var factor = base
+        for _ in 0..<index { factor *= base }
         return (factor, unit.dropFirst(isBinary ? 2 : 1))
     }
 
     // MARK: Digits
 
-    /// Splits `text` into the digits at its start, and what follows them after any spaces.
+    /// Splits `text` into the digits at its start, and what follows them after any spaces:
+    /// `1.5 KiB` into `1.5` and `KiB`.
     private static func splitNumber(_ text: Substring) -> (number: Substring, unit: Substring) {
         let number = text.prefix { $0.isNumber || $0 == "." || $0 == "_" }
         return (number, text[number.endIndex...].drop(while: \.isWhitespace))
@@ -183,19 +227,31 @@ extension OptionText {
     /// Returns nil if `text` is not a number in digits without a sign, such as `2`, `.5` or
     /// `1_000`, or if the product is not whole or overflows.
     package static func scaledDecimal(_ text: Substring, by scale: Int64) -> Int64? {
-        let (zero, point) = (UInt8(ascii: "0"), UInt8(ascii: "."))
+        let zero = UInt8(ascii: "0")
+        let point = UInt8(ascii: ".")
         var digits = text.utf8.filter { $0 != UInt8(ascii: "_") }
         guard digits.contains(where: { $0 != point }) else { return nil }
-        var fractionCount = 0
-        if let index = digits.firstIndex(of: point) {
+
+        // Remove the point and the zeros at the end: `1.250` is 125 with two decimals.
+        var decimalCount = 0
+        if let pointIndex = digits.firstIndex(of: point) {
             while digits.last == zero { digits.removeLast() }
-            digits.remove(at: index)
-            fractionCount = digits.count - index
+            digits.remove(at: pointIndex)
+            decimalCount = digits.count - pointIndex
         }
-        guard digits.count <= 24, digits.allSatisfy({ $0 &- zero < 10 }) else { return nil }
-        let number = digits.reduce(0 as Int128) { 10 * $0 + Int128($1 - zero) }
-        let divisor = (0..<fractionCount).reduce(1 as Int128) { divisor, _ in 10 * divisor }
-        let (product, overflows) = number.multipliedReportingOverflow(by: Int128(scale))
-        return overflows || product % divisor != 0 ? nil : Int64(exactly: product / divisor)
+        let maxDigitCount = 24
+        guard digits.count <= maxDigitCount, digits.allSatisfy({ $0.isASCIIDigit }) else {
+            return nil
+        }
+
+        // The number is `numerator / denominator`, such as 125 / 100.
+        var numerator: Int128 = 0
+        for digit in digits { numerator = 10 * numerator + Int128(digit - zero) }
+        var denominator: Int128 = 1
+        for _ in 0..<decimalCount { denominator *= 10 }
+
+        let (product, overflows) = numerator.multipliedReportingOverflow(by: Int128(scale))
+        guard !overflows, product % denominator == 0 else { return nil }
+        return Int64(exactly: product / denominator)
     }
 }

@@ -20,7 +20,7 @@ package enum OptionText {
         return number
     }
 
-    /// Parses an unsigned whole number of 64 bits.
+    /// Parses an unsigned whole number of 64 bits, such as `42`.
     static func seed(_ text: String) throws -> UInt64 {
         guard let seed = UInt64(text) else {
             throw ValidationError("it must be a whole number from 0 to \(UInt64.max)")
@@ -30,9 +30,14 @@ package enum OptionText {
 
     /// Parses a playback speed as a multiple of real time: `0.25`, `x4`, `4x`, `50%` or `1/3`.
     package static func speed(_ text: String) throws -> Double {
-        let isSign = { (character: Character?) in character.map("xX×".contains) ?? false }
-        let number =
-            isSign(text.first) ? text.dropFirst() : text.dropLast(isSign(text.last) ? 1 : 0)
+        let timesSigns = "xX×"
+        var number = text[...]
+        if let first = text.first, timesSigns.contains(first) {
+            number = text.dropFirst()
+        } else if let last = text.last, timesSigns.contains(last) {
+            number = text.dropLast()
+        }
+
         guard let multiple = ratio(number), (0.01...1_000).contains(multiple) else {
             throw ValidationError(
                 "there is no speed '\(text)': use a multiple from x0.01 to x1000, such as 4 or x0.5"
@@ -59,6 +64,7 @@ package enum OptionText {
         let longest = 1_000_000
         // Most latencies are whole numbers, and a map may have a million of them.
         if let whole = Int(digits: text), whole <= longest { return whole }
+
         guard let latency = computedSpan(text) ?? timeSpan(text, in: .milliseconds),
             latency <= .milliseconds(Int64(longest))
         else {
@@ -74,30 +80,31 @@ package enum OptionText {
     private static func computedSpan(_ text: Substring) -> TimeSpan? {
         let number = Substring(text.utf8.prefix(while: "0123456789.eE+-".utf8.contains))
         let name = text[number.endIndex...]
-        guard let unit = name.isEmpty ? .milliseconds : Unit(name: name),
-            let value = Double(number),
-            case let microseconds = value * Double(unit.nanosecondCount) / 1_000,
-            (0...Double(longestSpan.microseconds)).contains(microseconds)
-        else { return nil }
+        let unit = name.isEmpty ? .milliseconds : Unit(name: name)
+        guard let unit, let value = Double(number) else { return nil }
+
+        let microseconds = value * Double(unit.nanosecondCount) / 1_000
+        guard (0...Double(longestSpan.microseconds)).contains(microseconds) else { return nil }
         return .microseconds(Int64(microseconds.rounded()))
     }
 
-    /// Returns the choice whose name is `text`.
+    /// Returns the choice whose name is `text`. An error lists the names:
+    /// `it must be one of all, neighbors`.
     static func choice<Choice>(_ text: String, among choices: [(String, Choice)]) throws -> Choice {
-        guard let (_, choice) = choices.first(where: { $0.0 == text }) else {
-            let names = choices.map(\.0)
-            throw ValidationError(
-                "it must be \(choices.count == 1 ? "" : "one of ")"
-                    + names.joined(separator: ", ") + text.didYouMeanSuffix(among: names))
-        }
-        return choice
+        for (name, choice) in choices where name == text { return choice }
+
+        let names = choices.map { name, _ in name }
+        let opening = names.count == 1 ? "it must be " : "it must be one of "
+        throw ValidationError(
+            opening + names.joined(separator: ", ") + text.didYouMeanSuffix(among: names))
     }
 
-    /// Parses `none`, or families of faults separated by commas, without duplicates.
+    /// Parses `none`, or families of faults such as `partition,kill`, without duplicates.
     ///
     /// The result has the order of `Nemesis.Family.allCases`.
     static func families(_ text: String) throws -> [Nemesis.Family] {
         if text == "none" { return [] }
+
         var families: [Nemesis.Family] = []
         for word in text.split(separator: ",", omittingEmptySubsequences: false) {
             guard let family = Nemesis.Family(rawValue: String(word)) else {
@@ -117,11 +124,10 @@ package enum OptionText {
 }
 
 extension Int {
-    /// Creates a number from digits without a sign; nil if `text` has anything else, or the number
-    /// does not fit.
+    /// Creates a number from digits without a sign, such as `25`; nil if `text` has anything else,
+    /// or the number does not fit.
     package init?(digits text: Substring) {
-        let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
-        guard text.utf8.allSatisfy(digits.contains) else { return nil }
+        guard text.utf8.allSatisfy({ $0.isASCIIDigit }) else { return nil }
         self.init(text)
     }
 }

@@ -1,4 +1,5 @@
-/// The character references of HTML and XML, such as `&eacute;`, `&#233;` and `&#xE9;`.
+/// The character references of HTML and XML, such as `&eacute;`, `&#233;` and `&#xE9;`, which all
+/// stand for `é`.
 extension String {
     /// The text with characters in place of its references. An unknown reference stays.
     package var decodingCharacterReferences: String {
@@ -8,11 +9,13 @@ extension String {
     /// Returns the text with each reference replaced by the `character` for the text between its
     /// `&` and `;`, unless that is nil.
     func replacingReferences(with character: (String) -> Unicode.Scalar?) -> String {
-        guard utf8.contains(0x26) else { return self }
-        var (result, rest) = ([UInt8](), Array(utf8)[...])
+        let ampersand = UInt8(ascii: "&")
+        guard utf8.contains(ampersand) else { return self }
+
+        var result: [UInt8] = []
+        var rest = Array(utf8)[...]
         while let byte = rest.popFirst() {
-            let name = byte.ascii == "&" ? rest.prefix(while: \.isInReference) : []
-            if !name.isEmpty, rest.dropFirst(name.count).first?.ascii == ";",
+            if byte == ampersand, let name = rest.leadingReferenceName,
                 let scalar = character(String(decoding: name, as: UTF8.self))
             {
                 result += scalar.utf8
@@ -25,22 +28,28 @@ extension String {
     }
 }
 
-extension UInt8 {
-    fileprivate var isInReference: Bool {
-        isASCIIDigit || ("a"..."z").contains((self | 0x20).ascii) || "#_-.".utf8.contains(self)
+extension ArraySlice<UInt8> {
+    /// The name in text that begins like `eacute;` or `#233;`; nil if no name and semicolon follow.
+    fileprivate var leadingReferenceName: ArraySlice<UInt8>? {
+        let name = prefix { $0.isASCIIDigit || $0.isASCIILetter || "#_-.".utf8.contains($0) }
+        let isClosed = dropFirst(name.count).first?.ascii == ";"
+        return !name.isEmpty && isClosed ? name : nil
     }
 }
 
 extension Unicode.Scalar {
     /// Creates the character for `#233`, `#xE9` or a name of HTML 4; nil if there is none.
     init?(reference: String) {
-        let isHexadecimal = reference.hasPrefix("#x") || reference.hasPrefix("#X")
-        let value =
-            reference.hasPrefix("#")
-            ? UInt32(reference.dropFirst(isHexadecimal ? 2 : 1), radix: isHexadecimal ? 16 : 10)
-            : Self.codePoints[reference]
-        guard let value else { return nil }
-        self.init(value)
+        let codePoint =
+            if reference.hasPrefix("#x") || reference.hasPrefix("#X") {
+                UInt32(reference.dropFirst(2), radix: 16)
+            } else if reference.hasPrefix("#") {
+                UInt32(reference.dropFirst(), radix: 10)
+            } else {
+                Self.codePoints[reference]
+            }
+        guard let codePoint else { return nil }
+        self.init(codePoint)
     }
 
     private static let codePoints: [String: UInt32] = {
@@ -68,7 +77,9 @@ extension Unicode.Scalar {
             sube supe 8853 oplus 8855 otimes 8869 perp 8901 sdot 8968 lceil rceil lfloor rfloor
             9001 lang rang 9674 loz 9824 spades 9827 clubs 9829 hearts diams
             """
-        var (codePoints, next) = ([String: UInt32](), UInt32(0))
+
+        var codePoints: [String: UInt32] = [:]
+        var next: UInt32 = 0
         for word in words.split(whereSeparator: \.isWhitespace) {
             if let number = UInt32(word) {
                 next = number

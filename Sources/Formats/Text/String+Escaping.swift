@@ -1,32 +1,47 @@
-/// Names as single words, in which `%20` stands for a space, as in a URL.
+/// Names as single words, so that a command can be split at its spaces: `New York` becomes
+/// `New%20York`. This is the *percent-encoding* of URLs.
 extension String {
     /// Returns the text with percent-encoding for everything but letters, digits, `_`, `.` and the
     /// characters in `kept`.
     package func percentEncoded(keeping kept: String = "") -> String {
         unicodeScalars.map { scalar in
-            let isPlain =
-                scalar.isASCII
-                ? Character(scalar).isLetter || Character(scalar).isNumber || scalar == "_"
-                    || scalar == "." || kept.unicodeScalars.contains(scalar)
-                : [.lowercaseLetter, .uppercaseLetter, .otherLetter]
-                    .contains(scalar.properties.generalCategory)
-            return isPlain ? String(scalar) : Self.encoding(of: scalar)
+            Self.isPlain(scalar, keeping: kept) ? String(scalar) : Self.encoding(of: scalar)
         }.joined()
     }
 
-    /// The percent-encoded text with its first character encoded too, so that it is no keyword.
+    /// The percent-encoded text with its first character encoded too, so that it is no keyword:
+    /// `all` becomes `%61ll`.
     var percentEncodedAsLiteral: String {
         guard let first = unicodeScalars.first else { return self }
         return Self.encoding(of: first) + String(unicodeScalars.dropFirst()).percentEncoded()
     }
 
-    private static func encoding(of scalar: Unicode.Scalar) -> String {
-        String(scalar).utf8.map {
-            ($0 < 16 ? "%0" : "%") + String($0, radix: 16, uppercase: true)
-        }.joined()
+    /// Returns true if `scalar` needs no encoding. Beyond ASCII, only letters need none.
+    private static func isPlain(_ scalar: Unicode.Scalar, keeping kept: String) -> Bool {
+        guard scalar.isASCII else {
+            switch scalar.properties.generalCategory {
+            case .lowercaseLetter, .uppercaseLetter, .otherLetter: return true
+            default: return false
+            }
+        }
+
+        let byte = UInt8(ascii: scalar)
+        return byte.isASCIILetter || byte.isASCIIDigit || scalar == "_" || scalar == "."
+            || kept.unicodeScalars.contains(scalar)
     }
 
-    /// The text with each quotation, such as `"New York"`, replaced by one literal word.
+    /// Returns a percent sign and two hexadecimal digits for each byte: `%E2%82%AC` for `€`.
+    private static func encoding(of scalar: Unicode.Scalar) -> String {
+        var encoded = ""
+        for byte in scalar.utf8 {
+            encoded += byte < 16 ? "%0" : "%"
+            encoded += String(byte, radix: 16, uppercase: true)
+        }
+        return encoded
+    }
+
+    /// The text with each quotation replaced by one literal word: `kill "New York"` becomes
+    /// `kill %4Eew%20York`.
     var withQuotationsPercentEncoded: String {
         replacingQuotations(with: \.percentEncodedAsLiteral)
     }
@@ -36,10 +51,12 @@ extension String {
 
     private func replacingQuotations(with replacement: (String) -> String) -> String {
         let scalars = unicodeScalars
-        var (result, index) = ("", scalars.startIndex)
+        var result = ""
+        var index = scalars.startIndex
         while index < scalars.endIndex {
             if let end = scalars.closingQuote(forOpeningAt: index) {
-                result += replacement(String(scalars[index..<end].dropFirst()))
+                let quotedText = String(scalars[index..<end].dropFirst())
+                result += replacement(quotedText)
                 index = end
             } else {
                 result.unicodeScalars.append(scalars[index])
@@ -61,25 +78,40 @@ extension String.UnicodeScalarView {
         case "‘": closer = "’"
         default: return nil
         }
+
+        // A name may also begin after the punctuation of a command, as in `n3|"New York"`.
         let previous = self[..<index].last ?? " "
+        let beginsWord =
+            previous.properties.isWhitespace || "|>,-".unicodeScalars.contains(previous)
+        guard beginsWord else { return nil }
+
         let rest = self[self.index(after: index)...]
-        guard previous.properties.isWhitespace || "|>,-".unicodeScalars.contains(previous),
-            rest.first != closer
-        else { return nil }
-        return rest.firstIndex(of: closer)
+        let isEmptyQuotation = rest.first == closer
+        return isEmptyQuotation ? nil : rest.firstIndex(of: closer)
     }
 }
 
 extension StringProtocol {
     /// The text without percent-encoding. A `%` that no two hexadecimal digits follow stays.
     package var percentDecoded: String {
-        var (bytes, rest) = ([UInt8](), Array(utf8)[...])
-        let digit = { (byte: UInt8) in Character(Unicode.Scalar(byte)).hexDigitValue }
+        var bytes: [UInt8] = []
+        var rest = Array(utf8)[...]
         while let byte = rest.popFirst() {
-            let digits = byte == UInt8(ascii: "%") ? rest.prefix(2).compactMap(digit) : []
-            bytes.append(digits.count == 2 ? UInt8(16 * digits[0] + digits[1]) : byte)
-            if digits.count == 2 { rest = rest.dropFirst(2) }
+            if byte.ascii == "%", let decoded = rest.leadingHexadecimalByte {
+                bytes.append(decoded)
+                rest = rest.dropFirst(2)
+            } else {
+                bytes.append(byte)
+            }
         }
         return String(decoding: bytes, as: UTF8.self)
+    }
+}
+
+extension ArraySlice<UInt8> {
+    /// The byte that two hexadecimal digits at the start stand for, such as `2C`; nil without them.
+    fileprivate var leadingHexadecimalByte: UInt8? {
+        let digits = prefix(2).compactMap { Character($0.ascii).hexDigitValue }
+        return digits.count == 2 ? UInt8(16 * digits[0] + digits[1]) : nil
     }
 }

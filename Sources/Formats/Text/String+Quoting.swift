@@ -1,62 +1,80 @@
 import ArgumentParser
 import Text
 
+/// Quoting for shells and for CSV files, so that any text stays one word or one cell.
 extension String {
+    // MARK: Shells
+
     /// Splits the text into words as a shell does: at whitespace, except in quotes or after a
     /// backslash. Unicode spaces count too, since text may be pasted from a web page.
+    ///
+    ///     --fault 'kill n3 at 2s' --topology my\ graph.csv
     ///
     /// Throws a `ValidationError` if a quote is not closed, or if the text ends with a backslash.
     package func shellWords() throws -> [String] {
         var words: [String] = []
+        // Nil between words. A word may be empty, as `''` is.
         var word: String?
-        var quote: Unicode.Scalar?
+        var openQuote: Unicode.Scalar?
         var rest = unicodeScalars[...]
         while let character = rest.popFirst() {
-            switch (character, quote) {
-            case ("\\", let quote) where quote != "'":
+            if character == "\\" && openQuote != "'" {
                 guard let next = rest.popFirst() else {
                     throw ValidationError("'\(self)' ends with a backslash: leave it out.")
                 }
                 // In double quotes, a backslash only escapes a double quote or another backslash.
-                let isKept = quote == "\"" && next != "\"" && next != "\\"
-                word = (word ?? "") + (isKept ? "\\" : "") + String(next)
-            case (quote, _):
-                quote = nil
-            case ("'", nil), ("\"", nil):
-                quote = character
+                let keepsBackslash = openQuote == "\"" && next != "\"" && next != "\\"
+                word = (word ?? "") + (keepsBackslash ? "\\" : "") + String(next)
+            } else if character == openQuote {
+                openQuote = nil
+            } else if openQuote == nil && (character == "'" || character == "\"") {
+                openQuote = character
                 word = word ?? ""
-            case (_, nil) where character.properties.isWhitespace:
+            } else if openQuote == nil && character.properties.isWhitespace {
                 if let word { words.append(word) }
                 word = nil
-            default:
+            } else {
                 word = (word ?? "") + String(character)
             }
         }
-        if let quote { throw ValidationError("a quote in '\(self)' is not closed: add \(quote).") }
+
+        if let openQuote {
+            throw ValidationError("a quote in '\(self)' is not closed: add \(openQuote).")
+        }
         if let word { words.append(word) }
         return words
     }
 
     /// The text as one word for a POSIX shell: in quotes if it needs them, as some faults and file
     /// names do. The word is on one line, and has nothing that a terminal would interpret.
+    ///
+    ///     heap                   plain text
+    ///     'kill n3 at 2s'        other printable text
+    ///     "$(printf 'a\011b')"   text with a character such as a tab
     package var shellQuoted: String {
         // zsh expands a word that begins with an equals sign.
-        if !isEmpty && utf8.first?.ascii != "=" && utf8.allSatisfy(\.isPlainForShell) {
-            return self
+        let isPlain = !isEmpty && utf8.first?.ascii != "=" && utf8.allSatisfy(\.isPlainForShell)
+        if isPlain { return self }
+
+        let hasUnprintable = unicodeScalars.contains {
+            $0.isTerminalControl || ($0 != " " && $0.properties.isWhitespace)
         }
-        let isPrintable = !unicodeScalars.contains {
-            $0.isTerminalControl || $0 != " " && $0.properties.isWhitespace
-        }
-        if isPrintable { return "'" + replacingBytes(of: "'", with: "'\\''") + "'" }
-        // dash lacks $'…', so that is only for the final line feeds, which $(…) would drop.
-        let lineFeedCount = utf8.reversed().prefix { $0.ascii == "\n" }.count
-        let format = utf8.dropLast(lineFeedCount).map { byte in
-            byte.isPlainForShell && byte.ascii != "%" && byte.ascii != "-"
-                ? String(byte.ascii) : "\\\(String(0o1000 + Int(byte), radix: 8).dropFirst())"
-        }
-        let end = String(repeating: #"$'\n'"#, count: lineFeedCount)
-        return "\"$(printf '\(format.joined())')\"" + end
+        if hasUnprintable { return printfWord }
+
+        return "'" + replacingBytes(of: "'", with: "'\\''") + "'"
     }
+
+    /// A word in which the shell gets the text from `printf`.
+    private var printfWord: String {
+        // dash lacks $'…', so that is only for the final line feeds, which $(…) would drop.
+        let lineFeedCount = utf8.reversed().prefix { $0 == .lineFeed }.count
+        let finalLineFeeds = String(repeating: #"$'\n'"#, count: lineFeedCount)
+
+        let format = utf8.dropLast(lineFeedCount).map(\.inPrintfFormat).joined()
+        return "\"$(printf '\(format)')\"" + finalLineFeeds
+    }
+
+    // MARK: CSV
 
     /// The text as a cell of a CSV file (RFC 4180), with quotes if it needs them. Semicolons
     /// replace line breaks, and control characters are `visible`.
@@ -67,19 +85,29 @@ extension String {
     package var csvCell: String {
         let line = split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
             .joined(separator: "; ").terminalEscaped
-        let cell = line.unicodeScalars.split(separator: ";", omittingEmptySubsequences: false)
-            .map { piece in
-                piece.split(separator: "\t", omittingEmptySubsequences: false)
-                    .map { String($0).withoutFormula }.joined(separator: "\t")
-            }.joined(separator: ";")
-        guard cell.utf8.contains(where: ",;\t\"".utf8.contains) else { return cell }
+        let cell = line.mappingParts(between: ";") { part in
+            part.mappingParts(between: "\t", \.withoutFormula)
+        }
+
+        let needsQuotes = cell.utf8.contains(where: ",;\t\"".utf8.contains)
+        guard needsQuotes else { return cell }
         return "\"" + cell.replacingBytes(of: "\"", with: "\"\"") + "\""
     }
 
-    /// The text with an apostrophe before it if a spreadsheet would evaluate it.
+    /// Returns the text with `transform` applied to each part around its separators.
+    private func mappingParts(
+        between separator: Unicode.Scalar, _ transform: (String) -> String
+    ) -> String {
+        let parts = unicodeScalars.split(separator: separator, omittingEmptySubsequences: false)
+        return parts.map { transform(String($0)) }.joined(separator: String(separator))
+    }
+
+    /// The text with an apostrophe before it if a spreadsheet would evaluate it, such as `=1+2`.
     private var withoutFormula: String {
         let text = unicodeScalars.drop { $0.properties.isWhitespace || $0 == "\"" }
-        guard let first = text.first, "=+-@＝＋－＠".unicodeScalars.contains(first) else { return self }
+        let formulaSigns = "=+-@＝＋－＠".unicodeScalars
+        guard let first = text.first, formulaSigns.contains(first) else { return self }
+
         // `Double` also reads "-inf", and "-nan(…)" with any text.
         let isNumber =
             text.allSatisfy("0123456789.eE+-".unicodeScalars.contains)
@@ -99,6 +127,16 @@ extension [String] {
 extension UInt8 {
     /// True if the byte has no special meaning inside a word of a shell.
     fileprivate var isPlainForShell: Bool {
-        isASCIIDigit || (0x61...0x7A).contains(self | 0x20) || "-_./,:+=@%".utf8.contains(self)
+        isASCIIDigit || isASCIILetter || "-_./,:+=@%".utf8.contains(self)
+    }
+
+    /// The byte in a format of `printf`: itself, or an escape with three octal digits, such as
+    /// `\011`.
+    fileprivate var inPrintfFormat: String {
+        // To `printf`, a percent sign begins a conversion, and a leading hyphen an option.
+        if isPlainForShell && ascii != "%" && ascii != "-" { return String(ascii) }
+
+        let digits = String(self, radix: 8)
+        return "\\" + String(repeating: "0", count: 3 - digits.count) + digits
     }
 }

@@ -6,12 +6,18 @@ package import JSON
 /// A read lists all values of a node, so a log with full lists would grow quadratically. Instead of
 /// the list, an encoded reply has an object with the values `added` and `removed` since the node's
 /// previous reply. The order of a list is not kept.
+///
+///     reply                          in the log
+///     "messages": [0, 1, 2, 3]       "messages": [0, 1, 2, 3]
+///     "messages": [3, 1, 0, 4, 2]    "messages": {"added": [4], "removed": []}
+///
+/// The writer and the reader of a log each have a codec, which must see all replies in order.
 package struct ReadDeltaCodec: Sendable {
     /// The highest value in a list that is encoded. Higher values would need too much memory.
     private static let highestValue = (1 << 24) - 1
 
     /// The values in the latest list of each node.
-    private var lists: [NodeID: ValueSet] = [:]
+    private var latestLists: [NodeID: ValueSet] = [:]
 
     package init() {}
 
@@ -19,25 +25,29 @@ package struct ReadDeltaCodec: Sendable {
     package mutating func encode(_ reply: JSONObject, of node: NodeID) -> JSONObject {
         guard let (key, elements) = Self.list(in: reply), let values = Self.values(of: elements)
         else { return reply }
-        var short = reply
-        short[key] = difference(to: values, of: node) ?? .array(elements)
-        return short
+
+        var encoded = reply
+        encoded[key] = delta(advancingTo: values, of: node) ?? .array(elements)
+        return encoded
     }
 
     /// Returns the encoded form of a reply whose list is given separately, as `values` and `key`.
     package mutating func encode(
         _ reply: JSONObject, listing values: ValueSet, as key: String, of node: NodeID
     ) -> JSONObject {
-        var short = reply
-        short[key] = difference(to: values, of: node) ?? Self.list(of: values)
-        return short
+        var encoded = reply
+        encoded[key] = delta(advancingTo: values, of: node) ?? Self.list(of: values)
+        return encoded
     }
 
-    /// Returns the delta from the node's previous list; nil if the list itself is no longer.
-    private mutating func difference(to values: ValueSet, of node: NodeID) -> JSONValue? {
-        let previous = lists.updateValue(values, forKey: node) ?? ValueSet()
-        let (added, removed) = (values.subtracting(previous), previous.subtracting(values))
-        if added.count + removed.count >= values.count { return .none }
+    /// Makes `values` the node's latest list, and returns the delta from its previous list; nil if
+    /// the delta would not be shorter than the list.
+    private mutating func delta(advancingTo values: ValueSet, of node: NodeID) -> JSONValue? {
+        let previous = latestLists.updateValue(values, forKey: node) ?? ValueSet()
+        let added = values.subtracting(previous)
+        let removed = previous.subtracting(values)
+
+        guard added.count + removed.count < values.count else { return .none }
         return ["added": Self.list(of: added), "removed": Self.list(of: removed)]
     }
 
@@ -49,14 +59,16 @@ package struct ReadDeltaCodec: Sendable {
     package mutating func decode(
         _ reply: JSONObject, of node: NodeID
     ) -> (key: String, values: ValueSet)? {
+        // A full list needs no decoding, but the next delta refers to it.
         if let (_, elements) = Self.list(in: reply) {
-            if let values = Self.values(of: elements) { lists[node] = values }
+            if let values = Self.values(of: elements) { latestLists[node] = values }
             return nil
         }
-        guard let (key, added, removed) = Self.difference(in: reply) else { return nil }
-        var values = (lists[node] ?? ValueSet()).subtracting(removed)
+
+        guard let (key, added, removed) = Self.delta(in: reply) else { return nil }
+        var values = (latestLists[node] ?? ValueSet()).subtracting(removed)
         for value in added { _ = values.insert(value) }
-        lists[node] = values
+        latestLists[node] = values
         return (key, values)
     }
 
@@ -68,14 +80,17 @@ package struct ReadDeltaCodec: Sendable {
         return nil
     }
 
-    private static func difference(
+    /// Returns the first member such as `"messages": {"added": [4], "removed": []}`; nil if there
+    /// is none.
+    private static func delta(
         in reply: JSONObject
     ) -> (key: String, added: ValueSet, removed: ValueSet)? {
         for member in reply.members {
-            if case .array(let added)? = member.value.value(at: "added"),
-                case .array(let removed)? = member.value.value(at: "removed"),
-                let added = values(of: added), let removed = values(of: removed)
-            {
+            guard case .array(let addedElements)? = member.value.value(at: "added"),
+                case .array(let removedElements)? = member.value.value(at: "removed")
+            else { continue }
+
+            if let added = values(of: addedElements), let removed = values(of: removedElements) {
                 return (member.key, added, removed)
             }
         }

@@ -1,6 +1,9 @@
 package import Engine
 import JSON
 
+/// The writing of an event as a line of a trace, which `TraceReader` reads back:
+///
+///     {"at-us":105000,"event":"learned","node":"n1","value":0,"from":null}
 extension TimedEvent {
     /// Appends the event as a JSON object on one line.
     ///
@@ -11,8 +14,10 @@ extension TimedEvent {
         into bytes: inout [UInt8], nodeNames names: [String] = [], client: Int? = nil,
         body: [UInt8]? = nil
     ) {
+        // The writer takes over the buffer until the end, so that appending does not copy it.
         var line = MemberWriter(names: names)
         swap(&line.bytes, &bytes)
+
         line.bytes += "{\"at-us\":\(instant.microseconds)".utf8
         line.write("event", event.name)
         if case .changed(let change) = event {
@@ -20,12 +25,14 @@ extension TimedEvent {
         } else {
             event.writeMembers(to: &line)
         }
+
         if let client { line.write("client", client) }
         if let body {
             line.bytes += ",\"body\":".utf8
             line.bytes += body
         }
         line.bytes.append(UInt8(ascii: "}"))
+
         swap(&line.bytes, &bytes)
     }
 }
@@ -37,49 +44,50 @@ private struct MemberWriter: TraceEventWriter {
     var bytes: [UInt8] = []
 
     mutating func write(_ key: String, _ number: Int?) {
-        add(key)
+        addKey(key)
         bytes += (number?.description ?? "null").utf8
     }
 
     mutating func write(_ key: String, _ text: String) {
-        add(key)
+        addKey(key)
         JSONValue.string(text).write(into: &bytes)
     }
 
     mutating func write(_ key: String, _ node: NodeID?) {
-        add(key)
-        if let node { add(node) } else { bytes += "null".utf8 }
+        addKey(key)
+        if let node { addName(of: node) } else { bytes += "null".utf8 }
     }
 
     mutating func write(_ key: String, _ nodes: NodeSet) {
-        add(key)
-        addList(nodes) { $0.add($1) }
+        addKey(key)
+        addNames(of: nodes)
     }
 
     mutating func write(_ key: String, _ values: some Sequence<ValueID>) {
-        add(key)
-        addList(values) { $0.bytes += $1.description.utf8 }
+        addKey(key)
+        addList(values) { writer, value in writer.bytes += value.description.utf8 }
     }
 
+    /// Writes the links as a list such as `[{"from":["n0"],"to":["n1","n2"]}]`.
     mutating func write(_ key: String, _ links: BlockedLinks) {
-        add(key)
+        addKey(key)
         addList(links.pairs) { writer, pair in
             writer.bytes += "{\"from\":".utf8
-            writer.addList(pair.sources) { $0.add($1) }
+            writer.addNames(of: pair.sources)
             writer.write("to", pair.destinations)
             writer.bytes.append(UInt8(ascii: "}"))
         }
     }
 
     mutating func write(_ key: String, _ faults: [Fault]) {
-        add(key)
-        addList(faults) { JSONValue.string("\($1)").write(into: &$0.bytes) }
+        addKey(key)
+        addList(faults) { writer, fault in JSONValue.string("\(fault)").write(into: &writer.bytes) }
     }
 
     mutating func write(_ key: String, _ change: ScenarioChange) { write(key, LiveChange(change)) }
 
     mutating func write(_ key: String, _ change: LiveChange) {
-        add(key)
+        addKey(key)
         change.json.write(into: &bytes)
     }
 
@@ -97,14 +105,21 @@ private struct MemberWriter: TraceEventWriter {
         bytes.append(UInt8(ascii: "]"))
     }
 
+    private mutating func addNames(of nodes: NodeSet) {
+        addList(nodes) { writer, node in writer.addName(of: node) }
+    }
+
     /// Appends the name of a node, in quotes.
-    private mutating func add(_ node: NodeID) {
-        guard names.isEmpty else { return JSONValue.string(names[node.index]).write(into: &bytes) }
-        bytes += "\"\(node)\"".utf8
+    private mutating func addName(of node: NodeID) {
+        if names.isEmpty {
+            bytes += "\"\(node)\"".utf8
+        } else {
+            JSONValue.string(names[node.index]).write(into: &bytes)
+        }
     }
 
     /// Appends a comma and the key of the next member. The key must not need escapes.
-    private mutating func add(_ key: String) {
+    private mutating func addKey(_ key: String) {
         bytes += ",\"".utf8
         bytes += key.utf8
         bytes += "\":".utf8

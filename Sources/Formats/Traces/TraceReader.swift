@@ -2,20 +2,31 @@ import ArgumentParser
 package import Engine
 package import JSON
 
-/// Reads the events of a trace back from their lines.
+/// A reader that turns the lines of a trace back into the events of the run.
+///
+///     {"at-us":105000,"event":"learned","node":"n1","value":0,"from":null}
+///
+/// The lines must come in order, because they refer to earlier ones: a delivery to the message that
+/// was sent, a value to its broadcast, and a change of settings to the settings so far.
 package struct TraceReader {
+    /// A message that was sent, and of which some copy has been neither delivered nor dropped.
+    private struct MessageInFlight {
+        let message: Message
+        var copyCount = 1
+    }
+
     /// The scenario with the changes so far.
     private var scenario: Scenario
-    private let numbers: [String: NodeID]
+    private let nodesByName: [String: NodeID]
     /// The number of values that clients have broadcast.
     private var valueCount = 0
-    /// The messages in flight by number, with the number of copies of each.
-    private var messages: [Int: (message: Message, copyCount: Int)] = [:]
+    /// The messages in flight, by their numbers.
+    private var inFlight: [Int: MessageInFlight] = [:]
 
     /// Creates a reader for a run of `scenario`. `names` are those of all nodes and services.
     package init(nodeNames names: [String], scenario: Scenario) {
         self.scenario = scenario
-        numbers = Dictionary(
+        nodesByName = Dictionary(
             zip(names, names.indices.map(NodeID.init)), uniquingKeysWith: { first, _ in first })
     }
 
@@ -23,35 +34,31 @@ package struct TraceReader {
     ///
     /// Throws a `ValidationError` if a member is missing or wrong.
     package mutating func readEvent(_ line: JSONValue) throws -> TimedEvent? {
-        let members = Members(line: line, numbers: numbers, valueCount: valueCount)
+        let members = Members(line: line, nodesByName: nodesByName, valueCount: valueCount)
         guard case .string(let name) = line.value(at: "event") else {
             throw ValidationError("'event' is missing")
         }
-        guard let event = try event(name, members) else { return nil }
+        guard let event = try event(named: name, members) else { return nil }
         return TimedEvent(instant: try members.instant, event: event)
     }
 
-    private mutating func event(_ name: String, _ members: Members) throws -> RunEvent? {
+    private mutating func event(named name: String, _ members: Members) throws -> RunEvent? {
         switch name {
+        // Messages.
         case "sent": return .sent(try sentMessage(members))
         case "delivered": return .delivered(try arrivedMessage(members))
         case "dropped":
             let reason = DropReason(rawValue: try members.text("reason")) ?? .lost
             return .dropped(try arrivedMessage(members), reason)
-        case "duplicated":
-            let number = try members.number("message")
-            messages[number]?.copyCount += 1
-            return messages[number].map { .duplicated($0.message) }
+        case "duplicated": return try duplicatedMessage(members).map { .duplicated($0) }
+
+        // The knowledge of nodes.
         case "learned":
             let source = members.isNull("from") ? nil : try members.node("from")
-            return .learned(
-                try members.node("node"), try members.valueID, from: source)
-        case "believed":
-            let name = try members.text("claim")
-            guard let status = MemberStatus.allCases.first(where: { "\($0)" == name }) else {
-                return nil
-            }
-            return .believed(try members.node("node"), status, of: try members.node("about"))
+            return .learned(try members.node("node"), try members.valueID, from: source)
+        case "believed": return try belief(members)
+
+        // The operations of clients.
         case "invoked":
             let operation = try members.operation()
             if case .broadcast = operation.action { valueCount += 1 }
@@ -61,22 +68,43 @@ package struct TraceReader {
         case "failed":
             let failure = OperationFailure(rawValue: try members.text("outcome")) ?? .unclear
             return .failed(try members.operation(), failure)
-        case "changed":
-            guard case .object(let settings) = members.line.value(at: "settings"),
-                let change = LiveChange(settings, in: scenario)
-            else { return nil }
-            change.apply(to: &scenario)
-            return .changed(change)
+
+        // Settings, faults and phases.
+        case "changed": return applyChange(members)
         case "partitioned": return .cut(try members.blockedLinks(nodeCount: scenario.nodeCount))
         case "healed": return .cut(.none)
         case "impaired": return .impaired(try members.faults(nodeCount: scenario.nodeCount))
         case "entered":
             return RunPhase(rawValue: try members.text("phase")).map { .entered($0) }
         default:
-            return try NodeChange(rawValue: name).map { .nodes(try members.nodes("nodes"), $0) }
+            guard let change = NodeChange(rawValue: name) else { return nil }
+            return .nodes(try members.nodes("nodes"), change)
         }
     }
 
+    /// Returns what one node believes about another; nil if the claim is not known here.
+    private func belief(_ members: Members) throws -> RunEvent? {
+        let claim = try members.text("claim")
+        guard let status = MemberStatus.allCases.first(where: { "\($0)" == claim }) else {
+            return nil
+        }
+        return .believed(try members.node("node"), status, of: try members.node("about"))
+    }
+
+    /// Applies a change of settings to the scenario, and returns its event; nil if the change
+    /// cannot be read.
+    private mutating func applyChange(_ members: Members) -> RunEvent? {
+        guard case .object(let settings) = members.line.value(at: "settings"),
+            let change = LiveChange(settings, in: scenario)
+        else { return nil }
+
+        change.apply(to: &scenario)
+        return .changed(change)
+    }
+
+    // MARK: Messages
+
+    /// Returns the message that the line describes, and notes that it is in flight.
     private mutating func sentMessage(_ members: Members) throws -> Message {
         let number = try members.number("message")
         let values = try members.values()
@@ -92,25 +120,36 @@ package struct TraceReader {
         let message = Message(
             number: number, source: try members.node("from"), destination: try members.node("to"),
             content: content, sentAt: try members.instant)
-        messages[number] = (message, 1)
+        inFlight[number] = MessageInFlight(message: message)
         return message
     }
 
-    /// Returns the message of which a copy was delivered or dropped.
+    /// Returns the message that got one more copy; nil if it is not in flight.
+    private mutating func duplicatedMessage(_ members: Members) throws -> Message? {
+        let number = try members.number("message")
+        inFlight[number]?.copyCount += 1
+        return inFlight[number]?.message
+    }
+
+    /// Returns the message of which a copy was delivered or dropped, and forgets that copy.
     private mutating func arrivedMessage(_ members: Members) throws -> Message {
         let number = try members.number("message")
-        guard let (message, copyCount) = messages[number] else {
+        guard var entry = inFlight[number] else {
             throw ValidationError("message \(number) was not sent before")
         }
-        messages[number] = copyCount > 1 ? (message, copyCount - 1) : nil
-        return message
+
+        entry.copyCount -= 1
+        inFlight[number] = entry.copyCount > 0 ? entry : nil
+        return entry.message
     }
 }
 
-/// Typed access to the members of a line.
+/// Typed access to the members of a line. A member that is missing or wrong is a `ValidationError`.
 private struct Members {
+    private static var microsecondsPerYear: Int64 { 365 * 24 * 3_600 * 1_000_000 }
+
     let line: JSONValue
-    let numbers: [String: NodeID]
+    let nodesByName: [String: NodeID]
     /// The number of values broadcast before.
     let valueCount: Int
 
@@ -127,7 +166,7 @@ private struct Members {
     var instant: Instant {
         get throws {
             let microseconds = Int64(try number("at-us"))
-            guard (0...31_536_000_000_000).contains(microseconds) else {
+            guard (0...Self.microsecondsPerYear).contains(microseconds) else {
                 throw ValidationError("'at-us' is not a time within a run")
             }
             return Instant(microseconds: microseconds)
@@ -149,7 +188,7 @@ private struct Members {
     }
 
     private func node(_ value: JSONValue?) throws -> NodeID {
-        guard case .string(let name) = value, let node = numbers[name] else {
+        guard case .string(let name) = value, let node = nodesByName[name] else {
             throw ValidationError("\((value ?? .null).summary) is not a node of this run")
         }
         return node
@@ -159,6 +198,7 @@ private struct Members {
 
     func nodes(_ key: String) throws -> NodeSet { NodeSet(try list(key).map { try node($0) }) }
 
+    /// Reads `"values":[17]`; none if the member is missing.
     func values() throws -> [ValueID] {
         guard line.value(at: "values") != nil else { return [] }
         return try list("values").map(valueID)
@@ -176,6 +216,7 @@ private struct Members {
         return ValueID(number)
     }
 
+    /// Reads `"operation":0,"node":"n1","action":"broadcast","value":0`.
     func operation() throws -> ClientOperation {
         let action: ClientOperation.Action =
             switch try text("action") {
@@ -187,9 +228,10 @@ private struct Members {
             number: try number("operation"), node: try node("node"), action: action)
     }
 
+    /// Reads `"links":[{"from":["n0"],"to":["n1","n2"]}]`.
     func blockedLinks(nodeCount: Int) throws -> BlockedLinks {
-        let links = try list("links").map { line in
-            let pair = Members(line: line, numbers: numbers, valueCount: valueCount)
+        let links = try list("links").map { element in
+            let pair = Members(line: element, nodesByName: nodesByName, valueCount: valueCount)
             return LinkGroup(
                 from: .nodes(try pair.nodes("from")), to: .nodes(try pair.nodes("to")),
                 isMutual: false)
@@ -197,6 +239,7 @@ private struct Members {
         return .union(of: links.map { BlockedLinks($0, nodeCount: nodeCount) })
     }
 
+    /// Reads `"faults":["loss 0.3 n0>n1"]`.
     func faults(nodeCount: Int) throws -> [Fault] {
         try list("faults").compactMap { element in
             guard case .string(let text) = element else { return nil }
@@ -204,7 +247,8 @@ private struct Members {
                 throw ValidationError("'\(text)' is not a fault, such as 'loss 0.3 n0>n1'")
             }
             let change = try command.resolvedChange(NodeResolver(nodeCount: nodeCount))
-            return if case .begin(let fault) = change { fault } else { nil }
+            guard case .begin(let fault) = change else { return nil }
+            return fault
         }
     }
 }
