@@ -99,35 +99,38 @@ struct AdviseCommand: ParsableCommand {
     }
 
     mutating func validate() throws {
-        let named = try TranslatedArguments(
+        let translated = try TranslatedArguments(
             arguments,
             isAboutFailureDetection: goals.contains(where: \.isAboutFailureDetection))
         guard !goals.isEmpty else {
             throw ValidationError("say what to achieve: add a goal, such as --goal 'p99 <= 1s'.")
         }
+
         do {
             question = try AdviceQuestion(
-                arguments: named.arguments, under: under, goals: goals,
+                arguments: translated.arguments, under: under, goals: goals,
                 cost: Quantity(cost == .messages ? .messagesPerOperation : .bytesPerOperation),
                 seedCount: seeds)
         } catch let error as ValidationError {
-            throw named.restoringUserSpelling(error)
+            throw translated.restoringUserSpelling(error)
         }
-        warnings = question?.warnings.map(named.restoringUserSpelling) ?? []
+        warnings = question?.warnings.map(translated.restoringUserSpelling) ?? []
     }
 
     func run() throws {
         guard let question else { throw ExitCode.internalError }
         Scenario.printWarnings(warnings)
-        let line = ProgressLine()
-        let runs = RunCache { count in line.update { "searching: \(count) runs" } }
+
+        let progress = ProgressLine()
+        let runs = RunCache { count in progress.update { "searching: \(count) runs" } }
         // The search throws only when it is cancelled.
         let answer = try? AdviceReport(answering: question, with: runs)
-        line.clear()
+        progress.clear()
         guard let answer else {
             StandardError.writeLine("gossip-lab: ended before there was an answer")
             throw ExitCode.interrupted
         }
+
         try format.write(answer.text(), answer.json)
         if answer.advice.bestIndex == nil { throw ExitCode.invalidRun }
     }

@@ -2,15 +2,22 @@ import Engine
 
 /// The defaults of all programs, from the sources of memberlist 1b4c746, Serf a24f620, dskit
 /// 0682988 and Alertmanager 68fb2d5, Consul's `agent/config/default.go` and `nomad/config.go`.
+///
+/// The keys are our names of the settings. Beware that our `batch-interval` is memberlist's gossip
+/// interval, and our `gossip-interval` is its push-pull interval.
 extension MemberlistProgram {
     /// Returns the programs that a question about `scenarios` may apply to.
     static func all(for scenarios: [Scenario], isAboutFailureDetection: Bool) -> [MemberlistProgram]
     {
-        // Only these open a connection for each packet.
+        // Only Mimir and Loki open a connection for each packet.
         if scenarios.contains(where: \.network.opensConnections) { return [grafana] }
+
         // Within a single Consul data centre, a round trip takes 50 ms at most.
-        let isWide = scenarios.contains { $0.maxLatencyMilliseconds > 25 }
-        return [isWide ? consulWAN : consul, grafana, alertmanager(isAboutFailureDetection), nomad]
+        let spansDataCentres = scenarios.contains { $0.maxLatencyMilliseconds > 25 }
+        return [
+            spansDataCentres ? consulWAN : consul, grafana,
+            alertmanager(isAboutFailureDetection: isAboutFailureDetection), nomad,
+        ]
     }
 
     /// The library's `DefaultLANConfig`.
@@ -35,8 +42,11 @@ extension MemberlistProgram {
     /// Serf, on which Consul and Nomad are built, reconnects to failed members.
     private static let serf: SettingValues = ["rejoin-interval": "30s"]
 
+    /// Returns the `lanDefaults` with `changes`, of which a later one overrides an earlier one.
     private static func lan(with changes: SettingValues...) -> SettingValues {
-        changes.reduce(lanDefaults) { $0.merging($1) { $1 } }
+        var values = lanDefaults
+        for change in changes { values.merge(change) { _, new in new } }
+        return values
     }
 
     private static let consul = MemberlistProgram(
@@ -65,7 +75,7 @@ extension MemberlistProgram {
 
     /// Alertmanager's fan-out is half the number of `--cluster.peer` options, and at least 3. So is
     /// the retransmit multiplier of its own updates; membership updates use the library's.
-    private static func alertmanager(_ isAboutFailureDetection: Bool) -> MemberlistProgram {
+    private static func alertmanager(isAboutFailureDetection: Bool) -> MemberlistProgram {
         MemberlistProgram(
             name: "Alertmanager",
             defaults: lan(with: [
@@ -77,7 +87,9 @@ extension MemberlistProgram {
                 ("probe-interval", "probe-interval"), ("probe-timeout", "probe-timeout"),
                 ("rejoin-interval", "reconnect-interval"),
             ], syntax: .flags("--cluster."), maxGossipValueBytes: 700,
-            defaultsCaveat: (8, "with up to 7 --cluster.peer options, such as one DNS name"))
+            defaultsCaveat: (
+                nodeCount: 8, words: "with up to 7 --cluster.peer options, such as one DNS name"
+            ))
     }
 
     private static let nomad = MemberlistProgram(name: "Nomad", defaults: lan(with: wan, serf))

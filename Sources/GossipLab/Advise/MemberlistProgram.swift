@@ -4,23 +4,37 @@ import Search
 
 /// A program built on memberlist: its defaults, the settings that its users can change, and the way
 /// to write them.
+///
+/// For example, the setting that we call `batch-interval` is `gossip_interval` in Consul's
+/// configuration file, and the flag `-memberlist.gossip-interval` of Mimir.
 struct MemberlistProgram: Sendable {
     /// Values of settings in command-line syntax, keyed by our names.
     typealias SettingValues = [String: String]
 
     /// The form of a program's configuration.
     enum Syntax: Sendable {
-        /// A block of HCL with this name.
+        /// A block of HCL with this name: `gossip_lan = { gossip_interval = "100ms" }`.
         case block(String)
-        /// Flags with this prefix.
+        /// Flags with this prefix: `--cluster.gossip-interval=100ms`.
         case flags(String)
+    }
+
+    /// A setting in a configuration, under the program's name for it.
+    struct Assignment {
+        let name: String
+        let value: String
+
+        /// The assignment in HCL, where everything but a number is quoted.
+        fileprivate var hcl: String {
+            value.allSatisfy(\.isNumber) ? "\(name) = \(value)" : "\(name) = \"\(value)\""
+        }
     }
 
     let name: String
     /// A value for every setting of the protocol, so that none comes from the question.
     let defaults: SettingValues
     /// Our name and the program's name for each setting that it exposes, in output order.
-    var exposedSettings: [(name: String, own: String)] = []
+    var exposedSettings: [(name: String, nameInProgram: String)] = []
     var syntax = Syntax.flags("")
     /// The size in bytes of the largest update that the program spreads by gossip.
     var maxGossipValueBytes = Int.max
@@ -33,17 +47,36 @@ struct MemberlistProgram: Sendable {
     /// Returns the defaults, changed by the `given` values that the program can have, and then by
     /// the `chosen` ones. Unless it is given, the time-out of a probe follows a chosen interval.
     func values(given: SettingValues, chosen: [SearchSpace.SettingChoice]) -> SettingValues {
-        let start = defaults.merging(given.filter { exposes($0.key) }) { $1 }
-        var values = start.merging(chosen.map { ($0.name, $0.text) }) { $1 }
-        let span = { (text: String?) in OptionText.timeSpan((text ?? "")[...]) }
-        if given["probe-timeout"] == nil, let timeout = span(start["probe-timeout"]),
-            let old = span(start["probe-interval"]), let new = span(values["probe-interval"])
+        let exposedGiven = given.filter { exposes($0.key) }
+        let baseline = defaults.merging(exposedGiven) { _, new in new }
+
+        var values = baseline
+        for setting in chosen { values[setting.name] = setting.text }
+
+        if given["probe-timeout"] == nil, let probes = Self.probeTiming(in: baseline),
+            let interval = Self.timeSpan("probe-interval", in: values)
         {
-            var probes = MembershipSettings()
-            (probes.probeInterval, probes.probeTimeout) = (old, timeout)
-            values["probe-timeout"] = "\(probes.probeTimeout(following: new))"
+            values["probe-timeout"] = "\(probes.probeTimeout(following: interval))"
         }
         return values
+    }
+
+    /// Returns settings with the probe interval and time-out in `values`; nil unless it has both.
+    private static func probeTiming(in values: SettingValues) -> MembershipSettings? {
+        guard let timeout = timeSpan("probe-timeout", in: values),
+            let interval = timeSpan("probe-interval", in: values)
+        else { return nil }
+
+        var settings = MembershipSettings()
+        settings.probeInterval = interval
+        settings.probeTimeout = timeout
+        return settings
+    }
+
+    /// Reads the setting called `name`, whose value is a text such as `500ms`.
+    private static func timeSpan(_ name: String, in values: SettingValues) -> TimeSpan? {
+        let text = values[name] ?? ""
+        return OptionText.timeSpan(text[...])
     }
 
     /// Returns `values` with the fan-out clamped to the number of other nodes.
@@ -58,46 +91,80 @@ struct MemberlistProgram: Sendable {
     /// Returns the text that changes the defaults to `values`, with which the program runs in
     /// `scenarios`; empty if nothing changes.
     func configurationLine(for values: SettingValues, in scenarios: [Scenario]) -> String {
+        // A fan-out needs no change if it has the same effect as the default in this cluster.
         let nodeCount = scenarios.map(\.nodeCount).max() ?? 1
-        let old = Self.clampingFanout(defaults, nodeCount: nodeCount)
-        let new = Self.clampingFanout(values, nodeCount: nodeCount)
-        let changed =
-            exposedSettings.filter { old[$0.name] != new[$0.name] }.map {
-                ($0.own, values[$0.name] ?? "")
-            }
-            + Self.transportFlags(for: scenarios)
-        if changed.isEmpty { return "" }
+        let effectiveDefaults = Self.clampingFanout(defaults, nodeCount: nodeCount)
+        let effectiveValues = Self.clampingFanout(values, nodeCount: nodeCount)
+
+        var changes: [Assignment] = []
+        for (name, nameInProgram) in exposedSettings
+        where effectiveValues[name] != effectiveDefaults[name] {
+            changes.append(Assignment(name: nameInProgram, value: values[name] ?? ""))
+        }
+        changes += Self.transportFlags(for: scenarios)
+        if changes.isEmpty { return "" }
+
         switch syntax {
         case .flags(let prefix):
-            return changed.map { "\(prefix)\($0)=\($1)" }.joined(separator: " ")
+            return changes.map { "\(prefix)\($0.name)=\($0.value)" }.joined(separator: " ")
         case .block(let name):
-            let members = changed.map { "\($0) = \($1.allSatisfy(\.isNumber) ? $1 : "\"\($1)\"")" }
-            return "\(name) = { \(members.joined(separator: ", ")) }"
+            return "\(name) = { \(changes.map(\.hcl).joined(separator: ", ")) }"
         }
     }
 
     // MARK: Connections
 
-    /// Returns the flags without which dskit would drop packets that the simulation delivers. The
-    /// values include a margin of 50 %. A flag is needed if the lower of Mimir's and Loki's
-    /// defaults is too low, and its value is never below the higher default.
-    static func transportFlags(for scenarios: [Scenario]) -> [(String, String)] {
-        let streamed = scenarios.filter(\.network.opensConnections)
-        // A writer is busy for a round trip with each packet.
-        let writerCounts = streamed.map { scenario -> Int in
-            let spreading = scenario.broadcastProtocol
-            let busyTime = Double(
-                3 * (spreading.rule.fanout ?? 0) * scenario.maxLatencyMilliseconds)
-            return Int((busyTime / (spreading.batching.interval?.inMilliseconds ?? 1)).rounded(.up))
+    /// Returns the flags without which dskit, the library of Mimir and Loki, would drop packets
+    /// that the simulation delivers. A flag is needed if the lower of Mimir's and Loki's defaults
+    /// is too low, and its value is never below the higher default.
+    static func transportFlags(for scenarios: [Scenario]) -> [Assignment] {
+        let withConnections = scenarios.filter(\.network.opensConnections)
+        var flags: [Assignment] = []
+
+        let lokiWriterCount = 3
+        let mimirWriterCount = 5
+        let writerCount = withConnections.map(neededWriterCount(in:)).max() ?? 0
+        if writerCount > lokiWriterCount {
+            let value = max(mimirWriterCount, writerCount)
+            flags.append(Assignment(name: "max-concurrent-writes", value: "\(value)"))
         }
-        let writerCount = writerCounts.max() ?? 0
-        let dialTime = 3 * (streamed.map(\.maxLatencyMilliseconds).max() ?? 0)
-        let seconds = { (milliseconds: Int) in "\(max(2, (milliseconds + 999) / 1_000))s" }
-        var flags: [(String, String)] = []
-        if writerCount > 3 { flags.append(("max-concurrent-writes", "\(max(5, writerCount))")) }
-        if dialTime > 500 { flags.append(("packet-dial-timeout", seconds(dialTime))) }
-        if dialTime > 2_000 { flags.append(("stream-timeout", seconds(dialTime))) }
+
+        let mimirDialMilliseconds = 500
+        let lokiDialSeconds = 2
+        let lowerStreamTimeoutMilliseconds = 2_000
+        let dialMilliseconds = withConnections.map(roundTripWithMargin(in:)).max() ?? 0
+        let dialSecondsRoundedUp = (dialMilliseconds + 999) / 1_000
+        let timeout = "\(max(lokiDialSeconds, dialSecondsRoundedUp))s"
+        if dialMilliseconds > mimirDialMilliseconds {
+            flags.append(Assignment(name: "packet-dial-timeout", value: timeout))
+        }
+        if dialMilliseconds > lowerStreamTimeoutMilliseconds {
+            flags.append(Assignment(name: "stream-timeout", value: timeout))
+        }
         return flags
+    }
+
+    /// Returns the number of packets that a node must be able to write at the same time.
+    private static func neededWriterCount(in scenario: Scenario) -> Int {
+        let packetsPerInterval = scenario.broadcastProtocol.rule.fanout ?? 0
+        let intervalMilliseconds = scenario.broadcastProtocol.batching.interval?.inMilliseconds ?? 1
+
+        // A writer is busy for a round trip with each packet.
+        let busyMilliseconds = Double(packetsPerInterval * roundTripWithMargin(in: scenario))
+        return Int((busyMilliseconds / intervalMilliseconds).rounded(.up))
+    }
+
+    /// Returns the milliseconds of a round trip over the slowest links, plus a margin of 50 %.
+    private static func roundTripWithMargin(in scenario: Scenario) -> Int {
+        3 * scenario.maxLatencyMilliseconds
+    }
+}
+
+extension MembershipSettings {
+    /// Returns the probe time-out, scaled in proportion to a new probe `interval`.
+    func probeTimeout(following interval: TimeSpan) -> TimeSpan {
+        let ratio = Double(interval.microseconds) / Double(probeInterval.microseconds)
+        return .microseconds(Int64((Double(probeTimeout.microseconds) * ratio).rounded()))
     }
 }
 

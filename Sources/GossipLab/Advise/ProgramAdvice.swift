@@ -1,7 +1,8 @@
 import Engine
 import Search
 
-/// The answer for one of the programs that are built on memberlist.
+/// The answer for one of the programs that are built on memberlist, such as
+/// `--cluster.pushpull-interval=1s` for Alertmanager.
 ///
 /// The advice is simulated exactly as it is printed, with the program's defaults from
 /// `MemberlistProgram+Table.swift` for everything else. `PastedAdviceTests` parses the printed
@@ -23,7 +24,7 @@ struct ProgramAdvice {
 
     /// The highest cost, relative to the program's defaults, at which the answer for memberlist
     /// itself is reused. Above it, a program with larger packets may have cheaper settings.
-    private static let highestCost = 2.0
+    private static let maxCostFactorForReuse = 2.0
 
     /// Finds the settings with which `program` meets the goals of `question`. `best` holds the best
     /// settings for memberlist itself; empty if there are none.
@@ -32,40 +33,73 @@ struct ProgramAdvice {
         best: [SearchSpace.SettingChoice],
         with runs: RunCache
     ) throws {
-        let search = question.search(for: program, near: best, given: question.givenValues)
-        let axes = search.space.axes
-        (self.program, given) = (program, question.givenValues)
-        isTunable = axes.contains { program.exposes($0.name) }
-        isSimulated =
-            question.isAboutFailureDetection
-            || question.scenarios.allSatisfy {
-                $0.workload.valueSize <= program.maxGossipValueBytes
-            }
+        self.program = program
+        given = question.givenValues
+
+        let search = question.search(for: program, near: best, given: given)
+        isTunable = search.space.axes.contains { program.exposes($0.name) }
+
+        let gossipsAllValues = question.scenarios.allSatisfy {
+            $0.workload.valueSize <= program.maxGossipValueBytes
+        }
+        isSimulated = question.isAboutFailureDetection || gossipsAllValues
         guard isSimulated else { return }
+
         baselineTrial = try search.trial(of: search.current, with: runs)
-        // Saving a few packets is not worth a custom configuration.
-        if baselineTrial?.meetsGoals == true { recommendedTrial = baselineTrial }
+        recommendedTrial = try recommendation(in: search, best: best, with: runs)
         guard recommendedTrial == nil else { return }
-        let like = axes.compactMap { axis in
-            best.first { $0.name == axis.name && axis.values.contains($0.text) }
-        }
-        if like.count == axes.count, let trial = try search.trial(of: like, with: runs),
-            trial.meetsGoals, trial.cost <= Self.highestCost * (baselineTrial?.cost ?? 0)
-        {
-            recommendedTrial = trial
-            return
-        }
-        if !program.exposes("retransmit-mult") {
-            recommendedTrial = try Self.tuningPushPull(in: search, with: runs)
-        }
-        if recommendedTrial == nil && isTunable {
-            recommendedTrial = try search.advice(with: runs).bestTrial
-        }
-        guard recommendedTrial == nil,
+
+        // Nothing meets the goals. Find out whether the user's own settings are the cause.
+        let hasOwnSettings =
             program.values(given: given, chosen: search.current) != program.defaults
-        else { return }
-        let free = question.search(for: program, near: [], given: [:])
-        defaultsSuffice = try free.trial(of: [], with: runs)?.meetsGoals == true
+        guard hasOwnSettings else { return }
+        let searchFromDefaults = question.search(for: program, near: [], given: [:])
+        if let trial = try searchFromDefaults.trial(of: [], with: runs) {
+            defaultsSuffice = trial.meetsGoals
+        }
+    }
+
+    /// Returns the first of these that meets the goals; nil if none does.
+    ///
+    /// 1. The baseline.
+    /// 2. The `best` settings for memberlist itself, unless they cost too much.
+    /// 3. Another push-pull interval alone, if the program does not expose the multiplier.
+    /// 4. The result of a search among the program's settings.
+    private func recommendation(
+        in search: SettingSearch, best: [SearchSpace.SettingChoice], with runs: RunCache
+    ) throws -> Trial? {
+        // Saving a few packets is not worth a custom configuration.
+        if let baselineTrial, baselineTrial.meetsGoals { return baselineTrial }
+
+        if let trial = try reusing(best, in: search, with: runs) { return trial }
+
+        if !program.exposes("retransmit-mult"),
+            let trial = try Self.tuningPushPull(in: search, with: runs)
+        {
+            return trial
+        }
+
+        guard isTunable else { return nil }
+        return try search.advice(with: runs).bestTrial
+    }
+
+    /// Returns the trial with the `best` settings for memberlist itself; nil if the search does not
+    /// offer these values, or if the trial misses the goals or costs too much.
+    private func reusing(
+        _ best: [SearchSpace.SettingChoice], in search: SettingSearch, with runs: RunCache
+    ) throws -> Trial? {
+        var settings: [SearchSpace.SettingChoice] = []
+        for axis in search.space.axes {
+            let offered = best.first { $0.name == axis.name && axis.values.contains($0.text) }
+            guard let offered else { return nil }
+            settings.append(offered)
+        }
+
+        guard let trial = try search.trial(of: settings, with: runs), trial.meetsGoals else {
+            return nil
+        }
+        let maxCost = Self.maxCostFactorForReuse * (baselineTrial?.cost ?? 0)
+        return trial.cost <= maxCost ? trial : nil
     }
 
     /// Returns the trial with the longest push-pull interval that meets the goals with no other
@@ -89,21 +123,19 @@ struct ProgramAdvice {
     /// The text that makes the program meet the goals; empty if its defaults do, and nil if nothing
     /// does.
     var configurationLine: String? {
-        recommendedTrial.map {
-            program.configurationLine(
-                for: program.values(given: given, chosen: $0.settings), in: $0.scenarios)
-        }
+        guard let recommendedTrial else { return nil }
+        let values = program.values(given: given, chosen: recommendedTrial.settings)
+        return program.configurationLine(for: values, in: recommendedTrial.scenarios)
     }
 
     /// True if the program meets the goals with the user's settings on top of its defaults.
     var givenSettingsSuffice: Bool {
-        guard let recommendedTrial,
-            MemberlistProgram.transportFlags(for: recommendedTrial.scenarios).isEmpty
-        else {
-            return false
-        }
-        return program.values(given: given, chosen: recommendedTrial.settings)
-            == program.defaults.merging(given) { $1 }
+        guard let recommendedTrial else { return false }
+        let transportFlags = MemberlistProgram.transportFlags(for: recommendedTrial.scenarios)
+        guard transportFlags.isEmpty else { return false }
+
+        let recommended = program.values(given: given, chosen: recommendedTrial.settings)
+        return recommended == program.defaults.merging(given) { _, new in new }
     }
 
     /// Returns the settings in `answer` that the program needs but does not expose.

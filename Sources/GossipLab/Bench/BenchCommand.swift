@@ -5,6 +5,9 @@ import Maelstrom
 import Text
 
 /// `gossip-lab bench`: measures the engine's speed on this machine, and checks its counts.
+///
+/// In a *flood*, each node forwards a new value to its neighbours. Theory gives the exact number of
+/// messages that this takes, so a measurement also shows whether the engine is right.
 struct BenchCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bench",
@@ -29,14 +32,19 @@ struct BenchCommand: ParsableCommand {
     /// The number of repetitions of each measurement.
     private static let roundCount = 3
 
-    /// The sizes of the graphs, and the numbers of values that flood them. Each flood has about
-    /// three million deliveries.
+    /// The size of a graph, and the number of values that flood it.
+    private struct FloodSize {
+        let nodeCount: Int
+        let valueCount: Int
+    }
+
+    /// Each flood has about three million deliveries.
     private static let usualFloods = [
-        (nodeCount: 25, valueCount: 50_000),
-        (nodeCount: 1_000, valueCount: 1_000),
-        (nodeCount: 100_000, valueCount: 10),
+        FloodSize(nodeCount: 25, valueCount: 50_000),
+        FloodSize(nodeCount: 1_000, valueCount: 1_000),
+        FloodSize(nodeCount: 100_000, valueCount: 10),
     ]
-    private static let largeFlood = (nodeCount: 1_000_000, valueCount: 1)
+    private static let largeFlood = FloodSize(nodeCount: 1_000_000, valueCount: 1)
 
     @Option(help: ReportFormat.help)
     var format = ReportFormat.text
@@ -82,32 +90,42 @@ struct BenchCommand: ParsableCommand {
             var file = try ProtocolFile.typed(protocolFile)
             file.hasLegacyCopying = legacyCopying
             let benchmark = try ProtocolBenchmark(file)
-            return try format.write(benchmark.text, benchmark.json)
+            try format.write(benchmark.text, benchmark.json)
+            return
         }
-        let report = measured()
+
+        let report = measureEngine()
         try format.write(report.text, report.json)
         if !report.isExact { throw ExitCode.invalidRun }
     }
 
-    private func measured() -> Report {
+    private func measureEngine() -> Report {
         if let nodeCount {
             let flood = FloodMeasurement(
                 nodeCount: nodeCount, valueCount: valueCount ?? 1, graph: topology ?? .grid)
             return Report(floods: [flood], preset: nil)
         }
-        let floods = Self.usualFloods + (large ? [Self.largeFlood] : [])
-        return Report(
-            floods: (topology.map { [$0] } ?? Graph.allCases).flatMap { graph in
-                floods.map { nodeCount, valueCount in
-                    Self.median(by: \.seconds) {
-                        FloodMeasurement(nodeCount: nodeCount, valueCount: valueCount, graph: graph)
-                    }
+
+        let graphs = topology.map { [$0] } ?? Graph.allCases
+        let sizes = large ? Self.usualFloods + [Self.largeFlood] : Self.usualFloods
+        var floods: [FloodMeasurement] = []
+        for graph in graphs {
+            for size in sizes {
+                let flood = Self.median(by: \.seconds) {
+                    FloodMeasurement(
+                        nodeCount: size.nodeCount, valueCount: size.valueCount, graph: graph)
                 }
-            },
-            preset: Self.median(by: \.seconds) { PresetRun() },
-            ethereum: (large ? [1_000, 10_000] : [1_000]).map { nodeCount in
-                Self.median(by: \.seconds) { EthereumRun(nodeCount: nodeCount) }
-            })
+                floods.append(flood)
+            }
+        }
+
+        let preset = Self.median(by: \.seconds) { PresetRun() }
+
+        let ethereumNodeCounts = large ? [1_000, 10_000] : [1_000]
+        let ethereum = ethereumNodeCounts.map { nodeCount in
+            Self.median(by: \.seconds) { EthereumRun(nodeCount: nodeCount) }
+        }
+        return Report(floods: floods, preset: preset, ethereum: ethereum)
     }
 
     /// Measures `roundCount` times, and returns the measurement with the median time.
@@ -123,6 +141,7 @@ extension BenchCommand {
     /// A flood of a graph, timed from the first broadcast to the last delivery.
     struct FloodMeasurement {
         let graph: Graph
+        /// A checksum of the links, with which another simulator can confirm the same graph.
         let linkChecksum: Int
         let nodeCount: Int
         let valueCount: Int
@@ -138,10 +157,13 @@ extension BenchCommand {
         init(nodeCount: Int, valueCount: Int, graph: Graph = .grid) {
             var flood = GridFlood(
                 nodeCount: nodeCount, valueCount: valueCount, topology: graph.topology)
-            (self.graph, linkChecksum) = (graph, flood.linkChecksum)
+            linkChecksum = flood.linkChecksum
+
             let start = ContinuousClock.now
             flood.run()
             seconds = (ContinuousClock.now - start) / .seconds(1)
+
+            self.graph = graph
             self.nodeCount = nodeCount
             self.valueCount = valueCount
             deliveryCount = flood.deliveryCount
@@ -171,6 +193,9 @@ extension BenchCommand {
 
     /// The preset `maelstrom-grid`, timed from its cluster to its report.
     struct PresetRun {
+        /// The number of messages with which a value floods the preset's grid of 25 nodes.
+        static let expectedMessagesPerBroadcast = 56
+
         let name: String
         /// The number of messages between nodes per broadcast; nil if there was no broadcast.
         let messagesPerBroadcast: Double?
@@ -181,16 +206,20 @@ extension BenchCommand {
 
         init() {
             let preset = NamedScenario.maelstromGrid
+
             let start = ContinuousClock.now
             let report = Experiment(preset.scenario).run()
             seconds = (ContinuousClock.now - start) / .seconds(1)
+
             name = preset.name
             messagesPerBroadcast = report.traffic.messagesPerBroadcast
             isValid = report.isValid
         }
 
-        /// True if nothing was lost and each broadcast took the 56 messages of a grid of 25.
-        var isExact: Bool { isValid && messagesPerBroadcast == 56 }
+        /// True if nothing was lost, and each broadcast took the expected number of messages.
+        var isExact: Bool {
+            isValid && messagesPerBroadcast == Double(Self.expectedMessagesPerBroadcast)
+        }
 
         fileprivate var json: JSONValue {
             [
@@ -211,12 +240,25 @@ extension BenchCommand {
 
         /// True if every count is as theory predicts.
         var isExact: Bool {
-            floods.allSatisfy(\.isExact) && preset?.isExact != false
-                && ethereum.allSatisfy(\.isValid)
+            if let preset, !preset.isExact { return false }
+            return floods.allSatisfy(\.isExact) && ethereum.allSatisfy(\.isValid)
         }
 
-        /// The report as text: one measurement per line, the verdict last.
+        /// The report as text: one measurement per line, then any mismatches, and the verdict last.
         var text: String {
+            var lines = floodLines
+            if let preset {
+                lines.append("\(preset.name)   \((1_000 * preset.seconds).fixed(1)) ms")
+            }
+            lines += ethereum.map { $0.text(relativeTo: preset) }
+
+            lines += mismatchLines
+            lines.append(isExact ? "valid: every count is exact" : "INVALID: the engine is wrong")
+            return lines.joined(separator: "\n")
+        }
+
+        /// A table with rows such as `25 nodes   2800000 deliveries   36.3 million/s   grid`.
+        private var floodLines: [String] {
             let rows = floods.map { flood in
                 [
                     "\(flood.nodeCount) nodes", "\(flood.deliveryCount) deliveries",
@@ -224,25 +266,30 @@ extension BenchCommand {
                 ]
             }
             let widths = (0..<3).map { column in rows.map { $0[column].count }.max() ?? 0 }
-            var lines = zip(rows, floods).map { row, flood in
-                let cells = zip(row, widths).map { $0.rightAligned(to: $1) }
+
+            return zip(rows, floods).map { row, flood in
+                let cells = zip(row, widths).map { cell, width in cell.rightAligned(to: width) }
                 return (cells + [flood.graph.rawValue]).joined(separator: "   ")
             }
-            if let preset {
-                lines.append("\(preset.name)   \((1_000 * preset.seconds).fixed(1)) ms")
-            }
-            lines += ethereum.map { $0.text(relativeTo: preset) }
-            lines += floods.filter { !$0.isExact }.map { flood in
-                "\(flood.nodeCount) nodes: \(flood.deliveryCount) deliveries instead of "
-                    + "\(flood.expectedDeliveryCount), \(flood.completeCount) of "
-                    + "\(flood.valueCount) values everywhere"
+        }
+
+        /// A line for each measurement whose counts differ from theory.
+        private var mismatchLines: [String] {
+            var lines: [String] = []
+            for flood in floods where !flood.isExact {
+                lines.append(
+                    "\(flood.nodeCount) nodes: \(flood.deliveryCount) deliveries instead of "
+                        + "\(flood.expectedDeliveryCount), \(flood.completeCount) of "
+                        + "\(flood.valueCount) values everywhere")
             }
             if let preset, !preset.isExact {
-                lines.append("\(preset.name): not 56 messages per broadcast, or a loss")
+                let expected = PresetRun.expectedMessagesPerBroadcast
+                lines.append("\(preset.name): not \(expected) messages per broadcast, or a loss")
             }
-            lines += ethereum.filter { !$0.isValid }.map { "\($0.name): a value is missing" }
-            lines.append(isExact ? "valid: every count is exact" : "INVALID: the engine is wrong")
-            return lines.joined(separator: "\n")
+            for run in ethereum where !run.isValid {
+                lines.append("\(run.name): a value is missing")
+            }
+            return lines
         }
 
         /// The report as a JSON object, whose members are named like options and Maelstrom's

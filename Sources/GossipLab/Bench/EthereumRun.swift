@@ -3,7 +3,8 @@ import Formats
 import Maelstrom
 import Text
 
-/// The preset `ethereum` with some number of nodes, timed from its cluster to its report.
+/// A measurement of `gossip-lab bench`: the preset `ethereum` with some number of nodes, timed from
+/// its cluster to its report.
 struct EthereumRun {
     let nodeCount: Int
     /// True if every value reached every node.
@@ -14,24 +15,30 @@ struct EthereumRun {
     init(nodeCount: Int) {
         var scenario = NamedScenario.ethereum.scenario
         scenario.nodeCount = nodeCount
+
         let start = ContinuousClock.now
         let report = Experiment(scenario).run()
         seconds = (ContinuousClock.now - start) / .seconds(1)
-        (self.nodeCount, isValid) = (nodeCount, report.isValid)
+
+        self.nodeCount = nodeCount
+        isValid = report.isValid
     }
 
     var name: String { "\(NamedScenario.ethereum.name), \(nodeCount) nodes" }
 
-    /// Returns the line of a report, with the time as a multiple of that of `unit`.
-    func text(relativeTo unit: BenchCommand.PresetRun?) -> String {
-        let ratio = unit.map { "   \((seconds / $0.seconds).fixed(1)) times \($0.name)" }
-        return "\(name)   \((1_000 * seconds).fixed(1)) ms\(ratio ?? "")"
+    /// Returns the line of a report, with the time also as a multiple of that of `preset`:
+    /// `ethereum, 1000 nodes   50.0 ms   12.5 times maelstrom-grid`.
+    func text(relativeTo preset: BenchCommand.PresetRun?) -> String {
+        var text = "\(name)   \((1_000 * seconds).fixed(1)) ms"
+        if let preset { text += "   \((seconds / preset.seconds).fixed(1)) times \(preset.name)" }
+        return text
     }
 
-    func json(relativeTo unit: BenchCommand.PresetRun?) -> JSONValue {
+    func json(relativeTo preset: BenchCommand.PresetRun?) -> JSONValue {
         [
-            "node-count": JSONValue(nodeCount), "seconds": JSONValue(seconds),
-            "ratio-to-preset": JSONValue(unit.map { seconds / $0.seconds }),
+            "node-count": JSONValue(nodeCount),
+            "seconds": JSONValue(seconds),
+            "ratio-to-preset": JSONValue(preset.map { seconds / $0.seconds }),
             "valid?": .bool(isValid),
         ]
     }

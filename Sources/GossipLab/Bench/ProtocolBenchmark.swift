@@ -5,7 +5,12 @@ import ProtocolFiles
 import Synchronization
 import Text
 
-/// The speed of a protocol file, beside that of the pipes to its Python process.
+/// The speed of a protocol that is written in a Python file, which `gossip-lab bench --protocol`
+/// prints.
+///
+/// The file runs in a Python process, which gets the nodes' events over a pipe. The *bare echo*
+/// sends that process empty requests, and so measures the pipes alone. Two runs of the protocol
+/// follow, in a small and in a large cluster.
 struct ProtocolBenchmark {
     /// A timed part of the benchmark.
     private struct Part {
@@ -13,30 +18,35 @@ struct ProtocolBenchmark {
         let eventCount: Int
         let seconds: Double
 
-        var rate: Double { Double(eventCount) / seconds }
+        var eventsPerSecond: Double { Double(eventCount) / seconds }
     }
 
     private let parts: [Part]
 
     init(_ file: ProtocolFile) throws {
         let echoCount = 10_000
-        let echoes = try Self.seconds { try file.echo(count: echoCount) }
-        let large =
+        let echoSeconds = try Self.seconds { try file.echo(count: echoCount) }
+
+        let largeCluster =
             "--topology random-regular:8 --node-count 10000 --until-converged --network ideal"
         parts = [
-            Part(name: "bare echo", eventCount: echoCount, seconds: echoes),
+            Part(name: "bare echo", eventCount: echoCount, seconds: echoSeconds),
             try Self.run("25 nodes, 100 op/s for 20 s", of: file, with: ""),
-            try Self.run("10,000 nodes, one value", of: file, with: large),
+            try Self.run("10,000 nodes, one value", of: file, with: largeCluster),
         ]
     }
 
+    /// Times a run of `file` in the scenario that the command-line `options` describe.
     private static func run(_ name: String, of file: ProtocolFile, with options: String) throws
         -> Part
     {
-        var (scenario, file) = (try GivenSettings(arguments: options.shellWords()).scenario(), file)
         let counter = CountingRunner(file.runner)
-        file.runner = counter
-        scenario.broadcastProtocol.switchRule(DisseminationRule(file))
+        var countedFile = file
+        countedFile.runner = counter
+
+        var scenario = try GivenSettings(arguments: options.shellWords()).scenario()
+        scenario.broadcastProtocol.switchRule(DisseminationRule(countedFile))
+
         let seconds = seconds { _ = Experiment(scenario).run() }
         return Part(
             name: name, eventCount: counter.count.load(ordering: .relaxed), seconds: seconds)
@@ -46,19 +56,24 @@ struct ProtocolBenchmark {
         try ContinuousClock().measure(work) / .seconds(1)
     }
 
+    /// A line for each part, such as `bare echo   10,000 events   0.20 s   50,000 per second`.
     var text: String {
-        parts.map { part in
-            part.name.padded(to: 28) + part.eventCount.grouped.rightAligned(to: 10) + " events"
-                + part.seconds.fixed(2).rightAligned(to: 8) + " s"
-                + part.rate.withNoDecimals.rightAligned(to: 10) + " per second"
-        }.joined(separator: "\n")
+        let lines = parts.map { part in
+            let name = part.name.padded(to: 28)
+            let eventCount = part.eventCount.grouped.rightAligned(to: 10)
+            let seconds = part.seconds.fixed(2).rightAligned(to: 8)
+            let rate = part.eventsPerSecond.withNoDecimals.rightAligned(to: 10)
+            return "\(name)\(eventCount) events\(seconds) s\(rate) per second"
+        }
+        return lines.joined(separator: "\n")
     }
 
     var json: JSONValue {
         let parts = parts.map { part -> JSONValue in
             [
                 "name": .string(part.name), "event-count": JSONValue(part.eventCount),
-                "seconds": JSONValue(part.seconds), "events-per-second": JSONValue(part.rate),
+                "seconds": JSONValue(part.seconds),
+                "events-per-second": JSONValue(part.eventsPerSecond),
             ]
         }
         return ["version": .string(Release.version), "protocol": .array(parts)]
