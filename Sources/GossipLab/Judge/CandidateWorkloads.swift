@@ -1,27 +1,33 @@
 import Checkers
 import Workloads
 
-/// The workloads that are consistent with a history's operations.
+/// The workloads that are consistent with a history's operations, for the advice after a missing
+/// or wrong `-w`.
+///
+/// All workloads are candidates at first. Each operation rules out those that do not recognize it.
 struct CandidateWorkloads {
     private var workloads = Workloads.all
-    private var isEmpty = true
+    private var hasOperations = false
     /// The first kind of operation that no workload has; nil if there is none.
     private var unknownFunction: String?
 
     mutating func add(_ operation: HistoryOperation) {
-        isEmpty = false
+        hasOperations = true
         workloads.removeAll { !$0.recognizes(operation) }
-        guard workloads.isEmpty, unknownFunction == nil,
-            !Workloads.all.contains(where: { $0.recognizes(operation) })
-        else { return }
-        unknownFunction = operation.function
+        guard workloads.isEmpty, unknownFunction == nil else { return }
+
+        // The history may also mix the operations of several workloads, each of which is known.
+        let isKnown = Workloads.all.contains { $0.recognizes(operation) }
+        if !isKnown { unknownFunction = operation.function }
     }
 
-    /// Advice on which `-w` to pass, starting with a colon; empty if there is none.
+    /// Advice on which `-w` to pass, such as ": give '-w lin-kv'"; empty if there is none. It
+    /// continues the sentence of an error.
     var advice: String {
-        if !isEmpty, !workloads.isEmpty {
+        if hasOperations, !workloads.isEmpty {
             return ": give " + workloads.map { "'-w \($0.name)'" }.joined(separator: " or ")
         }
-        return unknownFunction.map { ": no workload of Maelstrom has '\($0)'" } ?? ""
+        guard let unknownFunction else { return "" }
+        return ": no workload of Maelstrom has '\(unknownFunction)'"
     }
 }

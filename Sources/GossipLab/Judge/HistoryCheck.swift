@@ -5,38 +5,67 @@ import Text
 import Workloads
 
 /// The check of a recorded history, whose operations are added as they are read and are not kept.
+///
+/// A `Judge` applies the workload's rules. This class adds what only a history from elsewhere
+/// needs: it notices operations of another workload, and a history that is valid only because no
+/// reply was checked. Add all operations, and then ask for `text`, `json` or `verdictLine`.
 final class HistoryCheck {
+    /// The operations that are not part of the workload, such as a `txn` under `-w lin-kv`.
+    private struct ForeignOperations {
+        var count = 1
+        var earliest: HistoryOperation
+    }
+
+    /// An operation that adds or returns the value to be explained.
+    private struct Sighting {
+        let invocationIndex: Int
+        let evidence: Evidence
+    }
+
+    /// The least number of operations between two requests to the judge to free old state.
+    private static var settlingInterval: Int { 512 }
+
     private let workload: any MaelstromWorkload
     private let options: WorkloadOptions
     private var judge: Judge
     private var operationCount = 0
-    /// The number of operations that are not part of the workload, and the earliest of them.
-    private var foreignOperations: (count: Int, first: HistoryOperation)?
-    private var candidates = CandidateWorkloads()
-    private var errors = RecordedErrors()
-    /// True once, respectively, a key has been observed, a read has succeeded, and a final read has
-    /// succeeded.
-    private var (hasObservedKey, hasRead, hasFinalRead) = (false, false, false)
-    /// The key or value that `keyHistoryText` describes; nil for none.
-    private let explained: String?
-    /// The operations that add or return that value, with their invocation indices.
-    private var sightings: [(index: Int, evidence: Evidence)] = []
     /// The operation count at which old operations are next settled.
     private var nextSettling = 0
+    private var errors = RecordedErrors()
+
+    /// Nil as long as all operations are part of the workload.
+    private var foreignOperations: ForeignOperations?
+    private var candidates = CandidateWorkloads()
+
+    /// True once a successful operation has observed a key.
+    private var hasObservedKey = false
+    /// True once a read has succeeded.
+    private var hasRead = false
+    /// True once a read of the final phase has succeeded.
+    private var hasFinalRead = false
+
+    /// The key or value that `keyHistoryText` describes; nil for none.
+    private let explained: String?
+    private var sightings: [Sighting] = []
 
     /// Creates the check of an empty history, with the rules of `workload` and `options`.
     init(workload: any MaelstromWorkload, options: WorkloadOptions, explaining name: String? = nil)
     {
-        (self.workload, self.options, explained) = (workload, options, name)
+        self.workload = workload
+        self.options = options
+        explained = name
         judge = Judge(workload, options)
     }
+
+    // MARK: Adding operations
 
     /// Adds the next operations, after which all that were invoked before `oldestIndex` must be
     /// present.
     func add(_ operations: [HistoryOperation], oldestIndex: Int = 0) {
         for operation in operations { add(operation) }
+
         guard operationCount >= nextSettling else { return }
-        nextSettling = operationCount + 512
+        nextSettling = operationCount + Self.settlingInterval
         judge.settle(before: oldestIndex)
     }
 
@@ -44,36 +73,39 @@ final class HistoryCheck {
         operationCount += 1
         candidates.add(operation)
         errors.add(operation)
-        hasObservedKey = hasObservedKey || operation.hasRead
+
+        if !hasObservedKey, operation.hasObservedKey { hasObservedKey = true }
         if operation.function == "read", operation.outcome == .ok {
-            (hasRead, hasFinalRead) = (true, hasFinalRead || operation.isFinal)
+            hasRead = true
+            if operation.isFinal { hasFinalRead = true }
         }
+
         if let explained, operation.shows(explained) {
-            sightings.append((operation.begin.index, operation.evidenceOfValue))
+            let evidence = operation.evidenceOfValue
+            sightings.append(Sighting(invocationIndex: operation.begin.index, evidence: evidence))
         }
+
         if !workload.recognizes(operation) {
-            let (count, first) = foreignOperations ?? (0, operation)
-            foreignOperations = (
-                count + 1, first.begin.index < operation.begin.index ? first : operation
-            )
-            // The history belongs to another workload, so discard what was judged so far.
-            if count == 0 { judge = Judge(workload, options) }
+            addForeign(operation)
+        } else if foreignOperations == nil {
+            judge.add(operation)
         }
-        if foreignOperations == nil { judge.add(operation) }
     }
 
-    /// The reason why the history cannot belong to the workload; nil if it can.
-    private var obstacle: String? {
-        guard operationCount > 0 else {
-            return "the history has no operation of a client, so there is nothing to judge"
+    private func addForeign(_ operation: HistoryOperation) {
+        guard var foreign = foreignOperations else {
+            foreignOperations = ForeignOperations(earliest: operation)
+            // The history belongs to another workload, so discard what was judged so far.
+            judge = Judge(workload, options)
+            return
         }
-        guard let (count, first) = foreignOperations else { return nil }
-        let example = "\(first.function) \(first.result)"
-        let share = count == operationCount ? "all" : "\(count) of"
-        return
-            "\(share) \(operationCount) operations are not requests of \(workload.name), such as "
-            + (example.count > 80 ? "\(example.prefix(80)) …" : example) + candidates.advice
+
+        foreign.count += 1
+        if operation.begin.index <= foreign.earliest.begin.index { foreign.earliest = operation }
+        foreignOperations = foreign
     }
+
+    // MARK: The verdict
 
     /// Maelstrom's verdict, except that it is unknown if no reply was checked.
     private(set) lazy var verdict: Verdict = {
@@ -89,6 +121,23 @@ final class HistoryCheck {
         return verdict
     }()
 
+    /// The reason why the history cannot belong to the workload; nil if it can. It begins like
+    /// "all 2 operations are not requests of lin-kv, such as txn [["w",1,1]]".
+    private var obstacle: String? {
+        guard operationCount > 0 else {
+            return "the history has no operation of a client, so there is nothing to judge"
+        }
+        guard let foreign = foreignOperations else { return nil }
+
+        let maxExampleLength = 80
+        var example = "\(foreign.earliest.function) \(foreign.earliest.result)"
+        if example.count > maxExampleLength { example = "\(example.prefix(maxExampleLength)) …" }
+
+        let share = foreign.count == operationCount ? "all" : "\(foreign.count) of"
+        return "\(share) \(operationCount) operations are not requests of \(workload.name), "
+            + "such as \(example)\(candidates.advice)"
+    }
+
     /// The reason why Maelstrom accepts the history without checking any reply; nil if it checks
     /// some.
     private var unjudgedReason: String? {
@@ -97,6 +146,8 @@ final class HistoryCheck {
             ? "only final reads count, and no read is marked with ':final? true'"
             : "no final read succeeded"
     }
+
+    // MARK: JSON
 
     /// The results with Maelstrom's names, and the anomalies with their evidence.
     var json: JSONValue {
@@ -113,123 +164,177 @@ final class HistoryCheck {
         return .object(json)
     }
 
-    /// Returns the output line for one of a file's many histories, with a verdict per consistency
-    /// model, and the worst of those verdicts.
+    /// Returns the output line for one of a file's many histories, and the worst verdict in it.
+    /// Transactions get a verdict per consistency model:
+    ///
+    ///     {"id":"a","verdict":{"valid":true}}
+    ///     {"id":"b","verdict":{"read-committed":{"valid":true},"serializable":{"valid":true}}}
     func verdictLine(id: JSONValue) -> (json: JSONValue, validity: Validity) {
         let models = options.consistencyModels
-        let each = obstacle == nil ? judge.checker.findings(underEach: models) : nil
-        let all = each ?? [judge.verdict(obstacle: obstacle).findings]
-        let byModels = each.map {
-            JSONValue(members: zip(models, $0).map { ($0.name, $1.briefJSON) })
+        let verdictJSON: JSONValue
+        var worst: Validity
+        if obstacle == nil, let findingsByModel = judge.checker.findings(underEach: models) {
+            let members = zip(models, findingsByModel).map { model, findings in
+                (model.name, findings.briefJSON)
+            }
+            verdictJSON = JSONValue(members: members)
+            worst = findingsByModel.map(\.validity).min() ?? .valid
+        } else {
+            let findings = judge.verdict(obstacle: obstacle).findings
+            verdictJSON = findings.briefJSON
+            worst = findings.validity
         }
-        var json: JSONObject = ["id": id, "verdict": byModels ?? all[0].briefJSON]
-        let worst = all.map(\.validity).min() ?? .valid
-        guard worst == .valid, let unjudgedReason else { return (.object(json), worst) }
-        json["unjudged"] = .string(unjudgedReason)
-        return (.object(json), .unknown)
+
+        var line: JSONObject = ["id": id, "verdict": verdictJSON]
+        if worst == .valid, let unjudgedReason {
+            line["unjudged"] = .string(unjudgedReason)
+            worst = .unknown
+        }
+        return (.object(line), worst)
     }
+
+    // MARK: Text
 
     /// Returns the verdict, the shortest counterexample and the advice. `source` is the origin of
     /// the consistency models; nil for the command line.
     func text(modelSource source: String?) -> String {
         let findings = verdict.findings
         let headline = Fact(verdict.validity.uppercasedName, verdict.reason)
-        var lines = headline.lines()
-        if let first = findings.worstForbiddenAnomaly {
-            lines = [headline.line] + Evidence.lines(of: first.evidence) + first.advice.wrapped()
+        var lines: [String]
+        if let anomaly = findings.worstForbiddenAnomaly {
+            lines = [headline.line] + Evidence.lines(of: anomaly.evidence)
+            lines += anomaly.advice.wrapped()
+        } else {
+            lines = headline.lines()
         }
         lines += findings.anomalyLines(in: workload, options, modelSource: source)
-        if verdict.validity != .valid, let mostCommonError {
-            lines += Fact("error", mostCommonError).lines()
+
+        if verdict.validity != .valid, let error = mostTellingError {
+            lines += Fact("error", sentences(about: error)).lines()
         }
-        let notes = findings.notes + [judge.checker.initialValueAdvice].compactMap(\.self)
-        return (lines + notes.flatMap { Fact("note", $0).lines() }).joined(separator: "\n")
+
+        var notes = findings.notes
+        if let advice = judge.checker.initialValueAdvice { notes.append(advice) }
+        for note in notes { lines += Fact("note", note).lines() }
+        return lines.joined(separator: "\n")
     }
 
-    /// The error that best explains why the history is not valid, with advice if there is any.
+    /// The most frequent of the errors that may explain why the history is not valid.
     ///
     /// If a kind of request never succeeded, the error is about that kind. Otherwise, errors that
     /// correct nodes also return are ignored.
-    private var mostCommonError: String? {
-        let failingFunction = verdict.typesWithoutSuccess.first
-        let error = errors.ranked.first { error in
-            failingFunction.map { $0 == error.function }
-                ?? !(error.code.map(workload.expectedErrorCodes.contains) ?? false)
+    private var mostTellingError: RecordedError? {
+        if let failingFunction = verdict.typesWithoutSuccess.first {
+            return errors.ranked.first { $0.function == failingFunction }
         }
-        guard let error else { return nil }
+        return errors.ranked.first { error in
+            guard let code = error.code else { return true }
+            return !workload.expectedErrorCodes.contains(code)
+        }
+    }
+
+    /// Returns a text such as "3 times, read timed out.", with advice if there is any.
+    private func sentences(about error: RecordedError) -> String {
         let times = error.count.times
-        if let (request, reply) = error.rejectedExchange,
-            workload.replyFieldsByType[request.type] != nil,
-            case .malformed(let remark) = workload.check(reply, to: request.type)
-        {
-            return "\(times), a node \(remark.finding). \(remark.advice)"
+        if let mistake = mistakeInRejectedReply(of: error) {
+            return "\(times), a node \(mistake.finding). \(mistake.advice)"
         }
         if error.code != nil {
             return "\(times), a node answered \(error.function) with \(error.summary)."
         }
         guard error.isTimeout else { return "\(times), \(error.function) failed: \(error.summary)" }
-        let advice = " A history has no messages: 'gossip-lab test' looks for the reason in them."
-        return "\(times), \(error.function) timed out."
-            + (failingFunction == nil ? "" : advice)
+
+        let timeout = "\(times), \(error.function) timed out."
+        let hasNeverSucceeded = !verdict.typesWithoutSuccess.isEmpty
+        guard hasNeverSucceeded else { return timeout }
+        return timeout
+            + " A history has no messages: 'gossip-lab test' looks for the reason in them."
+    }
+
+    /// Returns what our own check finds wrong with a reply that Maelstrom has refused; nil if
+    /// `error` is about no such reply, or if the check finds nothing.
+    private func mistakeInRejectedReply(of error: RecordedError) -> ReplyMistake? {
+        guard let (request, reply) = error.rejectedExchange,
+            workload.replyFieldsByType[request.type] != nil,
+            case .malformed(let mistake) = workload.check(reply, to: request.type)
+        else { return nil }
+        return mistake
     }
 
     /// Everything that happened to the key or value to be explained, as text; nil if no operation
     /// uses it.
     var keyHistoryText: String? {
+        guard let explained else { return nil }
         let keyHistory =
-            explained.flatMap { judge.checker.keyHistory(ofKey: $0) }
-            ?? sightings.sorted { $0.index < $1.index }.map(\.evidence)
+            judge.checker.keyHistory(ofKey: explained)
+            ?? sightings.sorted { $0.invocationIndex < $1.invocationIndex }.map(\.evidence)
         return keyHistory.isEmpty ? nil : Evidence.lines(of: keyHistory).joined(separator: "\n")
     }
 }
 
 extension HistoryOperation {
-    /// True if the operation succeeded and observed a key.
-    fileprivate var hasRead: Bool {
-        guard outcome == .ok, function == "txn" else {
-            return outcome == .ok && function != "write"
-        }
-        return result.arrayOrEmpty.contains {
-            $0.arrayOrEmpty.first == "r" || $0.arrayOrEmpty.first == "read"
+    /// True if the operation succeeded and observed a key. A plain write observes nothing, and a
+    /// transaction needs a read among its steps, as in `[["w",1,1],["r",2,null]]`.
+    fileprivate var hasObservedKey: Bool {
+        guard outcome == .ok else { return false }
+        guard function == "txn" else { return function != "write" }
+        return result.arrayOrEmpty.contains { step in
+            let stepFunction = step.arrayOrEmpty.first
+            return stepFunction == "r" || stepFunction == "read"
         }
     }
 
-    /// True if the operation adds or shows the value with this text.
+    /// Returns true if the operation adds or shows the value with this text.
     fileprivate func shows(_ text: String) -> Bool {
         if case .array(let elements) = result { return elements.contains { $0.plainText == text } }
         return result.plainText == text
     }
 
-    /// A line about an operation that adds or shows a value.
+    /// A line about an operation that adds or shows a value: "broadcast 7 was acknowledged", or
+    /// "a read showed it".
     fileprivate var evidenceOfValue: Evidence {
         let isRead = function == "read"
+        let subject = isRead ? "a read" : "\(function) \(request)"
         let ending =
             switch outcome {
             case .ok: isRead ? "showed it" : "was acknowledged"
             case .failed: "failed"
             case .indeterminate, .open: "has an unknown outcome"
             }
-        return evidence("\(isRead ? "a read" : "\(function) \(request)") \(ending)")
+        return evidence("\(subject) \(ending)")
     }
 }
 
 extension Findings {
-    /// The findings in the format of the verdicts in a file of many histories.
+    /// The results that `briefJSON` copies: Maelstrom's name for each, and the name of its copy.
+    private static let briefNamesByResult: KeyValuePairs<String, String> = [
+        "anomaly-types": "errors",
+        "bad-error-types": "errors",
+        "stable-count": "stable",
+        "lost-count": "lost",
+        "never-read-count": "never-read",
+        "stale-count": "stale",
+        "stable-latencies": "stable-latencies",
+        "lost-latencies": "lost-latencies",
+        "acceptable": "acceptable",
+        "final-reads": "final-reads",
+        "error": "error",
+    ]
+
+    /// The findings in the format of the verdicts in a file of many histories, such as
+    /// `{"valid":true,"stable":4,"lost":0,…}`.
     fileprivate var briefJSON: JSONValue {
         var verdict: JSONObject = ["valid": validity.json]
-        for (name, result) in [
-            ("errors", "anomaly-types"), ("errors", "bad-error-types"), ("stable", "stable-count"),
-            ("lost", "lost-count"), ("never-read", "never-read-count"), ("stale", "stale-count"),
-            ("stable-latencies", "stable-latencies"), ("lost-latencies", "lost-latencies"),
-            ("acceptable", "acceptable"), ("final-reads", "final-reads"), ("error", "error"),
-        ] {
-            if let value = results[result], value != [] || name != "errors" {
-                verdict[name] = value
-            }
+        for (resultName, briefName) in Self.briefNamesByResult {
+            guard let value = results[resultName] else { continue }
+            let isEmptyListOfErrors = briefName == "errors" && value == []
+            if !isEmptyListOfErrors { verdict[briefName] = value }
         }
+
         if let lost = results["lost"], lost != [] { verdict["lost-values"] = lost }
-        if let keys = results["failures"]?.arrayOrEmpty, !keys.isEmpty {
-            verdict["keys"] = JSONValue(members: keys.map { ($0.plainText, JSONValue.bool(false)) })
+        if let failedKeys = results["failures"]?.arrayOrEmpty, !failedKeys.isEmpty {
+            let members = failedKeys.map { ($0.plainText, JSONValue.bool(false)) }
+            verdict["keys"] = JSONValue(members: members)
         }
         return .object(verdict)
     }

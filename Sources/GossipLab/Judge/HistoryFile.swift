@@ -3,28 +3,34 @@ import Files
 import Harness
 import Text
 
-/// A file with one history, or with a history on each line.
+/// The input of `gossip-lab judge`: a file with one history, or with a history on each line.
+///
+/// Call `detectHistoryPerLine` first. If it returns true, `next` returns the histories one by one.
+/// Otherwise `readOperations` streams the operations of the single history.
 struct HistoryFile: ~Copyable {
     /// The maximum size in bytes of a history in a single line of JSON.
-    private static let longest = 1 << 30
+    private static let maxLineLength = 1 << 30
     /// The size in bytes of the pieces in which other histories are read.
     private static let chunkSize = 1 << 20
+    /// The names of the history in a folder of results, which people may have compressed.
+    private static let historyNames = [
+        "history.edn", "history.edn.gz", "history.txt", "history.json",
+    ]
 
     /// The file's path, or the path of the history in a folder of results.
     let path: String
     private var reader: LineReader
-    private var first: LineReader.Line?
-
-    /// The names of the history in a folder of results, which people may have compressed.
-    private static let names = ["history.edn", "history.edn.gz", "history.txt", "history.json"]
+    /// The line that `detectHistoryPerLine` has looked at, until it is read again.
+    private var peekedLine: LineReader.Line?
 
     /// Opens the file at `path`, or the history in the folder at `path`.
     init(path: String) throws(InputFailure) {
-        let found: String =
-            Self.names.map { "\(path)/\($0)" }.first { LineFile.exists(at: $0) } ?? path
+        let pathsInFolder = Self.historyNames.map { "\(path)/\($0)" }
+        let historyPath: String = pathsInFolder.first { LineFile.exists(at: $0) } ?? path
+
         let reader: LineReader
         do {
-            reader = try LineReader(path: found)
+            reader = try LineReader(path: historyPath)
         } catch {
             guard error.isMissing, let log = Self.log(beside: path) else {
                 throw Self.unreadable(path, error)
@@ -32,7 +38,7 @@ struct HistoryFile: ~Copyable {
             throw InputFailure(
                 "'\(path)' does not exist; a history over 256 MB is not written: give '\(log)'.")
         }
-        self.init(reader, path: found)
+        self.init(reader, path: historyPath)
     }
 
     private init(_ reader: consuming LineReader, path: String) {
@@ -52,48 +58,41 @@ struct HistoryFile: ~Copyable {
     /// always show that, because stores of version 0.6.0 have no mark for it.
     var hasUnfinishedLog: Bool { Self.log(beside: path).map(RunStore.isUnfinished) ?? false }
 
-    /// Returns true if each line has a history of its own. Must be called before the histories are
-    /// read.
+    // MARK: Reading
+
+    /// Returns true if each line has a history of its own, as this line has:
+    ///
+    ///     {"id":"a","workload":"lin-kv","history":[[0,"invoke","write",[7,1]]]}
+    ///
+    /// Must be called before the histories are read.
     mutating func detectHistoryPerLine() throws(InputFailure) -> Bool {
-        guard var line = try nextLine(longest: Self.chunkSize) else {
+        guard var line = try nextLine(maxLength: Self.chunkSize) else {
             throw InputFailure("'\(path)' is empty: \(Self.advice)")
         }
-        defer { first = line }
-        guard line.bytes.lazy.filter({ $0 > 0x20 }).prefix(2).elementsEqual("{\"".utf8) else {
-            return false
-        }
-        if line.end == .tooLong, let rest = try nextLine(longest: Self.longest) {
+        defer { peekedLine = line }
+
+        let visibleBytes = line.bytes.lazy.filter { $0 > UInt8(ascii: " ") }
+        let beginsJSONObject = visibleBytes.prefix(2).elementsEqual("{\"".utf8)
+        guard beginsJSONObject else { return false }
+
+        // The key may come late in a long line, and `next` needs the line whole.
+        if line.end == .tooLong, let rest = try nextLine(maxLength: Self.maxLineLength) {
             line = LineReader.Line(bytes: line.bytes + rest.bytes, end: rest.end)
         }
+
         // An operation in JSON starts the same way, but has no `history` key.
-        return line.bytes.firstRange(of: Self.listKey) != nil
+        return line.bytes.firstRange(of: Self.historyKey) != nil
     }
 
-    private static let listKey = Array("\"history\"".utf8)
-    private static let advice =
-        "give the history.edn of a run of Maelstrom or Jepsen, or a file with a history in each "
-        + "line."
-
-    private static func unreadable(_ path: String, _ failure: SystemFailure) -> InputFailure {
-        InputFailure("'\(path)' cannot be read: \(failure): \(advice)")
-    }
-
-    private mutating func nextLine(longest: Int) throws(InputFailure) -> LineReader.Line? {
-        if let line = first.take() { return line }
-        do {
-            return try reader.next(maxLength: longest)
-        } catch {
-            throw Self.unreadable(path, error)
-        }
-    }
+    private static let historyKey = Array("\"history\"".utf8)
 
     /// Returns the history in the next line; nil at the end.
     mutating func next() throws(InputFailure) -> RecordedHistory? {
-        guard let line = try nextLine(longest: Self.longest) else { return nil }
+        guard let line = try nextLine(maxLength: Self.maxLineLength) else { return nil }
         do {
             return try RecordedHistory(json: line.bytes[...], lineNumber: reader.lineNumber)
         } catch {
-            throw failure(error)
+            throw malformed(error)
         }
     }
 
@@ -103,29 +102,54 @@ struct HistoryFile: ~Copyable {
     mutating func readOperations(
         _ take: ([HistoryOperation], _ oldestIndex: Int) -> Void
     ) throws(InputFailure) -> Bool {
-        var (history, chunk, lineCount) = (HistoryReader(), [UInt8](), 1)
-        while true {
-            let line = try nextLine(longest: Self.chunkSize)
-            if let line {
-                // The reader skips blank lines, but they count in the line numbers of errors.
-                chunk += repeatElement(UInt8(ascii: "\n"), count: reader.lineNumber - lineCount)
-                lineCount = reader.lineNumber
-                chunk += line.bytes
-                if chunk.count < Self.chunkSize { continue }
-            }
+        var history = HistoryReader()
+        var chunk: [UInt8] = []
+        var lineNumber = 1
+        while let line = try nextLine(maxLength: Self.chunkSize) {
+            // The reader drops line breaks and skips blank lines. Restore both, because they count
+            // in the line numbers of errors.
+            chunk += repeatElement(UInt8(ascii: "\n"), count: reader.lineNumber - lineNumber)
+            lineNumber = reader.lineNumber
+            chunk += line.bytes
+            guard chunk.count >= Self.chunkSize else { continue }
+
             do {
                 take(try history.read(chunk), history.oldestOpenIndex)
-                chunk = []
-                guard line == nil else { continue }
-                take(try history.finish(), history.oldestOpenIndex)
-                return !history.isUnfinished
             } catch {
-                throw failure(error)
+                throw malformed(error)
             }
+            chunk = []
+        }
+
+        do {
+            take(try history.read(chunk), history.oldestOpenIndex)
+            take(try history.finish(), history.oldestOpenIndex)
+        } catch {
+            throw malformed(error)
+        }
+        return !history.isUnfinished
+    }
+
+    private mutating func nextLine(maxLength: Int) throws(InputFailure) -> LineReader.Line? {
+        if let line = peekedLine.take() { return line }
+        do {
+            return try reader.next(maxLength: maxLength)
+        } catch {
+            throw Self.unreadable(path, error)
         }
     }
 
-    private func failure(_ error: HistoryError) -> InputFailure {
+    // MARK: Errors
+
+    private static let advice =
+        "give the history.edn of a run of Maelstrom or Jepsen, or a file with a history in each "
+        + "line."
+
+    private static func unreadable(_ path: String, _ failure: SystemFailure) -> InputFailure {
+        InputFailure("'\(path)' cannot be read: \(failure): \(advice)")
+    }
+
+    private func malformed(_ error: HistoryError) -> InputFailure {
         InputFailure("'\(path)', \(error): \(Self.advice)")
     }
 }

@@ -7,6 +7,13 @@ import Maelstrom
 import Workloads
 
 /// `gossip-lab judge`: judges histories that were recorded elsewhere.
+///
+/// A *history* lists the operations of clients with their outcomes, and its *workload*, such as
+/// `lin-kv`, decides which rules apply. The path leads to one of three inputs, tried in this order:
+///
+/// 1. The log of a run of `gossip-lab test`: `judgeTestLog`.
+/// 2. A file with a history in each line: `judgeEachLine`.
+/// 3. A file with one history, such as Maelstrom's `history.edn`: `judgeWholeFile`.
 struct JudgeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "judge",
@@ -73,100 +80,62 @@ struct JudgeCommand: ParsableCommand {
     @Option(help: ReportFormat.help)
     var format = ReportFormat.text
 
+    /// Maelstrom's exit status for a run that ended without a verdict.
+    private static let noVerdict = ExitCode(255)
+
     func validate() throws {
-        _ = try models()
+        _ = try requestedModels()
         guard let workload, Workloads.named(workload) == nil else { return }
         throw ValidationError(
             "'-w \(workload)' is not a workload: give \(Workloads.names.joined(separator: ", "))"
                 + workload.didYouMeanSuffix(among: Workloads.names, or: "."))
     }
 
-    /// Throws if an option about registers does not apply to the workload.
-    private func checkOptions(for workload: any MaelstromWorkload) throws {
-        /// Returns the workloads that have an option; nil if `workload` has it.
-        func others(with option: WorkloadOption) -> String? {
-            let names = Workloads.all.filter { $0.supportedOptions.contains(option) }.map {
-                $0.name
-            }
-            return names.contains(workload.name) ? nil : names.sorted().joined(separator: " and ")
-        }
-        if linearizableKeys || sequentialKeys, let others = others(with: .keyOrder) {
-            let option = linearizableKeys ? "linearizable" : "sequential"
-            throw InputFailure("'--\(option)-keys' is for \(others), and not for \(workload.name).")
-        }
-        if initialValue != nil, let others = others(with: .initialValue) {
-            throw InputFailure("'--initial-value' is for \(others).")
-        }
-        if initialValue == "any", let others = others(with: .anyInitialValue) {
-            throw InputFailure("'--initial-value any' is for \(others): give a value.")
-        }
-    }
-
-    /// Sets the rules that were asked for.
-    private func apply(_ models: [ConsistencyModel]?, to options: inout WorkloadOptions) {
-        options.consistencyModels = models ?? options.consistencyModels
-        if linearizableKeys || sequentialKeys {
-            options.keyOrder = linearizableKeys ? .linearizable : .sequential
-        }
-        if initialValue == "any" {
-            options.initialValue = .any
-        } else if let initialValue {
-            let value = try? JSONValue(parsing: Array(initialValue.utf8)[...])
-            options.initialValue = .known(value ?? .string(initialValue))
-        }
-    }
-
-    /// Returns the models that were asked for; nil if none were.
-    private func models() throws -> [ConsistencyModel]? {
-        try consistencyModels.map { try ConsistencyModel.models(named: $0) }
-    }
-
     func run() throws {
-        let models = try models()
-        var worst = Validity.valid
-        if let status = try judgeTest(models) { throw ExitCode(status) }
+        let models = try requestedModels()
+        if let status = try judgeTestLog(models: models) { throw ExitCode(status) }
+
         var file = try HistoryFile(path: path)
         if explain == nil, file.hasUnfinishedLog { try refuseUnfinished(file.path) }
+
+        let validity: Validity
         if try file.detectHistoryPerLine() {
-            while let history = try file.next() {
-                var options = WorkloadOptions()
-                apply(models ?? ConsistencyModel.commonModels, to: &options)
-                let workload = try workload(named: history.workload, in: file.path) {
-                    history.operations.reduce(into: CandidateWorkloads()) { $0.add($1) }
-                }
-                let judged = HistoryCheck(workload: workload, options: options)
-                judged.add(history.operations)
-                let line = judged.verdictLine(id: history.id)
-                try StandardOutput.writeJSON(line.json.description)
-                worst = min(worst, line.validity)
-            }
+            validity = try judgeEachLine(of: &file, models: models)
         } else {
-            worst = try judge(&file, models)
+            validity = try judgeWholeFile(&file, models: models)
         }
-        if worst != .valid { throw ExitCode(worst.exitStatus) }
+        if validity != .valid { throw ExitCode(validity.exitStatus) }
     }
+
+    // MARK: The three inputs
 
     /// Judges a run of `gossip-lab test` from its log. Returns that test's exit status; nil if the
     /// path is not such a run, or if the request needs the history instead.
     ///
     /// The log is preferred to the history, because it also contains the nodes' mistakes.
-    private func judgeTest(_ models: [ConsistencyModel]?) throws -> Int32? {
-        let line = ProgressLine()
-        defer { line.clear() }
-        guard var log = try TestLog.opened(at: path, judgedBy: { apply(models, to: &$0) }) else {
-            return nil
-        }
+    private func judgeTestLog(models: [ConsistencyModel]?) throws -> Int32? {
+        let progress = ProgressLine()
+        defer { progress.clear() }
+        guard
+            var log = try TestLog.opened(at: path, judgedBy: { setRules(of: &$0, models: models) })
+        else { return nil }
+
         let tested = log.record.plan.workload
-        guard workload ?? tested.name == tested.name, explain == nil || tested.hasKeys else {
-            return nil
-        }
+        let asksForOtherWorkload = workload != nil && workload != tested.name
+        // The log can explain a key, but a value is looked up in the history.
+        let asksAboutValue = explain != nil && !tested.hasKeys
+        if asksForOtherWorkload || asksAboutValue { return nil }
         try checkOptions(for: tested)
-        line.stopCatchingInterrupts()
-        try log.read(showing: line)
-        line.clear()
+
+        progress.stopCatchingInterrupts()
+        try log.read(showing: progress)
+        progress.clear()
+
         let record = log.record
         if let explain {
-            guard let keyHistory = record.keyHistory(ofKey: explain) else { throw unused(explain) }
+            guard let keyHistory = record.keyHistory(ofKey: explain) else {
+                throw unusedKeyError(explain)
+            }
             let lines = Evidence.lines(of: keyHistory, naming: record.plan.name(ofProcess:))
             try StandardOutput.writeLine(lines.joined(separator: "\n"))
         } else {
@@ -175,7 +144,62 @@ struct JudgeCommand: ParsableCommand {
         return record.exitStatus
     }
 
-    private func unused(_ key: String) -> InputFailure {
+    /// Prints a line of JSON for each history in `file`, and returns the worst verdict.
+    private func judgeEachLine(of file: inout HistoryFile, models: [ConsistencyModel]?) throws
+        -> Validity
+    {
+        var options = WorkloadOptions()
+        setRules(of: &options, models: models ?? ConsistencyModel.commonModels)
+
+        var worst = Validity.valid
+        while let history = try file.next() {
+            let workload = try findWorkload(namedInFile: history.workload, path: file.path) {
+                var candidates = CandidateWorkloads()
+                for operation in history.operations { candidates.add(operation) }
+                return candidates
+            }
+            let check = HistoryCheck(workload: workload, options: options)
+            check.add(history.operations)
+
+            let line = check.verdictLine(id: history.id)
+            try StandardOutput.writeJSON(line.json.description)
+            worst = min(worst, line.validity)
+        }
+        return worst
+    }
+
+    /// Judges the whole file as one history, and prints the report or the explanation of a key.
+    private func judgeWholeFile(_ file: inout HistoryFile, models: [ConsistencyModel]?) throws
+        -> Validity
+    {
+        let path = file.path
+        let workload = try findWorkload(namedInFile: nil, path: path) {
+            try readCandidates(in: &file)
+        }
+        try checkOptions(for: workload)
+
+        let recorded = try models == nil ? recordedModels(besideHistoryAt: path) : nil
+        var options = WorkloadOptions()
+        setRules(of: &options, models: models ?? recorded)
+
+        let check = HistoryCheck(workload: workload, options: options, explaining: explain)
+        let isFinished = try file.readOperations(check.add) && !file.hasUnfinishedLog
+
+        if let explain {
+            // An unfinished history can be explained, although it gets no verdict.
+            guard let keyHistory = check.keyHistoryText else { throw unusedKeyError(explain) }
+            try StandardOutput.writeLine(keyHistory)
+            if !isFinished { throw Self.noVerdict }
+        } else {
+            if !isFinished { try refuseUnfinished(path) }
+            let fallbackSource = recorded == nil ? "the default" : RecordedCommand.logFileName
+            let modelSource = models == nil ? fallbackSource : nil
+            try format.write(check.text(modelSource: modelSource), check.json)
+        }
+        return check.verdict.validity
+    }
+
+    private func unusedKeyError(_ key: String) -> InputFailure {
         InputFailure("'--explain \(key)': no operation uses it: give another key.")
     }
 
@@ -189,68 +213,80 @@ struct JudgeCommand: ParsableCommand {
         throw Self.noVerdict
     }
 
-    private static let noVerdict = ExitCode(255)
+    // MARK: The rules
 
-    /// Judges the whole file as one history.
-    private func judge(_ file: inout HistoryFile, _ models: [ConsistencyModel]?) throws -> Validity
-    {
-        let path = file.path
-        let workload = try workload(named: nil, in: path) {
-            var candidates = CandidateWorkloads()
-            let isFinished = try file.readOperations { operations, _ in
-                for operation in operations { candidates.add(operation) }
-            }
-            if !isFinished, explain == nil { try refuseUnfinished(path) }
-            return candidates
-        }
-        try checkOptions(for: workload)
-        let recorded = try models == nil ? recordedModels(in: path) : nil
-        var options = WorkloadOptions()
-        apply(models ?? recorded, to: &options)
-        let judged = HistoryCheck(workload: workload, options: options, explaining: explain)
-        let isFinished = try file.readOperations(judged.add) && !file.hasUnfinishedLog
-        if let explain {
-            guard let keyHistory = judged.keyHistoryText else { throw unused(explain) }
-            try StandardOutput.writeLine(keyHistory)
-            if !isFinished { throw Self.noVerdict }
-        } else {
-            if !isFinished { try refuseUnfinished(path) }
-            let source =
-                models != nil ? nil : recorded == nil ? "the default" : RecordedCommand.logFileName
-            try format.write(judged.text(modelSource: source), judged.json)
-        }
-        return judged.verdict.validity
+    /// Returns the models after `--consistency-models`; nil if the option is not given.
+    private func requestedModels() throws -> [ConsistencyModel]? {
+        try consistencyModels.map { try ConsistencyModel.models(named: $0) }
     }
 
     /// Returns the models that the run's own command line names; nil if there are none.
-    private func recordedModels(in path: String) throws -> [ConsistencyModel]? {
-        try RecordedCommand(besideHistoryAt: path)?.consistencyModels.map { names in
-            do {
-                return try ConsistencyModel.models(named: names)
-            } catch {
-                throw InputFailure(
-                    "the \(RecordedCommand.logFileName) beside '\(path)' has \(error)")
-            }
+    private func recordedModels(besideHistoryAt path: String) throws -> [ConsistencyModel]? {
+        guard let names = RecordedCommand(besideHistoryAt: path)?.consistencyModels else {
+            return nil
+        }
+        do {
+            return try ConsistencyModel.models(named: names)
+        } catch {
+            throw InputFailure("the \(RecordedCommand.logFileName) beside '\(path)' has \(error)")
         }
     }
 
-    /// Returns the workload named by the options, the file, the run's command line, or an enclosing
-    /// folder, as in Maelstrom's store. If none names it, `candidates` reads the history for the
-    /// error's advice.
-    private func workload(
-        named own: String?, in path: String, candidates: () throws -> CandidateWorkloads
+    /// Sets the rules that were asked for, and leaves the others as they are.
+    private func setRules(of options: inout WorkloadOptions, models: [ConsistencyModel]?) {
+        if let models { options.consistencyModels = models }
+
+        if linearizableKeys {
+            options.keyOrder = .linearizable
+        } else if sequentialKeys {
+            options.keyOrder = .sequential
+        }
+
+        if initialValue == "any" {
+            options.initialValue = .any
+        } else if let initialValue {
+            // '0' is a number. A text that is not JSON, such as 'none', is a string.
+            let value = try? JSONValue(parsing: Array(initialValue.utf8)[...])
+            options.initialValue = .known(value ?? .string(initialValue))
+        }
+    }
+
+    /// Throws if an option about registers does not apply to the workload.
+    private func checkOptions(for workload: any MaelstromWorkload) throws {
+        /// Returns the names of the workloads that have `option`; nil if `workload` has it.
+        func otherWorkloads(with option: WorkloadOption) -> String? {
+            let supporting = Workloads.all.filter { $0.supportedOptions.contains(option) }
+            let names = supporting.map { $0.name }
+            return names.contains(workload.name) ? nil : names.sorted().joined(separator: " and ")
+        }
+
+        let asksForKeyOrder = linearizableKeys || sequentialKeys
+        if asksForKeyOrder, let others = otherWorkloads(with: .keyOrder) {
+            let option = linearizableKeys ? "--linearizable-keys" : "--sequential-keys"
+            throw InputFailure("'\(option)' is for \(others), and not for \(workload.name).")
+        }
+        if initialValue != nil, let others = otherWorkloads(with: .initialValue) {
+            throw InputFailure("'--initial-value' is for \(others).")
+        }
+        if initialValue == "any", let others = otherWorkloads(with: .anyInitialValue) {
+            throw InputFailure("'--initial-value any' is for \(others): give a value.")
+        }
+    }
+
+    // MARK: The workload
+
+    /// Returns the workload of the history at `path`. The first of these that names one decides:
+    /// `-w`, the file, the run's command line, and an enclosing folder.
+    ///
+    /// If none does, `candidates` reads the history for the error's advice.
+    private func findWorkload(
+        namedInFile: String?, path: String, candidates: () throws -> CandidateWorkloads
     ) throws -> any MaelstromWorkload {
-        let folders =
-            path == "-" ? [] : FileIdentity.resolved(path).split(separator: "/").map { String($0) }
-        let known =
-            [RecordedCommand(besideHistoryAt: path)?.workload].compactMap(\.self)
-            .first(where: Workloads.names.contains) ?? folders.last(where: Workloads.names.contains)
         let names = Workloads.names.joined(separator: ", ")
-        guard let name = workload ?? own ?? known else {
+        guard let name = workload ?? namedInFile ?? Self.workloadName(around: path) else {
             let advice = try candidates().advice
-            throw InputFailure(
-                "'\(path)' does not name its workload"
-                    + (advice.isEmpty ? ": give '-w' with one of \(names)." : "\(advice)."))
+            let ending = advice.isEmpty ? ": give '-w' with one of \(names)" : advice
+            throw InputFailure("'\(path)' does not name its workload\(ending).")
         }
         guard let workload = Workloads.named(name) else {
             throw InputFailure(
@@ -258,5 +294,29 @@ struct JudgeCommand: ParsableCommand {
                     + name.didYouMeanSuffix(among: Workloads.names, or: "."))
         }
         return workload
+    }
+
+    /// Returns the known workload that the run's command line names, or else the innermost folder
+    /// that has a workload's name, as in Maelstrom's `store/lin-kv/latest/history.edn`.
+    private static func workloadName(around path: String) -> String? {
+        if let name = RecordedCommand(besideHistoryAt: path)?.workload,
+            Workloads.names.contains(name)
+        {
+            return name
+        }
+
+        guard path != "-" else { return nil }
+        let folders = FileIdentity.resolved(path).split(separator: "/").map { String($0) }
+        return folders.last(where: Workloads.names.contains)
+    }
+
+    /// Reads the whole file, and returns the workloads to which its history may belong.
+    private func readCandidates(in file: inout HistoryFile) throws -> CandidateWorkloads {
+        var candidates = CandidateWorkloads()
+        let isFinished = try file.readOperations { operations, _ in
+            for operation in operations { candidates.add(operation) }
+        }
+        if !isFinished, explain == nil { try refuseUnfinished(file.path) }
+        return candidates
     }
 }

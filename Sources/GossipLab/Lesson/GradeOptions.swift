@@ -3,7 +3,10 @@ import Files
 import Homework
 import Lessons
 
-/// The options of `gossip-lab lesson` that go with `--grade`.
+/// The options of `gossip-lab lesson` that go with `--grade`, and the grading itself.
+///
+/// `gossip-lab lesson lesson.md --grade class.csv` prints a `GradeTable`, with a row for each
+/// submission. With `--per-student`, it prints a `StudentTable` instead.
 struct GradeOptions: ParsableArguments {
     @Flag(help: "Print a row for each student, with the best solution of each puzzle.")
     var perStudent = false
@@ -23,11 +26,10 @@ struct GradeOptions: ParsableArguments {
 
     /// The first of these options that was given; nil if none was.
     var firstGivenOption: String? {
-        let options = [
-            ("--per-student", perStudent), ("--name-column", !nameColumns.isEmpty),
-            ("--id-column", idColumn != nil),
-        ]
-        return options.first(where: \.1)?.0
+        if perStudent { return "--per-student" }
+        if !nameColumns.isEmpty { return "--name-column" }
+        if idColumn != nil { return "--id-column" }
+        return nil
     }
 
     /// Prints the grades of the solutions in the file at `path`.
@@ -38,35 +40,53 @@ struct GradeOptions: ParsableArguments {
         guard lesson.chapters.contains(where: { $0.puzzle != nil }) else {
             throw InputFailure("\(lesson.name) has no puzzles: there is nothing to grade")
         }
+        let file = try readSubmissions(at: path, for: lesson)
+        let grades = try GradeTable(file.submissions, in: lesson)
+        let students = StudentTable(grades, in: lesson)
+        let notes = notes(on: file, students: students, isCSV: isCSV)
+
+        if isCSV {
+            try StandardOutput.writeRawLine(perStudent ? students.csv : grades.csv)
+            for note in notes { StandardError.writeLine("gossip-lab: \(note)") }
+            return
+        }
+
+        var lines = perStudent ? students.lines : grades.lines
+        lines.append("")
+        lines += notes
+        lines.append(students.summaryLine)
+        if !perStudent { lines.append(grades.summaryLine) }
+        try StandardOutput.writeLine(lines.joined(separator: "\n"))
+    }
+
+    /// Reads the file or folder at `path`. Throws an `InputFailure` if it has no solution.
+    private func readSubmissions(at path: String, for lesson: Lesson) throws -> SubmissionFile {
         let file: SubmissionFile
         do {
             file = try SubmissionFile(
-                path: path, for: lesson,
-                columns: .init(names: nameColumns, id: idColumn))
+                path: path, for: lesson, columns: .init(names: nameColumns, id: idColumn))
         } catch {
             throw InputFailure("\(path): \(error)")
         }
+
         guard file.submissions.contains(where: { $0.solution != nil }) else {
-            let cause = file.submissions.compactMap(\.readFailure).first
-            throw InputFailure(
-                "\(path) has no solutions: " + (cause ?? "a line is like \(GradeTable.example)"))
+            let readFailure = file.submissions.compactMap(\.readFailure).first
+            let explanation = readFailure ?? "a line is like \(GradeTable.exampleLine)"
+            throw InputFailure("\(path) has no solutions: \(explanation)")
         }
-        let grades = try GradeTable(file.submissions, in: lesson)
-        let students = StudentTable(grades, in: lesson)
-        // A script that reads the CSV hears only of doubts.
-        let columns =
-            file.columnSummary.map { [$0 + " '--name-column' chooses other names."] } ?? []
-        let notes =
-            (!isCSV || file.isNameGuessed ? columns : []) + file.warnings
-            + (!isCSV || perStudent ? students.warnings : [])
-        guard !isCSV else {
-            try StandardOutput.writeRawLine(perStudent ? students.csv : grades.csv)
-            return notes.forEach { StandardError.writeLine("gossip-lab: \($0)") }
+        return file
+    }
+
+    /// Returns the sentences about how the file was read. A script that reads the CSV hears only of
+    /// doubts: a guessed column of names, ambiguous lines, and, if it has asked for a row per
+    /// student, the grouping of lines.
+    private func notes(on file: SubmissionFile, students: StudentTable, isCSV: Bool) -> [String] {
+        var notes: [String] = []
+        if let columns = file.columnSummary, !isCSV || file.isNameGuessed {
+            notes.append(columns + " '--name-column' chooses other names.")
         }
-        var lines: [String] = perStudent ? students.lines : grades.lines
-        lines.append("")
-        lines += notes
-        lines += perStudent ? [students.summaryLine] : [students.summaryLine, grades.summaryLine]
-        try StandardOutput.writeLine(lines.joined(separator: "\n"))
+        notes += file.warnings
+        if !isCSV || perStudent { notes += students.warnings }
+        return notes
     }
 }

@@ -6,6 +6,13 @@ import Lessons
 import Text
 
 /// `gossip-lab lesson`: checks a lesson, writes its copy for students, or grades their solutions.
+///
+/// It does one of four things:
+///
+///     gossip-lab lesson mine.md                    runs each chapter, and reports the mistakes
+///     gossip-lab lesson mine.md --runs 100         does so with many seeds
+///     gossip-lab lesson mine.md --handout          prints the copy for students
+///     gossip-lab lesson mine.md --grade class.csv  grades the students' solutions
 struct LessonCommand: ParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text, csv
@@ -52,108 +59,140 @@ struct LessonCommand: ParsableCommand {
     var format = Format.text
 
     func validate() throws {
-        guard !handout || grade == nil && seeds == nil && format == .text else {
+        let asksForTable = grade != nil || seeds != nil
+        if handout, asksForTable || format != .text {
             throw ValidationError("'--handout' prints a lesson: leave the other options out.")
         }
-        guard format == .text || grade != nil || seeds != nil else {
+        if format != .text, !asksForTable {
             throw ValidationError(
                 "'--format csv' is for tables: add '--grade FILE' or '--runs N'.")
         }
         if grade == nil, let option = grading.firstGivenOption {
             throw ValidationError("'\(option)' is for grades: add '--grade FILE'.")
         }
-        guard grade == nil || seeds == nil else {
+        if grade != nil, seeds != nil {
             throw ValidationError(
                 "'--runs' checks a lesson. To grade with several seeds, give the puzzle a line "
                     + "'seeds: 10'.")
         }
-        guard lesson != "-" || grade != "-" else {
+        if lesson == "-", grade == "-" {
             throw ValidationError("standard input is either the lesson or the solutions.")
         }
         try checkFilesDiffer(inputs: [lesson, grade].compactMap(\.self))
     }
 
     func run() throws {
-        let lesson: Lesson
-        do {
-            guard let found = try Lesson.named(self.lesson) else {
-                throw Lesson.notFoundError(for: self.lesson)
-            }
-            if handout {
-                let copy = try Handout(of: found)
-                try StandardOutput.writeRawLine(copy.text)
-                return copy.warnings.forEach { StandardError.writeLine("gossip-lab: \($0)") }
-            }
-            lesson = found
-        } catch let invalid as InvalidLesson {
-            throw failure(invalid.errors)
-        }
-        if let seeds {
-            let table = SeedSensitivityTable(
-                lesson: lesson, seedCount: seeds, isCSV: format == .csv)
-            let mistakes = try table.runAndPrint()
-            guard mistakes.isEmpty else { throw failure(mistakes) }
-            return
-        }
-        guard let grade else { return try check(lesson) }
-        do {
-            try grading.printGrades(grade, in: lesson, isCSV: format == .csv)
-        } catch let mistake as LessonError {
-            throw failure([mistake])
+        let lesson = try readLesson()
+        if handout {
+            try printHandout(of: lesson)
+        } else if let seeds {
+            try check(lesson, seedCount: seeds)
+        } else if let grade {
+            try printGrades(ofSolutionsAt: grade, in: lesson)
+        } else {
+            try check(lesson)
         }
     }
 
-    /// Prints a line for each chapter, and then the mistakes.
+    private func readLesson() throws -> Lesson {
+        do {
+            guard let found = try Lesson.named(lesson) else {
+                throw Lesson.notFoundError(for: lesson)
+            }
+            return found
+        } catch let invalid as InvalidLesson {
+            throw report(invalid.errors)
+        }
+    }
+
+    private func printHandout(of lesson: Lesson) throws {
+        do {
+            let copy = try Handout(of: lesson)
+            try StandardOutput.writeRawLine(copy.text)
+            for warning in copy.warnings { StandardError.writeLine("gossip-lab: \(warning)") }
+        } catch let invalid as InvalidLesson {
+            throw report(invalid.errors)
+        }
+    }
+
+    private func printGrades(ofSolutionsAt path: String, in lesson: Lesson) throws {
+        do {
+            try grading.printGrades(path, in: lesson, isCSV: format == .csv)
+        } catch let mistake as LessonError {
+            throw report([mistake])
+        }
+    }
+
+    /// Prints `mistakes`, and returns the exit status for them.
+    private func report(_ mistakes: [LessonError]) -> ExitCode {
+        for mistake in mistakes { StandardError.writeLine(mistake.diagnostic(in: lesson)) }
+        return .invalidRun
+    }
+
+    // MARK: Checking
+
+    /// Prints a row for each claim of the lesson, and then the mistakes.
+    private func check(_ lesson: Lesson, seedCount: Int) throws {
+        let table = SeedSensitivityTable(
+            lesson: lesson, seedCount: seedCount, isCSV: format == .csv)
+        let mistakes = try table.runAndPrint()
+        guard mistakes.isEmpty else { throw report(mistakes) }
+    }
+
+    /// Prints a line for each chapter, and then the mistakes. A line has the chapter's number and
+    /// name, `ok` or `WRONG`, and its answer or its best score.
     private func check(_ lesson: Lesson) throws {
         try StandardOutput.writeLine(lesson.title)
-        let width = min(80, lesson.chapters.map(\.name.displayWidth).max() ?? 0)
+
+        let nameWidth = min(80, lesson.chapters.map(\.name.displayWidth).max() ?? 0)
         var mistakes: [LessonError] = []
         for (index, chapter) in lesson.chapters.enumerated() {
-            let (own, words) = Self.check(chapter)
-            mistakes += own
-            let line = "\("\(index + 1)".rightAligned(to: 3))  \(chapter.name.padded(to: width))  "
-            try StandardOutput.writeLine(
-                (line + (own.isEmpty ? "ok     " : "WRONG  ") + words).trimmingTrailingBlanks)
+            let outcome = Self.check(chapter)
+            mistakes += outcome.mistakes
+
+            let number = String(index + 1).rightAligned(to: 3)
+            let name = chapter.name.padded(to: nameWidth)
+            let status = outcome.mistakes.isEmpty ? "ok   " : "WRONG"
+            let line = "\(number)  \(name)  \(status)  \(outcome.summary)"
+            try StandardOutput.writeLine(line.trimmingTrailingBlanks)
         }
+
         for remark in lesson.remarks {
             try StandardOutput.writeLine(remark.diagnostic(asRemarkIn: self.lesson))
         }
-        guard mistakes.isEmpty else { throw failure(mistakes) }
-        let count = lesson.remarks.count
+        guard mistakes.isEmpty else { throw report(mistakes) }
+
+        let remarkCount = lesson.remarks.count
+        let ending =
+            remarkCount == 0 ? "." : ", but \(remarkCount.withNoun("remark")) on the Markdown."
         try StandardOutput.writeLine(
-            "No mistakes in \(lesson.chapters.count.withNoun("chapter"))"
-                + (count == 0 ? "." : ", but \(count.withNoun("remark")) on the Markdown."))
+            "No mistakes in \(lesson.chapters.count.withNoun("chapter"))\(ending)")
     }
 
-    /// Returns the mistakes of a chapter, and its answer or its best known score.
-    private static func check(_ chapter: Chapter)
-        -> (mistakes: [LessonError], words: String)
-    {
+    /// Runs a chapter, and returns its mistakes and the end of its line.
+    private static func check(_ chapter: Chapter) -> (mistakes: [LessonError], summary: String) {
         do {
             let result = try ChapterResult(chapter)
-            let mistakes = chapter.mistakes(in: result)
-            if let question = chapter.question, let answer = question.correctChoiceIndex,
-                result.confirms(question)
-            {
-                return (
-                    mistakes,
-                    "answer: \(question.choices[answer].text.singleLineText(result.readings))"
-                )
-            }
-            guard let puzzle = chapter.puzzle, let best = result.solutionGrade else {
-                return (mistakes, "")
-            }
-            guard let quantity = puzzle.score?.quantity else { return (mistakes, "puzzle") }
-            let score = "\(quantity.text) \(quantity.metric.text(of: best.score))"
-            return (mistakes, "puzzle: \(score), \(puzzle.proof == nil ? "best known" : "optimal")")
+            return (chapter.mistakes(in: result), summary(of: chapter, result: result))
         } catch {
             return ([error], "")
         }
     }
 
-    /// Prints `mistakes`, and returns the exit status for them.
-    private func failure(_ mistakes: [LessonError]) -> ExitCode {
-        for mistake in mistakes { StandardError.writeLine(mistake.diagnostic(in: lesson)) }
-        return .invalidRun
+    /// Returns the marked answer if the run confirms it, as in `answer: about 25`, or else the
+    /// score of a puzzle's sample solution; empty if the chapter has neither.
+    private static func summary(of chapter: Chapter, result: ChapterResult) -> String {
+        if let question = chapter.question, let answerIndex = question.correctChoiceIndex,
+            result.confirms(question)
+        {
+            let answer = question.choices[answerIndex].text.singleLineText(result.readings)
+            return "answer: \(answer)"
+        }
+
+        guard let puzzle = chapter.puzzle, let sample = result.solutionGrade else { return "" }
+        guard let quantity = puzzle.score?.quantity else { return "puzzle" }
+        let score = "\(quantity.text) \(quantity.metric.text(of: sample.score))"
+        let rank = puzzle.proof == nil ? "best known" : "optimal"
+        return "puzzle: \(score), \(rank)"
     }
 }

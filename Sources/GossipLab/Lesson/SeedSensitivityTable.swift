@@ -5,40 +5,28 @@ import Lessons
 import Text
 
 /// The table of `gossip-lab lesson --runs`: a row for each claim of a lesson.
+///
+/// A *claim* is a statement that a run confirms or refutes, such as a chapter's marked answer, or a
+/// number in its text. Its row says with how many seeds it holds, so that the author finds the
+/// claims that are true only by chance.
 struct SeedSensitivityTable {
     let lesson: Lesson
     let seedCount: Int
     let isCSV: Bool
 
-    private static let header = "chapter,line,kind,claim,holds,seeds,measure,min,max,result"
+    private static let csvHeader = "chapter,line,kind,claim,holds,seeds,measure,min,max,result"
 
     /// Runs the chapters and prints their rows, one chapter after the other. Returns the mistakes:
     /// those of the usual check, and the claims that depend on the seed without saying so.
     func runAndPrint() throws -> [LessonError] {
         try StandardOutput.writeLine(
-            isCSV ? Self.header : "\(lesson.title), with \(seedCount.withNoun("seed"))")
+            isCSV ? Self.csvHeader : "\(lesson.title), with \(seedCount.withNoun("seed"))")
+
         var mistakes: [LessonError] = []
         for (index, chapter) in lesson.chapters.enumerated() {
-            let own: ChapterResult
-            do {
-                own = try ChapterResult(chapter)
-            } catch {
-                mistakes.append(error)
-                continue
-            }
-            let sensitivity = SeedSensitivity(chapter, ownSeedResult: own, seedCount: seedCount)
-            mistakes += (chapter.mistakes(in: own) + sensitivity.mistakes).sorted {
-                $0.line < $1.line
-            }
-            let heading = "\("\(index + 1)".rightAligned(to: 3))  \(chapter.name)"
-            let lines =
-                isCSV
-                ? sensitivity.claims.map { row(of: $0, in: chapter, sensitivity) }
-                : [heading] + sensitivity.claims.map { line(of: $0, in: sensitivity) }
-            for line in lines {
-                try isCSV ? StandardOutput.writeRawLine(line) : StandardOutput.writeLine(line)
-            }
+            mistakes += try runAndPrint(chapter, number: index + 1)
         }
+
         if mistakes.isEmpty, !isCSV {
             try StandardOutput.writeLine(
                 "Every claim holds with at least \(SeedSensitivity.requiredPercentage) % of the "
@@ -47,40 +35,74 @@ struct SeedSensitivityTable {
         return mistakes
     }
 
+    /// Prints the rows of one chapter, and returns its mistakes in the order of their lines. A
+    /// chapter that cannot be run has no rows.
+    private func runAndPrint(_ chapter: Chapter, number: Int) throws -> [LessonError] {
+        let result: ChapterResult
+        do {
+            result = try ChapterResult(chapter)
+        } catch {
+            return [error]
+        }
+        let sensitivity = SeedSensitivity(chapter, ownSeedResult: result, seedCount: seedCount)
+        let mistakes = chapter.mistakes(in: result) + sensitivity.mistakes
+
+        if isCSV {
+            for claim in sensitivity.claims {
+                try StandardOutput.writeRawLine(csvRow(of: claim, in: chapter, sensitivity))
+            }
+        } else {
+            try StandardOutput.writeLine("\(String(number).rightAligned(to: 3))  \(chapter.name)")
+            for claim in sensitivity.claims {
+                try StandardOutput.writeLine(line(of: claim, in: sensitivity))
+            }
+        }
+        return mistakes.sorted { $0.line < $1.line }
+    }
+
     /// Returns a line such as ` 59 of 100  answer: about 25 (unreached: 13 to 39)  DEPENDS …`.
     private func line(of claim: SeedSensitivity.Claim, in sensitivity: SeedSensitivity) -> String {
         let share = "\(claim.passingSeedCount) of \(seedCount)"
-        let start = (claim.kind == .number ? "" : share)
-            .rightAligned(to: "     \(seedCount) of \(seedCount)".count)
-        let ends = [claim.valueRange?.lowerBound, claim.valueRange?.upperBound]
-        let (low, high) = (
-            claim.quantity?.metric.text(of: ends[0], distinctFrom: ends[1]) ?? "",
-            claim.quantity?.metric.text(of: ends[1], distinctFrom: ends[0]) ?? ""
-        )
-        guard claim.kind != .number else {
-            let gaps =
-                claim.passingSeedCount < seedCount ? "; it has a value with \(share) seeds" : ""
-            return "\(start)  \(claim.text): "
-                + (low == high ? "always \(low)" : "\(low) to \(high)") + gaps
+        let shareWidth = "     \(seedCount) of \(seedCount)".count
+        let (low, high) = boundTexts(of: claim)
+
+        // A number is never wrong, so its line has only the range of its values.
+        if claim.kind == .number {
+            let values = low == high ? "always \(low)" : "\(low) to \(high)"
+            let hasGaps = claim.passingSeedCount < seedCount
+            let gaps = hasGaps ? "; it has a value with \(share) seeds" : ""
+            return "\("".rightAligned(to: shareWidth))  \(claim.text): \(values)\(gaps)"
         }
-        let values = low == high ? "" : " (\(claim.quantity?.text ?? ""): \(low) to \(high))"
-        let remark =
-            !sensitivity.dependsOnSeed(claim)
-            ? "" : claim.isLimitedToShownRun ? "  \"in this run\"" : "  DEPENDS ON THE SEED"
-        return "\(start)  \(claim.kind.rawValue): \(claim.text.terminalEscaped)\(values)\(remark)"
+
+        var line = share.rightAligned(to: shareWidth)
+        line += "  \(claim.kind.rawValue): \(claim.text.terminalEscaped)"
+        if low != high { line += " (\(claim.quantity?.text ?? ""): \(low) to \(high))" }
+        if sensitivity.dependsOnSeed(claim) {
+            line += claim.isLimitedToShownRun ? "  \"in this run\"" : "  DEPENDS ON THE SEED"
+        }
+        return line
+    }
+
+    /// Returns the least and the greatest value of the claim's quantity; both are empty if the
+    /// claim is about no quantity.
+    private func boundTexts(of claim: SeedSensitivity.Claim) -> (low: String, high: String) {
+        guard let metric = claim.quantity?.metric else { return ("", "") }
+        let low = claim.valueRange?.lowerBound
+        let high = claim.valueRange?.upperBound
+        return (metric.text(of: low, distinctFrom: high), metric.text(of: high, distinctFrom: low))
     }
 
     /// Returns a row of CSV. Times are in milliseconds, and shares from 0 to 1.
-    private func row(
+    private func csvRow(
         of claim: SeedSensitivity.Claim, in chapter: Chapter, _ sensitivity: SeedSensitivity
     ) -> String {
-        let result =
-            !sensitivity.dependsOnSeed(claim)
-            ? "ok" : claim.isLimitedToShownRun ? "in this run" : "depends on the seed"
+        var result = "ok"
+        if sensitivity.dependsOnSeed(claim) {
+            result = claim.isLimitedToShownRun ? "in this run" : "depends on the seed"
+        }
         let cells: [String] = [
             chapter.name, "\(claim.line)", claim.kind.rawValue, claim.text,
-            "\(claim.passingSeedCount)",
-            "\(seedCount)", claim.quantity?.text ?? "",
+            "\(claim.passingSeedCount)", "\(seedCount)", claim.quantity?.text ?? "",
             claim.valueRange?.lowerBound.csvNumber ?? "",
             claim.valueRange?.upperBound.csvNumber ?? "", result,
         ]

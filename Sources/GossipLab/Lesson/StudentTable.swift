@@ -4,146 +4,210 @@ import Lessons
 import Text
 
 /// The grades of a class: a row for each student, with the best solution of each puzzle.
+///
+/// `gossip-lab lesson --grade FILE --per-student` prints it. It groups the rows of a `GradeTable`,
+/// which has one for each submission, by the student's ID or name.
 struct StudentTable {
     private struct Student {
         /// The student's submissions; at least one.
         var rows: [GradeTable.Row]
+        /// True if a submission is unreadable, or names no puzzle of the lesson.
+        var hasUnassignedSolution = false
 
         var name: String { rows.map(\.submission.student).first { !$0.isEmpty } ?? "" }
         var id: String { rows[0].submission.id }
         var isKnown: Bool { !name.isEmpty || !id.isEmpty }
-        var lines: [String] {
+
+        /// The places of the submissions, such as `12` or `ada.txt:1`, without repetitions.
+        var locations: [String] {
             var seen: Set<String> = []
             return rows.map(\.submission.sourceLocation).filter { seen.insert($0).inserted }
         }
 
-        /// The result of a puzzle without a submission.
-        var fallback: GradeTable.Verdict { hasUnassigned ? .invalid : .absent }
-        /// True if a submission is unreadable, or names no puzzle of the lesson.
-        var hasUnassigned = false
+        /// The result of a puzzle for which the student has no submission.
+        var defaultVerdict: GradeTable.Verdict { hasUnassignedSolution ? .invalid : .absent }
 
-        /// Returns the best submission for the puzzle of `chapter`, the last of equal ones.
+        /// Returns the best submission for the puzzle of `chapter`, the last of equal ones. Scores
+        /// decide if both submissions have one, and otherwise verdicts do.
         func best(at chapter: Chapter) -> GradeTable.Row? {
-            rows.filter { $0.puzzle == chapter.name }.reversed().max { one, other in
-                guard let score = one.scores?.own, let better = other.scores?.own else {
-                    return one.verdict < other.verdict
+            func isWorse(_ row: GradeTable.Row, than other: GradeTable.Row) -> Bool {
+                guard let score = row.scores?.own, let otherScore = other.scores?.own else {
+                    return row.verdict < other.verdict
                 }
-                return chapter.puzzle?.score?.isBetter(better, than: score) == true
+                guard let ranking = chapter.puzzle?.score else { return false }
+                return ranking.isBetter(otherScore, than: score)
             }
+
+            // `max` returns the first of equal elements.
+            return rows.filter { $0.puzzleName == chapter.name }.reversed().max(by: isWorse)
         }
     }
 
     private var students: [Student] = []
+    /// The chapters that have a puzzle.
     private let puzzles: [Chapter]
-    /// The lines that are titles or remarks.
-    private let remarkLines: [String]
+    /// The places of the lines that are titles or remarks.
+    private let remarkLocations: [String]
 
     /// Groups the rows by their ID, or else by their name. Rows with neither stay apart.
     init(_ grades: GradeTable, in lesson: Lesson) {
         puzzles = lesson.chapters.filter { $0.puzzle != nil }
-        remarkLines = grades.rows.map(\.submission).filter(\.isRemark).map(\.sourceLocation)
-        var indices: [String: Int] = [:]
+        remarkLocations = grades.rows.map(\.submission).filter(\.isRemark).map(\.sourceLocation)
+
+        var indicesByKey: [String: Int] = [:]
         for row in grades.rows where !row.submission.isRemark {
-            let (name, id) = (row.submission.student.studentKey, row.submission.id.studentKey)
-            let key =
-                !id.isEmpty
-                ? "id \(id)" : name.isEmpty ? row.submission.sourceLocation : "name \(name)"
-            let index = indices[key] ?? students.count
-            if index == students.count { students.append(Student(rows: [])) }
-            indices[key] = index
+            let key = Self.groupingKey(of: row.submission)
+            let index = indicesByKey[key] ?? students.count
+            if index == students.count {
+                indicesByKey[key] = index
+                students.append(Student(rows: []))
+            }
+
             students[index].rows.append(row)
-            if row.verdict == .invalid, !puzzles.contains(where: { $0.name == row.puzzle }) {
-                students[index].hasUnassigned = true
+            if row.verdict == .invalid, !namesPuzzle(row) {
+                students[index].hasUnassignedSolution = true
             }
         }
+    }
+
+    private static func groupingKey(of submission: Submission) -> String {
+        let id = submission.id.studentKey
+        if !id.isEmpty { return "id \(id)" }
+        let name = submission.student.studentKey
+        if !name.isEmpty { return "name \(name)" }
+        return submission.sourceLocation
+    }
+
+    /// Returns true if `row` is for one of the lesson's puzzles.
+    private func namesPuzzle(_ row: GradeTable.Row) -> Bool {
+        puzzles.contains { $0.name == row.puzzleName }
     }
 
     /// The puzzles for which there is a submission, or the only one.
-    private var attempted: [Chapter] {
-        puzzles.filter { puzzle in
-            puzzles.count == 1 || students.contains { $0.best(at: puzzle) != nil }
-        }
+    private var attemptedPuzzles: [Chapter] {
+        guard puzzles.count > 1 else { return puzzles }
+        return puzzles.filter { puzzle in students.contains { $0.best(at: puzzle) != nil } }
     }
 
-    /// Returns the reasons why a student's submissions that count are no solutions.
+    /// Returns the reasons why a student's submissions that count are no solutions, each after its
+    /// place: "line 3: diameter 6, needs <= 4".
+    ///
+    /// The best submission for each puzzle counts, and so does each that names no puzzle. A line
+    /// without a solution counts only if the student has sent nothing else.
     private func remark(on student: Student) -> String {
-        let unplaced = student.rows.filter { row in
-            !puzzles.contains { $0.name == row.puzzle }
-                && (row.verdict != .absent || student.rows.allSatisfy { $0.verdict == .absent })
+        let hasNoSolution = student.rows.allSatisfy { $0.verdict == .absent }
+        var countedRows = puzzles.compactMap(student.best)
+        for row in student.rows where !namesPuzzle(row) {
+            if row.verdict != .absent || hasNoSolution { countedRows.append(row) }
         }
-        return (puzzles.compactMap(student.best) + unplaced)
-            .filter { $0.verdict != .solved && !$0.remark.isEmpty }
-            .map {
-                ($0.submission.file.isEmpty ? "line " : "")
-                    + "\($0.submission.sourceLocation): \($0.remark)"
-            }.joined(separator: "; ")
+
+        var reasons: [String] = []
+        for row in countedRows where row.verdict != .solved && !row.remark.isEmpty {
+            let location = row.submission.sourceLocation
+            let place = row.submission.file.isEmpty ? "line \(location)" : location
+            reasons.append("\(place): \(row.remark)")
+        }
+        return reasons.joined(separator: "; ")
     }
+
+    // MARK: Output
 
     /// The lines of the table for people.
     var lines: [String] {
-        let (shown, hasIDs) = (attempted, students.contains { !$0.id.isEmpty })
-        let header = ["student"] + (hasIDs ? ["id"] : []) + shown.map(\.name) + ["lines", "remark"]
-        let cells = students.map { student -> [String] in
-            let results = shown.map(student.best).map { row -> String in
-                guard let row else { return student.fallback.text }
-                return row.verdict.text + (row.scoreText.isEmpty ? "" : ", \(row.scoreText)")
-            }
-            let name = student.isKnown ? student.name.shortened(to: 40) : "(no name)"
-            return [name] + (hasIDs ? [student.id.shortened(to: 40)] : []) + results
-                + [
-                    student.lines.listed(atMost: 6).shortened(to: 60),
-                    remark(on: student).terminalEscaped,
-                ]
+        let shownPuzzles = attemptedPuzzles
+        let hasIDs = students.contains { !$0.id.isEmpty }
+
+        var header = ["student"]
+        if hasIDs { header.append("id") }
+        header += shownPuzzles.map(\.name)
+        header += ["lines", "remark"]
+
+        var rows = [header]
+        for student in students {
+            var cells = [student.isKnown ? student.name.shortened(to: 40) : "(no name)"]
+            if hasIDs { cells.append(student.id.shortened(to: 40)) }
+            cells += shownPuzzles.map { resultText(of: student, at: $0) }
+            cells.append(student.locations.listed(atMost: 6).shortened(to: 60))
+            cells.append(remark(on: student).terminalEscaped)
+            rows.append(cells)
         }
-        return GradeTable.aligned([header] + cells)
+        return GradeTable.aligned(rows)
+    }
+
+    /// Returns a cell such as `not solved`, or `solved, 2` with a score.
+    private func resultText(of student: Student, at puzzle: Chapter) -> String {
+        guard let best = student.best(at: puzzle) else { return student.defaultVerdict.text }
+        let score = best.scoreText
+        return score.isEmpty ? best.verdict.text : "\(best.verdict.text), \(score)"
     }
 
     /// The table as CSV, with two columns for each puzzle of the lesson.
     var csv: String {
-        let header =
-            ["student", "id", "solved"]
-            + puzzles.flatMap { ["\($0.name) result", "\($0.name) score"] }
-        let rows = students.map { student -> [String] in
-            let best = puzzles.map(student.best)
-            let results = best.flatMap {
-                [($0?.verdict ?? student.fallback).text, GradeTable.cell($0?.scores?.own)]
-            }
-            return [student.name, student.id, "\(best.count { $0?.verdict == .solved })"] + results
-                + [student.lines.listed(atMost: .max), remark(on: student)]
-        }
-        return ([header + ["lines", "remark"]] + rows).map(\.csvRow).joined(separator: "\n")
+        var header = ["student", "id", "solved"]
+        for puzzle in puzzles { header += ["\(puzzle.name) result", "\(puzzle.name) score"] }
+        header += ["lines", "remark"]
+
+        let rows = [header] + students.map(csvCells)
+        return rows.map(\.csvRow).joined(separator: "\n")
     }
 
-    /// The number of students who have solved each puzzle.
+    private func csvCells(of student: Student) -> [String] {
+        let bestRows = puzzles.map(student.best)
+        let solvedCount = bestRows.count { $0?.verdict == .solved }
+
+        var cells = [student.name, student.id, "\(solvedCount)"]
+        for best in bestRows {
+            let verdict = best?.verdict ?? student.defaultVerdict
+            cells += [verdict.text, GradeTable.csvCell(best?.scores?.own)]
+        }
+        cells += [student.locations.listed(atMost: .max), remark(on: student)]
+        return cells
+    }
+
+    /// The number of students who have solved each puzzle: "Students: 1 of 2 solved shortcut."
     var summaryLine: String {
         let known = students.filter(\.isKnown)
-        let counts = attempted.map { puzzle in
-            "\(known.count { $0.best(at: puzzle)?.verdict == .solved }) of \(known.count) solved "
-                + puzzle.name
+        let counts = attemptedPuzzles.map { puzzle in
+            let solvedCount = known.count { $0.best(at: puzzle)?.verdict == .solved }
+            return "\(solvedCount) of \(known.count) solved \(puzzle.name)"
         }
-        let nameless = students.count - known.count
-        return "Students: " + (counts.isEmpty ? "\(known.count)" : counts.joined(separator: ", "))
-            + (nameless == 0 ? "." : "; not counted: \(nameless.withNoun("line")) without a name.")
+        let summary =
+            "Students: " + (counts.isEmpty ? "\(known.count)" : counts.joined(separator: ", "))
+
+        let namelessCount = students.count - known.count
+        guard namelessCount > 0 else { return summary + "." }
+        return "\(summary); not counted: \(namelessCount.withNoun("line")) without a name."
     }
 
     /// Sentences about lines that count for one student but may be from several, or for none.
     var warnings: [String] {
-        let merged = students.compactMap { student -> String? in
-            let lines = student.lines.listed(atMost: 6, separator: ", ")
-            let solutions = student.rows.filter { $0.verdict != .absent }
-            if Set(student.rows.map(\.submission.student.studentKey)).subtracting([""]).count > 1 {
-                return "Lines \(lines) have different names, but count for one student, "
-                    + "'\(student.id.shortened(to: 40))'."
-            }
-            guard student.id.isEmpty, student.lines.count > 1,
-                student.rows[0].submission.file.isEmpty,
-                Set(solutions.map(\.puzzle)).count < solutions.count
-            else { return nil }
-            return "Lines \(lines) have no ID, and count for one student, "
-                + "'\(student.name.shortened(to: 40))'."
+        var warnings = students.compactMap(Self.warningAboutGrouping)
+        if !remarkLocations.isEmpty {
+            let lines = remarkLocations.listed(atMost: 10, separator: ", ")
+            warnings.append("Lines that count for no student: \(lines).")
         }
-        let remarks = remarkLines.listed(atMost: 10, separator: ", ")
-        return merged + (remarks.isEmpty ? [] : ["Lines that count for no student: \(remarks)."])
+        return warnings
+    }
+
+    /// Returns a warning if the lines of `student` may be from several people: they have one ID but
+    /// different names, or they have only a name in common, and two of them answer the same puzzle.
+    private static func warningAboutGrouping(of student: Student) -> String? {
+        let lines = student.locations.listed(atMost: 6, separator: ", ")
+
+        let names = Set(student.rows.map(\.submission.student.studentKey)).subtracting([""])
+        if names.count > 1 {
+            return "Lines \(lines) have different names, but count for one student, "
+                + "'\(student.id.shortened(to: 40))'."
+        }
+
+        let isFromFolder = !student.rows[0].submission.file.isEmpty
+        guard student.id.isEmpty, student.locations.count > 1, !isFromFolder else { return nil }
+
+        let solutions = student.rows.filter { $0.verdict != .absent }
+        let repeatsPuzzle = Set(solutions.map(\.puzzleName)).count < solutions.count
+        guard repeatsPuzzle else { return nil }
+        return "Lines \(lines) have no ID, and count for one student, "
+            + "'\(student.name.shortened(to: 40))'."
     }
 }
 
