@@ -8,7 +8,11 @@ import Maelstrom
 import Text
 import Workloads
 
-/// `gossip-lab explain`: explains how one value of a run spread.
+/// `gossip-lab explain`: explains how one value of a run spread, as in `gossip-lab explain 17`.
+///
+/// The run is simulated from the options, or read from a trace or from the log of a test of real
+/// nodes. In each case, its events are folded into a `ValueJourney`, which an `Explanation` puts
+/// into words. With `--lost` or `--slowest`, a first pass over the run finds the value.
 struct ExplainCommand: ParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text, csv
@@ -77,20 +81,26 @@ struct ExplainCommand: ParsableCommand {
         case first, notable, trace, format, options, repetition
     }
 
+    // MARK: Arguments
+
+    /// Sorts out words such as `17 maelstrom-grid` or `lost store/latest`. The value and the folder
+    /// of a test may stand before or after the names of settings.
     mutating func validate() throws {
-        // The value and the folder of a test may stand before or after the names.
-        var words = [first].compactMap(\.self) + repetition.words
-        if trace == nil, let index = words.firstIndex(where: Self.isTest) {
+        var words = repetition.words
+        if let first { words.insert(first, at: 0) }
+
+        if trace == nil, let index = words.firstIndex(where: Self.isPathOfTest) {
             trace = words.remove(at: index)
         }
         if let path = words.first(where: { $0.contains("/") && BareWord.option(for: $0) == nil }) {
             throw ValidationError(
                 "there is no run in '\(path)': give the folder that 'gossip-lab test' has printed.")
         }
-        let isValue = { (word: String) in
-            Int(word) != nil || (BareWord.option(for: word) == nil && !Self.isMeantAsName(word))
+        if let index = words.firstIndex(where: Self.isMeantAsValue) {
+            try chooseValue(words.remove(at: index))
         }
-        if let index = words.firstIndex(where: isValue) { try choose(words.remove(at: index)) }
+
+        // The remaining words describe the scenario.
         repetition.words = words
         request = try RunRequest(repetition, options)
         if let trace, request.differsFromDefault {
@@ -100,23 +110,34 @@ struct ExplainCommand: ParsableCommand {
         try checkFilesDiffer(inputs: [trace].compactMap(\.self))
     }
 
-    private static func isTest(_ word: String) -> Bool {
+    /// Returns true for the folder or the log of a test: `store/latest`, `store/latest/log.ndjson`.
+    private static func isPathOfTest(_ word: String) -> Bool {
         guard Int(word) == nil, !BareWord.allNames.contains(word) else { return false }
         return word.hasSuffix("/log.ndjson") || RunStore.logPath(in: word) != word
     }
 
-    private static func isMeantAsName(_ word: String) -> Bool {
-        NotableValue(rawValue: word) == nil && word.count > 3 && word.first?.isLetter == true
+    /// Returns true for `17` or `slowest`, and for a word such as `1x` that is more likely a
+    /// mistyped value than a mistyped name of a setting.
+    private static func isMeantAsValue(_ word: String) -> Bool {
+        if Int(word) != nil { return true }
+        if BareWord.option(for: word) != nil { return false }
+        if NotableValue(rawValue: word) != nil { return true }
+
+        let looksLikeName = word.count > 3 && (word.first?.isLetter ?? false)
+        return !looksLikeName
     }
 
-    /// Takes a number, or the name of a notable value. Throws a `ValidationError`.
-    private mutating func choose(_ word: String) throws {
+    /// Takes a number such as `17`, or `lost` or `slowest`. Throws a `ValidationError`.
+    private mutating func chooseValue(_ word: String) throws {
         if let notable {
             throw ValidationError(
                 "'\(word)' and '--\(notable.rawValue)' both choose the value: leave one out.")
         }
-        notable = NotableValue(rawValue: word)
-        guard notable == nil else { return }
+        if let named = NotableValue(rawValue: word) {
+            notable = named
+            return
+        }
+
         do {
             number = ValueID(try OptionText.wholeNumber(word, in: 0...999_999_999))
         } catch {
@@ -124,36 +145,77 @@ struct ExplainCommand: ParsableCommand {
         }
     }
 
+    // MARK: The answer
+
+    /// The output of the command.
+    struct Answer {
+        let text: String
+        /// True if the run was ended early.
+        var isPartial = false
+    }
+
     func run() throws {
         let answer = try answer(showing: ProgressLine())
         try StandardOutput.writeLine(answer.text)
-        // The end of a session also leaves a run unfinished.
+
+        // A partial run need not have been interrupted: the end of a session also leaves one.
         if answer.isPartial && ProgressLine.isInterrupted { throw ExitCode.interrupted }
     }
-
-    /// An explanation, and a flag that is true if its run was ended early.
-    typealias Answer = (text: String, isPartial: Bool)
 
     func answer(showing line: ProgressLine) throws -> Answer {
         defer { line.clear() }
         guard let trace else { return try simulatedAnswer(showing: line) }
-        guard let notable else { return try answer(on: number ?? ValueID(0), in: trace, line) }
-        let value = try notable.findValue(inFileAt: trace, showing: line)
-        try Self.checkSearch()
-        return try value.map { try answer(on: $0, in: trace, line) }
-            ?? answer(noting: notable.notFoundFact.line)
-    }
-
-    private func simulatedAnswer(showing line: ProgressLine) throws -> Answer {
-        request.printWarnings()
-        let scenario = request.scenario
-        let experiment = Experiment(scenario)
-        let isWanted = { (progress: RunProgress) in line.update { progress.text } }
 
         var value = number ?? ValueID(0)
         if let notable {
-            let report = experiment.run(while: isWanted)
-            try Self.checkSearch()
+            let found = try notable.findValue(inFileAt: trace, showing: line)
+            try Self.exitIfSearchWasInterrupted()
+            guard let found else { return answer(noting: notable.notFoundFact.line) }
+            value = found
+        }
+        return try answer(on: value, inFileAt: trace, showing: line)
+    }
+
+    /// Returns `explanation` in the chosen format. Throws if no client has broadcast the value.
+    private func answer(from explanation: Explanation) throws -> Answer {
+        guard !explanation.isUnknownValue else { throw InputFailure(explanation.unknownValueText) }
+
+        switch format {
+        case .text: return Answer(text: explanation.text, isPartial: explanation.isPartial)
+        case .csv:
+            if explanation.isValueHidden { return answer(noting: Explanation.hiddenValueFact.line) }
+            return Answer(text: explanation.csv, isPartial: explanation.isPartial)
+        }
+    }
+
+    /// Returns an answer that is only a `note` on why there is nothing to show. A table then has no
+    /// rows, and the note goes to standard error.
+    private func answer(noting note: String) -> Answer {
+        guard format == .csv else { return Answer(text: note) }
+        StandardError.writeLine(note)
+        return Answer(text: SpreadCurve.csvHeader)
+    }
+
+    /// Ends the command if Ctrl-C has interrupted the search for a notable value.
+    private static func exitIfSearchWasInterrupted() throws {
+        guard ProgressLine.isInterrupted else { return }
+        StandardError.writeLine("gossip-lab: ended before the value was found")
+        throw ExitCode.interrupted
+    }
+}
+
+// MARK: - A simulated run
+
+extension ExplainCommand {
+    private func simulatedAnswer(showing line: ProgressLine) throws -> Answer {
+        request.printWarnings()
+        let experiment = Experiment(request.scenario)
+        let shouldContinue = { (progress: RunProgress) in line.update { progress.text } }
+
+        var value = number ?? ValueID(0)
+        if let notable {
+            let report = experiment.run(while: shouldContinue)
+            try Self.exitIfSearchWasInterrupted()
             guard let found = notable.value(in: report) else {
                 line.clear()
                 request.printResultWarnings(report.scriptResult, digest: report.digest)
@@ -161,69 +223,75 @@ struct ExplainCommand: ParsableCommand {
             }
             value = found
         }
-        var explanation = Explanation(
-            scenario: scenario, journey: experiment.journey(of: value, while: isWanted),
-            isInterrupted: ProgressLine.isInterrupted)
 
-        let journey = explanation.journey
+        let journey = experiment.journey(of: value, while: shouldContinue)
+        var explanation = Explanation(
+            scenario: request.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted)
         line.clear()
         request.printResultWarnings(journey.scriptResult, digest: journey.digest)
+
+        // The user chose no value, and value 0 may not show what went wrong with the others.
         if isValueAssumed, journey.state == .complete, journey.valueCount > 1 {
-            explanation.remarks = Self.remarks(onOthersIn: experiment.run(while: isWanted))
+            let report = experiment.run(while: shouldContinue)
+            explanation.remarks = Self.remarks(onMissingValuesIn: report)
         }
-        return try answer(explanation)
+        return try answer(from: explanation)
     }
 
-    /// Returns a remark for users who chose no value, if value 0 does not show what went wrong.
-    private static func remarks(onOthersIn report: RunReport) -> [Fact] {
+    /// Returns a remark such as `3 other values are missing: add '--lost' to explain one`, or none.
+    private static func remarks(onMissingValuesIn report: RunReport) -> [Fact] {
         let count = report.missingValues.reduce(0) { $0 + $1.count }
         guard count > 0, !ProgressLine.isInterrupted else { return [] }
+
         let values = count.groupedWithNoun("other value is", plural: "other values are")
-        return [
-            Fact(
-                "caution",
-                "\(values) missing\(report.endsEarly ? " so far" : ""): add '--lost' to explain one"
-            )
-        ]
+        let missing = report.endsEarly ? "missing so far" : "missing"
+        return [Fact("caution", "\(values) \(missing): add '--lost' to explain one")]
     }
+}
 
-    /// Returns that remark for a file. It has a number, because `--lost` cannot search a pipe.
-    private func remarks(onMissing value: ValueID?) -> [Fact] {
-        guard isValueAssumed, let value, value != ValueID(0), !ProgressLine.isInterrupted else {
-            return []
-        }
-        return [Fact("caution", "value \(value) is missing: add its number to explain it")]
-    }
+// MARK: - A run in a file
 
-    /// Ends the command if Ctrl-C has interrupted the search for a value.
-    private static func checkSearch() throws {
-        guard ProgressLine.isInterrupted else { return }
-        StandardError.writeLine("gossip-lab: ended before the value was found")
-        throw ExitCode.interrupted
-    }
-
-    private func answer(on value: ValueID, in trace: String, _ line: ProgressLine) throws -> Answer
+extension ExplainCommand {
+    /// Reads a trace or the log of a test. The first line tells which it is.
+    private func answer(on value: ValueID, inFileAt path: String, showing line: ProgressLine) throws
+        -> Answer
     {
-        var lines = try NumberedLines(path: RunStore.logPath(in: trace))
-        let first = try lines.readFirstEntry()
-        if let json = try? JSONValue(parsing: first.bytes[...]), TestRecord.Reader.canRead(json) {
-            let log = try TestLog(json, followedBy: lines)
-            line.stopCatchingInterrupts()
-            return log.record.plan.workload.hasKeys
-                ? (try life(ofKey: value, in: log, showing: line), false)
-                : try answer(explanation(of: value, in: log, showing: line))
+        var lines = try NumberedLines(path: RunStore.logPath(in: path))
+        let firstLine = try lines.readFirstEntry()
+
+        guard let json = try? JSONValue(parsing: firstLine.bytes[...]),
+            TestRecord.Reader.canRead(json)
+        else {
+            var file = try TraceFile(firstLine, followedBy: lines)
+            return try answer(from: explanation(of: value, in: &file, showing: line))
         }
-        var file = try TraceFile(first, followedBy: lines)
+
+        let log = try TestLog(json, followedBy: lines)
+        line.stopCatchingInterrupts()
+        if log.record.plan.workload.hasKeys {
+            return Answer(text: try history(ofKey: value, in: log, showing: line))
+        }
+        return try answer(from: explanation(of: value, in: log, showing: line))
+    }
+
+    /// Returns the explanation of a value in the trace of a simulated run.
+    private func explanation(
+        of value: ValueID, in file: inout TraceFile, showing line: ProgressLine
+    ) throws -> Explanation {
         var journey = ValueJourney(of: value, in: file.scenario)
+        // The other values are measured only for the remark on a missing value.
         var measurements = isValueAssumed ? Measurements(nodeCount: file.scenario.nodeCount) : nil
         func take(_ entry: TimedEvent) {
             journey.fold(entry.event, at: entry.instant)
             measurements?.fold(entry.event, at: entry.instant)
         }
+
         do {
             if file.canBeRepeated {
                 _ = try file.verify(while: { progress in line.update { progress.text } }, take)
-                // A trace does not have the plans of the nodes.
+
+                // The reason why a value is missing depends on the nodes' plans, which a trace
+                // does not contain. A new run has them.
                 if !ProgressLine.isInterrupted, !journey.absences.isEmpty {
                     let repeated = Experiment(file.scenario).journey(of: value)
                     journey.state = repeated.state
@@ -236,40 +304,11 @@ struct ExplainCommand: ParsableCommand {
             // The same Ctrl-C may have ended the program that writes into a pipe.
             guard ProgressLine.isInterrupted else { throw error }
         }
+
         var explanation = Explanation(
             scenario: file.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted)
         explanation.remarks = remarks(onMissing: measurements?.ledger.firstMissingValue)
-        return try answer(explanation)
-    }
-
-    private func answer(_ explanation: Explanation) throws -> Answer {
-        guard !explanation.isUnknownValue else { throw InputFailure(explanation.unknownValueText) }
-        if format == .csv && explanation.isValueHidden {
-            return answer(noting: Explanation.hiddenValueFact.line)
-        }
-        return (format == .csv ? explanation.csv : explanation.text, explanation.isPartial)
-    }
-
-    /// Returns the answer if the run has no such value. A table then has no rows.
-    private func answer(noting absence: String) -> Answer {
-        guard format == .csv else { return (absence, false) }
-        StandardError.writeLine(absence)
-        return (SpreadCurve.csvHeader, false)
-    }
-
-    /// Returns the history of a key in a test of real nodes.
-    private func life(
-        ofKey value: ValueID, in log: consuming TestLog, showing line: ProgressLine
-    ) throws -> String {
-        guard format == .text else {
-            throw InputFailure("the history of a key is no table: leave out '--format csv'.")
-        }
-        try log.read(showing: line)
-        guard let life = log.record.keyHistory(ofKey: "\(value.index)") else {
-            throw InputFailure("no client has used key \(value): give another one.")
-        }
-        return Evidence.lines(of: life, naming: log.record.plan.name(ofProcess:))
-            .joined(separator: "\n")
+        return explanation
     }
 
     /// Returns the explanation of a value that real nodes spread.
@@ -279,29 +318,55 @@ struct ExplainCommand: ParsableCommand {
         let plan = log.record.plan
         var journey = ValueJourney(of: value, nodeCount: plan.nodeNames.count)
         var reads = LastReads(of: value, nodeCount: plan.nodeNames.count)
-        var controlCount = 0
-        let messages = try log.readValues(showing: line) { entry, message, outcome in
-            if case .delivered(let carrier) = entry.event, outcome == .control,
-                carrier.content.carries(value)
+        var controlMessageCount = 0
+        let messages = try log.readValues(showing: line) { entry, clientMessage, outcome in
+            if case .delivered(let message) = entry.event, outcome == .control,
+                message.content.carries(value)
             {
-                controlCount += 1
+                controlMessageCount += 1
             }
             journey.fold(entry.event, at: entry.instant)
-            reads.record(entry, message, in: plan)
+            reads.record(entry, clientMessage, in: plan)
         }
-        // The protocol of real nodes is not known.
+
+        // The protocol of real nodes is not known, so plain anti-entropy stands in for it.
         var scenario = plan.scenario
         scenario.broadcastProtocol.rule = .antiEntropyOnly
         scenario.broadcastProtocol.antiEntropy = AntiEntropy(.push, every: .seconds(5), fanout: 1)
+
+        let hasDefaultNames = plan.nodeNames == plan.nodeNames.indices.map { "n\($0)" }
         var explanation = Explanation(
             scenario: scenario, journey: journey, realRunSummary: plan.summary,
-            realNodeNames: plan.nodeNames == plan.nodeNames.indices.map { "n\($0)" }
-                ? [] : plan.nodeNames,
-            lastReads: reads)
+            realNodeNames: hasDefaultNames ? [] : plan.nodeNames, lastReads: reads)
         explanation.isValueHidden = messages.mayHideValue(value)
-        explanation.controlMessageCount = controlCount
+        explanation.controlMessageCount = controlMessageCount
         explanation.remarks = reads.findings(of: log.record)
         explanation.remarks += remarks(onMissing: log.record.firstMissingValue)
         return explanation
+    }
+
+    /// Returns the history of a key in a test of real nodes. The number of `key` is the key.
+    private func history(
+        ofKey key: ValueID, in log: consuming TestLog, showing line: ProgressLine
+    ) throws -> String {
+        guard format == .text else {
+            throw InputFailure("the history of a key is no table: leave out '--format csv'.")
+        }
+
+        try log.read(showing: line)
+        guard let history = log.record.keyHistory(ofKey: "\(key.index)") else {
+            throw InputFailure("no client has used key \(key): give another one.")
+        }
+        return Evidence.lines(of: history, naming: log.record.plan.name(ofProcess:))
+            .joined(separator: "\n")
+    }
+
+    /// Returns a remark for a user who chose no value, if another `value` than 0 is missing. It
+    /// gives the number, because `--lost` cannot search a pipe.
+    private func remarks(onMissing value: ValueID?) -> [Fact] {
+        guard isValueAssumed, let value, value != ValueID(0), !ProgressLine.isInterrupted else {
+            return []
+        }
+        return [Fact("caution", "value \(value) is missing: add its number to explain it")]
     }
 }

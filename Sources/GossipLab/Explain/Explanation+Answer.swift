@@ -2,18 +2,29 @@ import Engine
 import Formats
 import Text
 
-/// The first lines of an explanation: what became of an accepted value, and why.
+/// The first lines of an explanation: what became of a value that a node has accepted, and why.
+/// The value has either arrived or is missing:
+///
+///     arrived      value 0 reached every node in 300 ms and 3 hops
+///
+///     missing      2 nodes (n2 n3) lack value 0 in the end. A message was lost, and no
+///                  node sends the value again.
+///
+/// An *absence* is a node that lacks the value, and its *mishaps* are the dropped messages that
+/// would have brought the value there.
 extension Explanation {
     var answerFacts: [Fact] {
         let excused = excusedNodes
         let absences = journey.absences.filter { !excused.contains($0.node) }
-        let failures = lastReads?.failureFacts(in: journey) ?? []
-        guard absences.isEmpty else {
-            let answer = [missingFact(for: absences)] + adviceFacts
-            let reasons: [Fact] = isValueHidden ? [] : reasonFacts(for: absences)
-            return failures + answer + reasons
-        }
-        return failures.isEmpty ? arrivalFacts : failures
+
+        // A real node may fail to show a value although a message has brought it there.
+        var facts = lastReads?.failureFacts(in: journey) ?? []
+        if absences.isEmpty { return facts.isEmpty ? arrivalFacts : facts }
+
+        facts.append(missingFact(for: absences))
+        facts += adviceFacts
+        if !isValueHidden { facts += reasonFacts(for: absences) }
+        return facts
     }
 
     // MARK: A value that has arrived
@@ -22,46 +33,54 @@ extension Explanation {
         guard let completion = journey.completion, let propagation = journey.propagation else {
             return []
         }
-        let hops = completion.learning.map { self.hops(along: journey.path(to: $0)) } ?? []
         let nodes = completion.downNodes.isEmpty ? "every node" : "every live node"
         var text = "value \(journey.value) reached \(nodes)"
         guard !isValueHidden else { return [Fact("arrived", text)] }
 
+        // There are no hops to count if a crash, and not a message, has completed the value.
+        let hops = completion.learning.map { self.hops(along: journey.path(to: $0)) } ?? []
         text += " in \(propagation.adaptiveUnitText)"
         if !hops.isEmpty { text += " and \(hops.count.withNoun("hop"))" }
         if let delay = mainDelay(among: hops, of: propagation) { text += ". \(delay)" }
         return [Fact("arrived", text)]
     }
 
-    /// Returns a sentence about the hop that took most of the `total` time; nil if there is none,
-    /// or if no cause is known.
+    /// Returns a sentence about the hop that took more than half of the `total` time; nil if there
+    /// is none, or if no cause is known.
+    ///
+    ///     The hop n1>n2 took 800 ms: the link was clogged by 700 ms.
     private func mainDelay(among hops: [Hop], of total: TimeSpan) -> String? {
         guard let hop = hops.first(where: { $0.totalTime * 2 > total }) else { return nil }
+
         var causes = delayNotes(on: hop)
         if hop.waitAtSender > hop.transitTime, let exchange = exchangeName(of: hop.carrier) {
             causes.append("the value waited for \(exchange)")
         }
         guard !causes.isEmpty else { return nil }
+
         return "The hop \(hop.carrier.linkText) took \(hop.totalTime.adaptiveUnitText): "
             + "\(causes.joined(separator: "; "))."
     }
 
     // MARK: A value that is missing
 
+    /// Returns a sentence about the nodes that lack the value, and a sentence for each cause.
     private func missingFact(for absences: [ValueJourney.Absence]) -> Fact {
         let live = excusedNodes.isEmpty ? "" : "live "
         let names = absences.map(\.node).names()
-        let nodes =
+        let nodesLack =
             switch absences.count {
             case 1: "\(names) lacks"
             case journey.nodeCount: "all \(journey.nodeCount) nodes lack"
-            case let count: "\(count) \(live)nodes (\(names)) lack"
+            default: "\(absences.count) \(live)nodes (\(names)) lack"
             }
-        let state = "\(nodes) value \(journey.value) \(isPartial ? "so far" : "in the end")"
-        let sentences = [state] + causes(of: absences)
+        let when = isPartial ? "so far" : "in the end"
+
+        let sentences = ["\(nodesLack) value \(journey.value) \(when)"] + causes(of: absences)
         return Fact("missing", sentences.map { "\($0)." }.joined(separator: " "))
     }
 
+    /// The advice on a protocol file that may be to blame.
     private var adviceFacts: [Fact] {
         guard !isPartial else { return [] }
         return Fact.adviceOnFile(
@@ -69,24 +88,26 @@ extension Explanation {
             lateTimer: journey.timerDueAfterEnd)
     }
 
-    /// Returns the causes as sentences without a full stop.
+    /// Returns the causes as sentences without a full stop. If the topology is not connected, that
+    /// explains the nodes to which no path leads. The value's state explains all others.
     private func causes(of absences: [ValueJourney.Absence]) -> [String] {
-        let setting = journey.scenarioAtBroadcast ?? scenario
-        guard journey.state.hasStopped, let disconnection = setting.unreachableNodesWarning,
+        let scenario = journey.scenarioAtBroadcast ?? scenario
+        guard journey.state.hasStopped, let disconnection = scenario.unreachableNodesWarning,
             let origin = journey.learnings.first?.node
         else { return causesInState(of: absences) }
 
-        var search = BreadthFirstSearch(setting.overlay.neighbors(nodeCount: setting.nodeCount))
+        var search = BreadthFirstSearch(scenario.overlay.neighbors(nodeCount: scenario.nodeCount))
         search.run(from: origin)
         let reachable = absences.filter { search.hopCount(to: $0.node) != nil }
-        let count = absences.count - reachable.count
-        guard count > 0 else { return causesInState(of: absences) }
+        let unreachableCount = absences.count - reachable.count
 
-        let target = reachable.isEmpty ? "there" : "to \(count) of them"
-        return ["No path leads \(target) from \(origin): \(disconnection)"]
-            + (reachable.isEmpty ? [] : causesInState(of: reachable))
+        if unreachableCount == 0 { return causesInState(of: absences) }
+        if reachable.isEmpty { return ["No path leads there from \(origin): \(disconnection)"] }
+        let noPath = "No path leads to \(unreachableCount) of them from \(origin): \(disconnection)"
+        return [noPath] + causesInState(of: reachable)
     }
 
+    /// Returns the sentence for the value's state, such as `Every node that had it has crashed`.
     private func causesInState(of absences: [ValueJourney.Absence]) -> [String] {
         let sentence = "It \(journey.state.verbPhrase())"
         switch journey.state {
@@ -107,7 +128,7 @@ extension Explanation {
 
     /// Returns a sentence about the first dropped message, for nodes whose plans are not known.
     private func observedDrops(before absences: [ValueJourney.Absence]) -> [String] {
-        guard let drop = absences.flatMap(\.mishaps).min(by: { $0.at < $1.at }) else { return [] }
+        guard let drop = absences.flatMap(\.mishaps).earliest else { return [] }
         return switch drop.reason {
         case .cut: ["A cut stopped a message with it\(cutText(for: absences))"]
         case .lost: ["A message with it was lost"]
@@ -115,22 +136,27 @@ extension Explanation {
         }
     }
 
-    /// Returns the first cut that kept the value from one of the nodes, in parentheses; empty if
-    /// none is known.
+    /// Returns the first cut that kept the value from one of the nodes, after a space:
+    /// `(n24 was cut off from 1.000 s to 3.000 s)`. It is empty if no cut is known.
     private func cutText(for absences: [ValueJourney.Absence]) -> String {
         let drops = absences.flatMap(\.mishaps).filter { $0.reason == .cut }
-        guard let drop = drops.min(by: { $0.at < $1.at }),
-            let cut = journey.faults.blockedPeriods(
-                from: drop.carrier.source, to: drop.carrier.destination, isolation: .fromAll
-            ).last(where: { $0.period.start <= drop.at })
-        else { return "" }
+        guard let drop = drops.earliest else { return "" }
+
+        let cutsOfLink = journey.faults.blockedPeriods(
+            from: drop.carrier.source, to: drop.carrier.destination, isolation: .fromAll)
+        guard let cut = cutsOfLink.last(where: { $0.period.start <= drop.at }) else { return "" }
         return " (\(cut.period.clause(about: cut.node, or: drop.carrier.linkText)))"
     }
 
-    /// The end of a sentence about a value that has stopped spreading.
+    /// The end of a sentence about a value that has stopped spreading: `, and no node sends the
+    /// value again`.
     private var lackOfRepair: String {
-        let spreading = (PlannedRun(scenario).successiveScenarios.last ?? scenario)
-            .broadcastProtocol
-        return ", and \(spreading.repairLimit ?? "no node sends the value again")"
+        let finalScenario = PlannedRun(scenario).successiveScenarios.last ?? scenario
+        let limit = finalScenario.broadcastProtocol.repairLimit
+        return ", and \(limit ?? "no node sends the value again")"
     }
+}
+
+extension [ValueJourney.Mishap] {
+    fileprivate var earliest: ValueJourney.Mishap? { self.min { $0.at < $1.at } }
 }

@@ -1,13 +1,20 @@
 import Engine
 import Text
 
-/// The table that splits each hop of a path into its parts.
+/// The table that splits each hop of a path into its parts, for a run with a bandwidth limit or a
+/// validation time. `HopTimes` defines the parts.
+///
+///     in ms        validation  queue  upload  flight  total
+///     n1>n0               0.0    0.0   100.1   100.0  200.1
+///     n0>n3               0.0  100.1   100.1   100.0  300.1  behind 1 copy
+///     sum                 0.0  100.1   200.1   200.0  500.2
 extension Explanation {
-    /// Returns the time of a path with its largest part: `705 ms, 49 % of it in queues`.
+    /// Returns the time of a path with its largest part: `705 ms, 49 % of it in uploads`.
     static func summary(of sum: HopTimes) -> String {
         guard sum.total > .zero, let largest = sum.parts.max(by: { $0.span < $1.span }) else {
             return sum.total.adaptiveUnitText
         }
+
         let place =
             switch largest.part {
             case .validation: "in validation"
@@ -24,71 +31,115 @@ extension Explanation {
     /// Returns a heading, a row for each of `hops` with the causes of its delays, and a row with
     /// the `sum` over the whole path.
     func hopTableFacts(of hops: [Hop], sum: HopTimes) -> [Fact] {
-        let parts = HopTimes.Part.allCases.filter {
-            $0 != .waiting && $0 != .pause || sum[$0] > .zero
+        // The nodes get their names only later, but the layout depends on the widths of the names.
+        let linkWidths = hops.map {
+            scenario.overlay.nodeNames.naming($0.carrier.linkText).displayWidth
         }
-        let digits = sum.total < .seconds(10) ? 1 : 0
-        let cells = { (times: HopTimes) in
-            (parts.map { times[$0] } + [times.total]).map { $0.inMilliseconds.fixed(digits) }
+        let table = HopTable(times: hops.map(\.times), sum: sum, nameWidths: linkWidths)
+
+        var facts = [Fact("in ms", table.heading)]
+        for (hop, linkWidth) in zip(hops, linkWidths) {
+            let row = table.row(of: hop.times, afterNameOfWidth: linkWidth)
+            facts += rowFacts(of: hop, row: row, linkWidth: linkWidth)
         }
-        let rows =
-            [parts.map(\.rawValue) + ["total"]] + hops.map { cells($0.times) } + [cells(sum)]
-        let widths = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
-        let links = hops.map { scenario.overlay.nodeNames.naming($0.carrier.linkText) }
-        let nameWidth = links.reduce(Fact.nameWidth) { max($0, $1.displayWidth) }
-        // Returns a row, which is one word, so that it is never wrapped.
-        func text(ofRow index: Int, after name: String) -> String {
-            let indent = "".padded(to: nameWidth - max(Fact.nameWidth, name.displayWidth))
-            let line = zip(rows[index], widths).map { $0.rightAligned(to: $1) }
-            return (indent + line.joined(separator: "  ")).nonBreaking
+        facts.append(Fact("sum", table.row(of: sum)))
+
+        let hasScheduledWait = hops.contains { !$0.isRepair && $0.times[.waiting] > .zero }
+        if hasScheduledWait, let awaitedEventName {
+            facts.append(Fact("waiting", "for the sender's next \(awaitedEventName)"))
         }
-        var facts = [Fact("in ms", text(ofRow: 0, after: ""))]
-        for (index, hop) in hops.enumerated() {
-            let row = text(ofRow: index + 1, after: links[index])
-            let causes = causes(of: hop).joined(separator: "; ")
-            let fits =
-                max(Fact.nameWidth, links[index].displayWidth) + row.count + causes.count + 3 <= 80
-            if causes.isEmpty {
-                facts.append(Fact(hop.carrier.linkText, row))
-            } else if fits {
-                facts.append(Fact(hop.carrier.linkText, "\(row)\(Fact.nonBreakingSpace) \(causes)"))
-            } else {
-                facts += [Fact(hop.carrier.linkText, row), Fact("", causes)]
-            }
-        }
-        facts.append(Fact("sum", text(ofRow: rows.count - 1, after: "")))
-        guard hops.contains(where: { !$0.isRepair && $0.times[.waiting] > .zero }),
-            let awaitedEventName
-        else { return facts }
-        return facts + [Fact("waiting", "for the sender's next \(awaitedEventName)")]
+        return facts
     }
 
+    /// Returns the `row` of a hop with its causes: beside the row if they fit, or else below it.
+    private func rowFacts(of hop: Hop, row: String, linkWidth: Int) -> [Fact] {
+        let link = hop.carrier.linkText
+        let causes = causes(of: hop).joined(separator: "; ")
+        if causes.isEmpty { return [Fact(link, row)] }
+
+        // One space follows the link, and two follow the row.
+        let lineWidth = max(Fact.nameWidth, linkWidth) + 1 + row.count + 2 + causes.count
+        guard lineWidth <= 80 else { return [Fact(link, row), Fact("", causes)] }
+        return [Fact(link, "\(row)\(Fact.nonBreakingSpace) \(causes)")]
+    }
+
+    /// Returns notes such as `by IHAVE and IWANT` and `n0 was down from 0.010 s to 0.510 s`.
     private func causes(of hop: Hop) -> [String] {
-        let exchange = exchangeName(of: hop.carrier).map { "by \($0)" }
-        let receiver = hop.end.node
-        let outages =
-            hop.times[.waiting] > .zero && hop.latencyBeforePause == nil
-            ? outagesText(of: receiver, from: hop.senderLearnedAt, to: hop.carrier.sentAt) : nil
-        return [exchange, outages, queueCause(of: hop)].compactMap(\.self) + delayNotes(on: hop)
+        var causes: [String] = []
+        if let exchange = exchangeName(of: hop.carrier) { causes.append("by \(exchange)") }
+
+        if hop.times[.waiting] > .zero, hop.latencyBeforePause == nil,
+            let outagesOfReceiver = outagesText(
+                of: hop.end.node, from: hop.senderLearnedAt, to: hop.carrier.sentAt)
+        {
+            causes.append(outagesOfReceiver)
+        }
+
+        if let queue = queueCause(of: hop) { causes.append(queue) }
+        return causes + delayNotes(on: hop)
     }
 
-    /// The event for which a node keeps a new value; nil if it has no schedule.
-    var awaitedEventName: String? {
-        let spreading = scenario.broadcastProtocol
-        if spreading.rule.roundInterval != nil { return "round" }
-        return spreading.batching == .eager ? nil : "batch"
-    }
-
-    /// Returns the messages that were ahead in the sender's queue; nil if they hardly delayed the
-    /// hop. Other messages than copies of the value count only if their size matters.
+    /// Returns the messages that were ahead in the sender's queue: `behind 3 copies and 2 other
+    /// messages`. It is nil if the queue took at most 1 % of the hop.
     private func queueCause(of hop: Hop) -> String? {
         guard hop.times[.queue] * 100 > hop.totalTime else { return nil }
         let ahead = hop.carrier.departure.queueAhead
-        let counts = [
-            ahead.copyCount > 0 ? ahead.copyCount.groupedWithNoun("copy", plural: "copies") : nil,
-            10 * ahead.otherBytes > ahead.copyBytes
-                ? ahead.otherCount.groupedWithNoun("other message") : nil,
-        ].compactMap(\.self)
+
+        var counts: [String] = []
+        if ahead.copyCount > 0 {
+            counts.append(ahead.copyCount.groupedWithNoun("copy", plural: "copies"))
+        }
+        // Other messages matter only if they have more than a tenth of the bytes of the copies.
+        if 10 * ahead.otherBytes > ahead.copyBytes {
+            counts.append(ahead.otherCount.groupedWithNoun("other message"))
+        }
         return counts.isEmpty ? nil : "behind \(counts.joined(separator: " and "))"
+    }
+}
+
+/// The layout of the numbers in the table: a column for each part of a hop, and one for the total.
+private struct HopTable {
+    private let parts: [HopTimes.Part]
+    private let fractionDigits: Int
+    /// The width of the names left of the table. It is at least `Fact.nameWidth`.
+    private let nameColumnWidth: Int
+    private var columnWidths: [Int] = []
+
+    /// Creates a layout with room for all `times` and their `sum`, after names of `nameWidths`.
+    init(times: [HopTimes], sum: HopTimes, nameWidths: [Int]) {
+        parts = HopTimes.Part.allCases.filter { part in
+            let isAlwaysShown = part != .waiting && part != .pause
+            return isAlwaysShown || sum[part] > .zero
+        }
+        fractionDigits = sum.total < .seconds(10) ? 1 : 0
+        nameColumnWidth = nameWidths.reduce(Fact.nameWidth, max)
+
+        columnWidths = titles.map(\.count)
+        for row in times + [sum] {
+            for (column, cell) in cells(of: row).enumerated() {
+                columnWidths[column] = max(columnWidths[column], cell.count)
+            }
+        }
+    }
+
+    var heading: String { line(of: titles, afterNameOfWidth: 0) }
+
+    func row(of times: HopTimes, afterNameOfWidth nameWidth: Int = 0) -> String {
+        line(of: cells(of: times), afterNameOfWidth: nameWidth)
+    }
+
+    private var titles: [String] { parts.map(\.rawValue) + ["total"] }
+
+    private func cells(of times: HopTimes) -> [String] {
+        let spans = parts.map { times[$0] } + [times.total]
+        return spans.map { $0.inMilliseconds.fixed(fractionDigits) }
+    }
+
+    /// Returns the aligned `cells` as one word, so that the line is never wrapped.
+    private func line(of cells: [String], afterNameOfWidth nameWidth: Int) -> String {
+        // A `Fact` pads its name only to `Fact.nameWidth`. The indent adds the rest of the column.
+        let indent = "".padded(to: nameColumnWidth - max(Fact.nameWidth, nameWidth))
+        let aligned = zip(cells, columnWidths).map { cell, width in cell.rightAligned(to: width) }
+        return (indent + aligned.joined(separator: "  ")).nonBreaking
     }
 }

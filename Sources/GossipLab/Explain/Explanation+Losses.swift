@@ -1,10 +1,21 @@
 import Engine
 import Text
 
-/// The messages that carried the value, and the nodes that forgot or lack it.
+/// The facts about the messages that carried the value, and about the nodes that forgot or lack it:
+///
+///     messages     2 carried it: 1 useful, 1 cut
+///     forgotten    n3 forgot it when it crashed at 2.000 s
+///     n19          no message that carried it arrived: n24>n19 cut at 1.657 s
+///
+/// A *mishap* is a dropped message to a node that lacked the value. An *exchange* is a repair such
+/// as anti-entropy, as opposed to the *dissemination* of new values.
 extension Explanation {
-    private static let maxDrops = 4
+    /// The most dropped messages that a line lists for all nodes, and for one node.
+    private static let maxListedDrops = 4
+    private static let maxListedDropsOfNode = 3
+    /// The most crashes that are described one by one.
     private static let maxForgettings = 2
+    /// The most reasons for lacking the value that can all be given in full.
     private static let maxReasons = 4
 
     // MARK: Messages
@@ -13,135 +24,178 @@ extension Explanation {
         [Fact("messages", messagesText)] + dropFacts + repairFacts
     }
 
+    /// The number of messages and their fates: `56 carried it: 24 useful, 32 redundant`.
     private var messagesText: String {
         let counts = journey.carriers
         guard counts.sentCount > 0 else { return "none carried it" }
-        let own = counts.protocolExchangeCounts.sorted { $0.key < $1.key }.map {
-            ($0.value, $0.key)
-        }
-        let otherCount = own.reduce(counts.exchangeCount) { $0 - $1.0 }
-        let exchanges = (own + [(otherCount, exchangeName)]).filter { $0.0 > 0 }
-            .map { count, name in
-                count == counts.sentCount ? ", all by \(name)" : ", \(count) of them by \(name)"
-            }.joined()
-        let fates = [
+
+        let fates: [(count: Int, name: String)] = [
             (counts.usefulCount, "useful"),
             (counts.redundantCount - controlMessageCount, "redundant"),
             (controlMessageCount, "control"),
-            (counts.cutCount, "cut"), (counts.lostCount, "lost"),
+            (counts.cutCount, "cut"),
+            (counts.lostCount, "lost"),
             (counts.downCount, "at nodes that were down"),
             (counts.underWayCount, "still in flight"),
-        ].filter { $0.0 > 0 }.map { "\($0.0) \($0.1)" }
-        let twice =
-            counts.duplicateCount > 0 ? "; \(counts.duplicateCount) duplicated" : ""
-        return
-            "\(counts.sentCount) carried it\(exchanges): \(fates.joined(separator: ", "))\(twice)"
-    }
-
-    /// The dropped messages whose receivers learned the value later.
-    private var dropFacts: [Fact] {
-        let delaying = journey.mishaps.filter { mishap in
-            journey.learnings.contains {
-                $0.node == mishap.carrier.destination && $0.at >= mishap.at
-            }
-        }
-        let reasons: [(DropReason, String, String)] = [
-            (.cut, "cut", "got"), (.lost, "lost", "got"), (.down, "down", "were down and got"),
         ]
-        return reasons.compactMap { reason, name, verb in
-            let mishaps = delaying.filter { $0.reason == reason }
-            guard !mishaps.isEmpty else { return nil }
-            let texts = mishaps.lazy.map {
-                "\($0.carrier.linkText) at \($0.at.text)".nonBreaking
-            }
-            let list = texts.listed(atMost: Self.maxDrops, separator: ", ")
-            return Fact(
-                name, "\(mishaps.count.withNoun("message")) to nodes that \(verb) it later: \(list)"
-            )
-        }
+        let fateTexts = fates.filter { $0.count > 0 }.map { "\($0.count) \($0.name)" }
+
+        var text = "\(counts.sentCount) carried it\(exchangesText): "
+        text += fateTexts.joined(separator: ", ")
+        if counts.duplicateCount > 0 { text += "; \(counts.duplicateCount) duplicated" }
+        return text
     }
 
-    /// The nodes that dissemination missed, for each exchange that brought them the value.
-    private var repairFacts: [Fact] {
-        let rule = scenario.broadcastProtocol.rule
-        guard rule.forwardsWithoutRetries || scenario.broadcastProtocol.partialRepair != nil else {
-            return []
+    /// The messages of each exchange: `, 5 of them by anti-entropy`; empty if there are none.
+    private var exchangesText: String {
+        let counts = journey.carriers
+        func clause(count: Int, exchange: String) -> String {
+            guard count > 0 else { return "" }
+            let share = count == counts.sentCount ? "all" : "\(count) of them"
+            return ", \(share) by \(exchange)"
         }
+
+        // The protocol's own exchanges have names. The remaining messages get the general name.
+        var text = ""
+        var remainingCount = counts.exchangeCount
+        for (name, count) in counts.protocolExchangeCounts.sorted(by: { $0.key < $1.key }) {
+            text += clause(count: count, exchange: name)
+            remainingCount -= count
+        }
+        return text + clause(count: remainingCount, exchange: exchangeName)
+    }
+
+    /// The dropped messages whose receivers learned the value later, with a line for each reason:
+    ///
+    ///     cut          1 message to nodes that got it later: n1>n2 at 0.412 s
+    private var dropFacts: [Fact] {
+        let madeUpFor = journey.mishaps.filter { mishap in
+            journey.learnings.contains { learning in
+                learning.node == mishap.carrier.destination && learning.at >= mishap.at
+            }
+        }
+
+        func fact(_ name: String, on reason: DropReason, verb: String) -> Fact? {
+            let mishaps = madeUpFor.filter { $0.reason == reason }
+            guard !mishaps.isEmpty else { return nil }
+
+            let drops = mishaps.lazy.map { "\($0.carrier.linkText) at \($0.at.text)".nonBreaking }
+            let list = drops.listed(atMost: Self.maxListedDrops, separator: ", ")
+            let messages = mishaps.count.withNoun("message")
+            return Fact(name, "\(messages) to nodes that \(verb) it later: \(list)")
+        }
+
+        return [
+            fact("cut", on: .cut, verb: "got"),
+            fact("lost", on: .lost, verb: "got"),
+            fact("down", on: .down, verb: "were down and got"),
+        ].compactMap(\.self)
+    }
+
+    /// The nodes that dissemination missed, for each exchange that brought them the value:
+    ///
+    ///     repair       anti-entropy brought it to n3, from n2 at 2.100 s
+    private var repairFacts: [Fact] {
+        let broadcastProtocol = scenario.broadcastProtocol
+        guard
+            broadcastProtocol.rule.forwardsWithoutRetries || broadcastProtocol.partialRepair != nil
+        else { return [] }
+
+        // The learnings that no exchange has caused are in the group with the empty name.
         let groups = journey.learnings.grouped { $0.carrier.flatMap(exchangeName(of:)) ?? "" }
-        return groups.compactMap { exchange, repaired in
-            guard !exchange.isEmpty, let first = repaired.first, let source = first.carrier?.source
+        return groups.compactMap { exchange, repairs in
+            guard !exchange.isEmpty, let first = repairs.first, let sender = first.carrier?.source
             else { return nil }
-            let by = "from \(source) at \(first.at.text)"
-            let nodeCount = NodeSet(repaired.map(\.node)).count
-            let text =
-                switch (nodeCount, repaired.count) {
-                case (1, 1): "\(first.node), \(by)"
-                case (1, let count): "\(first.node) \(count) times, first \(by)"
-                default: "\(nodeCount) nodes, first to \(first.node), \(by)"
+
+            // A node that has crashed in between may have been repaired several times.
+            let nodeCount = NodeSet(repairs.map(\.node)).count
+            let arrival = "from \(sender) at \(first.at.text)"
+            let receivers =
+                if nodeCount > 1 {
+                    "\(nodeCount) nodes, first to \(first.node), \(arrival)"
+                } else if repairs.count > 1 {
+                    "\(first.node) \(repairs.count) times, first \(arrival)"
+                } else {
+                    "\(first.node), \(arrival)"
                 }
-            return Fact("repair", "\(exchange) brought it to \(text)")
+            return Fact("repair", "\(exchange) brought it to \(receivers)")
         }
     }
 
     // MARK: Nodes that forgot the value
 
+    /// The nodes that lost the value in a crash: a clause for each crash, or a count of many.
     var forgettingFacts: [Fact] {
         let learnings = journey.learnings
-        let forgetting = learnings.indices.filter { learnings[$0].forgottenAt != nil }
-        guard !forgetting.isEmpty else { return [] }
-        var texts: [String]
-        if forgetting.count <= Self.maxForgettings {
-            texts = forgetting.map(forgettingText)
+        let forgottenIndices = learnings.indices.filter { learnings[$0].forgottenAt != nil }
+        guard !forgottenIndices.isEmpty else { return [] }
+
+        var clauses: [String]
+        if forgottenIndices.count <= Self.maxForgettings {
+            clauses = forgottenIndices.map(forgettingText)
         } else {
-            let nodes = Array(NodeSet(forgetting.map { learnings[$0].node }))
-            let back = nodes.count(where: journey.isHeld)
-            texts = ["\(nodes.count) nodes forgot it when they crashed: \(nodes.names())"]
-            if back > 0 { texts.append("\(back) of them have it again") }
+            let nodes = Array(NodeSet(forgottenIndices.map { learnings[$0].node }))
+            clauses = ["\(nodes.count) nodes forgot it when they crashed: \(nodes.names())"]
+            let holderCount = nodes.count(where: journey.isHeld)
+            if holderCount > 0 { clauses.append("\(holderCount) of them have it again") }
         }
+
         if journey.heldCount == 0 {
-            texts.append("nobody has it any more: every node that held it has crashed since")
+            clauses.append("nobody has it any more: every node that held it has crashed since")
         }
-        return [Fact("forgotten", texts.joined(separator: "; "))]
+        return [Fact("forgotten", clauses.joined(separator: "; "))]
     }
 
+    /// Returns a clause about the learning at `index`: `n3 forgot it when it crashed at 2.000 s,
+    /// and learned it again at 4.100 s from n2`.
     private func forgettingText(at index: Int) -> String {
         let learning = journey.learnings[index]
-        let crash = learning.forgottenAt.map { " when it crashed at \($0.text)" } ?? ""
-        let unsent = learning.sentCount == 0 ? ", before it had sent it to anyone" : ""
-        let again = journey.learnings[(index + 1)...].first { $0.node == learning.node }
-        let back = again.map { ", and learned it again \($0.text)" }
-        return "\(learning.node) forgot it\(crash)\(unsent)\(back ?? "")"
+        var text = "\(learning.node) forgot it"
+        if let crash = learning.forgottenAt { text += " when it crashed at \(crash.text)" }
+        if learning.sentCount == 0 { text += ", before it had sent it to anyone" }
+
+        let laterLearnings = journey.learnings[(index + 1)...]
+        if let next = laterLearnings.first(where: { $0.node == learning.node }) {
+            text += ", and learned it again \(next.text)"
+        }
+        return text
     }
 
     // MARK: Nodes that lack the value
 
-    /// The nodes that are down at the end of a run that is judged by its live nodes.
+    /// The nodes that are down at the end of a simulated run that is judged by its live nodes.
     var excusedNodes: NodeSet {
         scenario.convergesOnLiveNodes && lastReads == nil ? journey.outages.downNodes : NodeSet()
     }
 
+    /// The `excusedNodes`: `2 nodes do not count: n3 n7`.
     var downFacts: [Fact] {
         let nodes = Array(excusedNodes)
         guard !nodes.isEmpty else { return [] }
-        let count = nodes.count.groupedWithNoun("node does", plural: "nodes do")
-        return [Fact("down", "\(count) not count: \(nodes.names())")]
+        let nodesDo = nodes.count.groupedWithNoun("node does", plural: "nodes do")
+        return [Fact("down", "\(nodesDo) not count: \(nodes.names())")]
     }
 
-    /// Returns a line for each reason, with the nodes to which it applies. If there are many
-    /// reasons, only a few are given in full, preferably those with lost messages.
+    /// Returns a line for each reason why nodes lack the value, with the nodes to which it applies:
+    ///
+    ///     21 nodes     n1 n2 n3 n4 …: nothing that carried it was sent there
     func reasonFacts(for absences: [ValueJourney.Absence]) -> [Fact] {
         let causes = AbsenceCauses(scenario: scenario, journey: journey)
-        var groups = absences.grouped { reason(for: $0, causes) }
+        var groups = absences.grouped { fullReason(for: $0, causes) }
+
+        // Of many reasons, only a few are given in full, preferably those with dropped messages.
+        // The other nodes are grouped by their brief reasons.
         if groups.count > Self.maxReasons {
-            let ranked =
-                groups.filter { !$0.elements[0].mishaps.isEmpty }
-                + groups.filter { $0.elements[0].mishaps.isEmpty }
-            let told = Set(ranked.prefix(Self.maxReasons - 1).map(\.key))
+            let withDrops = groups.filter { !$0.elements[0].mishaps.isEmpty }
+            let withoutDrops = groups.filter { $0.elements[0].mishaps.isEmpty }
+            let ranked = withDrops + withoutDrops
+            let keptReasons = Set(ranked.prefix(Self.maxReasons - 1).map(\.key))
             groups = ranked.flatMap(\.elements).grouped { absence in
-                let reason = reason(for: absence, causes)
-                return told.contains(reason) ? reason : briefReason(for: absence)
+                let reason = fullReason(for: absence, causes)
+                return keptReasons.contains(reason) ? reason : briefReason(for: absence)
             }
         }
+
         return groups.map { reason, absences in
             let nodes = absences.map(\.node).sorted()
             if nodes.count == 1 { return Fact("\(nodes[0])", reason) }
@@ -150,88 +204,29 @@ extension Explanation {
         }
     }
 
-    private func reason(for absence: ValueJourney.Absence, _ causes: AbsenceCauses) -> String {
+    /// Returns the brief reason, followed by the dropped messages, or by why none was sent.
+    private func fullReason(for absence: ValueJourney.Absence, _ causes: AbsenceCauses) -> String {
         let brief = briefReason(for: absence)
         if absence.underWayCount > 0 { return brief }
         if absence.mishaps.isEmpty { return Self.joinedClauses(brief, causes.cause(of: absence)) }
-        let shown = absence.mishaps.prefix(3).map { mishap in
+
+        let drops = absence.mishaps.prefix(Self.maxListedDropsOfNode).map { mishap in
             let fate = mishap.reason == .down ? "came while it was down" : mishap.reason.rawValue
             return "\(mishap.carrier.linkText) \(fate) at \(mishap.at.text)"
         }
-        let more = absence.mishaps.count - shown.count
-        return "\(brief): \(shown.joined(separator: ", "))" + (more > 0 ? " and \(more) more" : "")
+        let text = "\(brief): \(drops.joined(separator: ", "))"
+        let unlistedCount = absence.mishaps.count - drops.count
+        return unlistedCount > 0 ? "\(text) and \(unlistedCount) more" : text
     }
 
     /// Returns the reason without details that apply to only one node.
     private func briefReason(for absence: ValueJourney.Absence) -> String {
         if absence.underWayCount > 0 { return "a message with it is on its way there" }
-        return (absence.forgottenAt == nil ? "" : "forgot it in a crash, after which ")
-            + (absence.mishaps.isEmpty
-                ? "nothing that carried it was sent there" : "no message that carried it arrived")
-    }
-}
 
-/// The reasons why neighbours sent nothing to some nodes, as far as the journey and the topology
-/// show them.
-private struct AbsenceCauses {
-    /// `linkSources[i]` contains the nodes with a link to node i. The array is empty if links
-    /// cannot be the reason.
-    private var linkSources: [[NodeID]] = []
-    private let learningsOfNode: [NodeID: [ValueJourney.Learning]]
-    private let floods: Bool
-    private let journey: ValueJourney
-    private let omission: String?
-    private let silentNodes: NodeSet
-
-    init(scenario: Scenario, journey: ValueJourney) {
-        learningsOfNode = Dictionary(grouping: journey.learnings, by: \.node)
-        let spreading = scenario.broadcastProtocol
-        floods = spreading.rule.floods
-        self.journey = journey
-        omission = spreading.traits.wording.reasonForNotSending
-        silentNodes = spreading.silentNodes(among: scenario.nodeCount)
-        // If no node has the value, none could send it.
-        guard floods || spreading.traits.recovery.partialRepair != nil, journey.heldCount > 0 else {
-            return
-        }
-        let nodeCount = scenario.nodeCount
-        linkSources = Array(repeating: [], count: nodeCount)
-        for (index, neighbors) in scenario.overlay.neighbors(nodeCount: nodeCount).enumerated() {
-            for neighbor in neighbors where neighbor.index != index {
-                linkSources[neighbor.index].append(NodeID(index))
-            }
-        }
-    }
-
-    /// Returns the reason why nothing was sent to the node; nil if it is unknown.
-    func cause(of absence: ValueJourney.Absence) -> String? {
-        guard !linkSources.isEmpty else { return nil }
-        if absence.forgottenAt != nil { return floods ? "a flood passes only once" : nil }
-        if let first = journey.learnings.first, let last = journey.learnings.last,
-            let fault = journey.faults.blockage(
-                from: first.node, to: absence.node, during: first.at...last.at + .microseconds(1)),
-            let node = fault.node, !floods, node == absence.node || fault.period.obstacle == .cut
-        {
-            return (node == absence.node ? "" : "\(node) was ") + fault.period.text
-        }
-        let sources = linkSources[absence.node.index]
-        let learnings = sources.flatMap { learningsOfNode[$0] ?? [] }
-        if learnings.isEmpty {
-            if sources.isEmpty { return "no node has a link to it" }
-            let verb = sources.count == 1 ? "has" : "have"
-            return "\(sources.names()), which \(verb) a link to it, never had it"
-        }
-        let silentCount = learnings.count { $0.hop > 0 && silentNodes.contains($0.node) }
-        if silentCount == learnings.count { return "only silent neighbours had it" }
-        if 2 * silentCount > learnings.count { return "most neighbours that had it are silent" }
-        let crashed = learnings.filter { $0.sentCount == 0 && $0.forgottenAt != nil }
-        guard crashed.count == learnings.count, let first = crashed.first else {
-            guard journey.state == .diedOut(isCutOff: false) else { return nil }
-            let holders =
-                learnings.count == 1 ? "\(learnings[0].node)" : "each neighbour with the value"
-            return omission.map { "\(holders) \($0)" }
-        }
-        return "\(first.node) crashed before it had sent it to anyone"
+        let reason =
+            absence.mishaps.isEmpty
+            ? "nothing that carried it was sent there" : "no message that carried it arrived"
+        return absence.forgottenAt == nil ? reason : "forgot it in a crash, after which \(reason)"
     }
 }
 
@@ -239,12 +234,14 @@ extension FaultLog.Period {
     /// The fault as a predicate: `cut off from 4.000 s to 6.000 s`.
     var text: String { "\(obstacle.adjective) \(times)" }
 
-    /// Returns a cut as a clause about the `node` that it isolated, or else about the `link`.
+    /// Returns a cut as a clause about the `node` that it isolated, or else about the `link`:
+    /// `n1>n2 was cut from 0.000 s to 3.000 s`.
     func clause(about node: NodeID?, or link: String) -> String {
-        node.map { "\($0) was \(text)" } ?? "\(link) was cut \(times)"
+        guard let node else { return "\(link) was cut \(times)" }
+        return "\(node) was \(text)"
     }
 
     private var times: String {
-        "from \(start.text) " + (end == .distantFuture ? "on" : "to \(end.text)")
+        end == .distantFuture ? "from \(start.text) on" : "from \(start.text) to \(end.text)"
     }
 }

@@ -5,20 +5,30 @@ import Workloads
 
 /// The last read of each real node, and whether it contained a given value.
 ///
-/// A node may drop a value that it was sent, so only reads show what it holds.
+/// A node may drop a value that it was sent, so only reads show what it holds. `explain` uses them
+/// for facts such as this:
+///
+///     not kept     n1 got value 0, but did not show it in the last read: the program
+///                  did not store it, or removed it
 struct LastReads {
     private struct Read {
         let askedAt: Instant
-        let isShown: Bool
+        let showsValue: Bool
+    }
+
+    /// The sending of a message with the value.
+    private struct Sending {
+        let sender: NodeID
+        let sentAt: Instant
     }
 
     private let value: ValueID
     /// The last read of each node; nil if there was none.
     private var reads: [Read?]
     /// The invocation times of the pending reads, by operation number.
-    private var open: [Int: Instant] = [:]
+    private var pendingReads: [Int: Instant] = [:]
     /// The latest message with the value to each node.
-    private var carriers: [NodeID: (source: NodeID, sentAt: Instant)] = [:]
+    private var latestSendings: [NodeID: Sending] = [:]
 
     /// Creates the reads of a run at its start.
     init(of value: ValueID, nodeCount: Int) {
@@ -26,64 +36,81 @@ struct LastReads {
         reads = Array(repeating: nil, count: nodeCount)
     }
 
-    /// Adds an event of the run with the message that belongs to it.
-    mutating func record(
-        _ entry: TimedEvent, _ message: ClientMessage?, in run: TestPlan
-    ) {
+    // MARK: Recording
+
+    /// Adds an event of the run with the client's message that belongs to it.
+    mutating func record(_ entry: TimedEvent, _ message: ClientMessage?, in run: TestPlan) {
         switch entry.event {
         case .invoked(let operation) where operation.action == .read:
-            open[operation.number] = entry.instant
+            pendingReads[operation.number] = entry.instant
         case .completed(let operation):
-            guard let askedAt = open.removeValue(forKey: operation.number), let message else {
-                return
-            }
+            guard let askedAt = pendingReads.removeValue(forKey: operation.number), let message
+            else { return }
             reads[operation.node.index] = Read(
-                askedAt: askedAt, isShown: isShown(by: message, in: run))
+                askedAt: askedAt, showsValue: showsValue(message, in: run))
         case .sent(let message) where message.content.carries(value):
-            carriers[message.destination] = (message.source, entry.instant)
+            latestSendings[message.destination] = Sending(
+                sender: message.source, sentAt: entry.instant)
         case .timedOut(let operation), .failed(let operation, _):
-            open[operation.number] = nil
+            pendingReads[operation.number] = nil
         default: break
         }
     }
 
-    private func isShown(by message: ClientMessage, in run: TestPlan) -> Bool {
+    /// Returns true if the reply to a read contains the value.
+    private func showsValue(_ message: ClientMessage, in run: TestPlan) -> Bool {
         if case .values(let values, _, _) = message { return values.contains(value) }
         return run.workload.values(shownBy: message.reply ?? JSONObject(), to: .read)
             .contains(JSONValue(value.index))
     }
 
-    private func nodes(whereShown isShown: Bool) -> [NodeID] {
-        reads.indices.filter { reads[$0]?.isShown == isShown }.map(NodeID.init)
+    // MARK: Facts
+
+    /// Returns the nodes whose last read has shown the value, or has not. A node without a read is
+    /// in neither list.
+    private func nodes(showingValue showsValue: Bool) -> [NodeID] {
+        reads.indices.filter { reads[$0]?.showsValue == showsValue }.map(NodeID.init)
+    }
+
+    /// The nodes that showed the value, and those that did not: `n0 showed it, n1 did not`.
+    var summary: Fact {
+        let showing = nodes(showingValue: true)
+        let lacking = nodes(showingValue: false)
+
+        var clauses: [String] = []
+        if !showing.isEmpty { clauses.append("\(showing.names()) showed it") }
+        if !lacking.isEmpty { clauses.append("\(lacking.names()) did not") }
+        let text = clauses.isEmpty ? "no read succeeded" : clauses.joined(separator: ", ")
+        return Fact("last reads", text)
     }
 
     /// Returns the facts about nodes that were sent the value, as `journey` records, but did not
-    /// show it.
+    /// show it. Either the value came too late for the read, or the node did not keep it.
     func failureFacts(in journey: ValueJourney) -> [Fact] {
-        let lacking = nodes(whereShown: false)
-        let late = lacking.filter { isLate(at: $0, journey) }
+        let lacking = nodes(showingValue: false)
+        let late = lacking.filter { cameTooLate(to: $0, in: journey) }
         let forgetful = lacking.filter { journey.isHeld(by: $0) && !late.contains($0) }
+
         var facts: [Fact] = []
         if !forgetful.isEmpty {
-            facts.append(
-                Fact(
-                    "not kept",
-                    "\(forgetful.names()) got value \(value), but did not show it in the last "
-                        + "read: the program did not store it, or removed it"))
+            let text =
+                "\(forgetful.names()) got value \(value), but did not show it in the last "
+                + "read: the program did not store it, or removed it"
+            facts.append(Fact("not kept", text))
         }
         if !late.isEmpty {
-            facts.append(
-                Fact(
-                    "too late",
-                    "value \(value) came to \(late.names()) after the last read was asked"
-                        + cause(of: late)))
+            var text = "value \(value) came to \(late.names()) after the last read was asked"
+            if let sender = senderAfterOwnRead(toAnyOf: late) {
+                text += ", because \(sender) sent it only when it was read itself"
+            }
+            facts.append(Fact("too late", text))
         }
         return facts
     }
 
     /// Returns the doubts and the cause in the test's own report, if a last read lacks the value.
     func findings(of record: TestRecord) -> [Fact] {
-        guard !nodes(whereShown: false).isEmpty else { return [] }
+        guard !nodes(showingValue: false).isEmpty else { return [] }
 
         var facts: [Fact] = []
         let judgement = record.judgement
@@ -94,33 +121,26 @@ struct LastReads {
         return facts
     }
 
-    /// The nodes that showed the value, and those that did not.
-    var summary: Fact {
-        let groups = [
-            ("showed it", nodes(whereShown: true)), ("did not", nodes(whereShown: false)),
-        ]
-        let texts = groups.filter { !$0.1.isEmpty }.map { "\($0.1.names()) \($0.0)" }
-        return Fact(
-            "last reads", texts.isEmpty ? "no read succeeded" : texts.joined(separator: ", "))
-    }
-
     /// Returns true if the value reached `node` after its last read was invoked, or was still in
     /// flight when the run ended.
-    private func isLate(at node: NodeID, _ journey: ValueJourney) -> Bool {
+    private func cameTooLate(to node: NodeID, in journey: ValueJourney) -> Bool {
         guard let read = reads[node.index], journey.phase == .finished else { return false }
         guard journey.isHeld(by: node) else {
             return journey.absences.contains { $0.node == node && $0.underWayCount > 0 }
         }
-        return journey.learnings.last { $0.node == node }.map { $0.at >= read.askedAt } ?? false
+
+        guard let arrival = journey.learnings.last(where: { $0.node == node }) else { return false }
+        return arrival.at >= read.askedAt
     }
 
-    /// Returns the reason why nodes got the value so late, if it was sent after the last reads;
-    /// empty otherwise.
-    private func cause(of late: [NodeID]) -> String {
-        let carrier = late.lazy.compactMap { carriers[$0] }.first { carrier in
-            reads[carrier.source.index].map { $0.askedAt <= carrier.sentAt } ?? false
+    /// Returns a node that sent the value to one of `nodes` only after its own last read was asked.
+    private func senderAfterOwnRead(toAnyOf nodes: [NodeID]) -> NodeID? {
+        for node in nodes {
+            guard let sending = latestSendings[node], let read = reads[sending.sender.index] else {
+                continue
+            }
+            if read.askedAt <= sending.sentAt { return sending.sender }
         }
-        guard let carrier else { return "" }
-        return ", because \(carrier.source) sent it only when it was read itself"
+        return nil
     }
 }

@@ -6,7 +6,8 @@ import Formats
 import Harness
 import Workloads
 
-/// A value that `explain` finds without its number, in a first pass over the run.
+/// A value that `explain` finds without its number, in a first pass over the run. The user asks
+/// for it with `--lost` or `--slowest`.
 enum NotableValue: String, EnumerableFlag {
     case lost
     case slowest
@@ -29,20 +30,23 @@ enum NotableValue: String, EnumerableFlag {
     /// Returns that answer for a simulated run, with the notices that qualify it.
     func notFoundText(in report: RunReport) -> String {
         let scenario = report.scenario
-        let end = Fact("PARTIAL", scenario.earlyEndText(after: report.duration))
-        let parts: [[String]] = [
-            [notFoundFact.line], report.endsEarly ? end.lines() : [],
-            LegacyNotice(on: [scenario]).lines(),
-        ]
-        return parts.joined().joined(separator: "\n")
+        var lines = [notFoundFact.line]
+        if report.endsEarly {
+            lines += Fact("PARTIAL", scenario.earlyEndText(after: report.duration)).lines()
+        }
+        lines += LegacyNotice(on: [scenario]).lines()
+        return lines.joined(separator: "\n")
     }
+
+    // MARK: Finding the value
 
     /// The choice in a run without any value. Its explanation says that none was broadcast.
     private static let placeholder = ValueID(0)
 
+    /// Returns the value in a simulated run; nil if the run has none.
     func value(in report: RunReport) -> ValueID? {
-        let spread = report.propagation
-        guard spread.completeCount + spread.incomplete.count > 0 else { return Self.placeholder }
+        let valueCount = report.propagation.completeCount + report.propagation.incomplete.count
+        guard valueCount > 0 else { return Self.placeholder }
         return self == .lost ? report.exampleMissingValue : report.slowestValue
     }
 
@@ -52,36 +56,44 @@ enum NotableValue: String, EnumerableFlag {
             throw InputFailure(
                 "'--\(rawValue)' reads the trace twice: give a regular file, or a value's number.")
         }
-        if var log = try TestLog.opened(at: path) {
-            guard !log.record.plan.workload.hasKeys else {
-                throw InputFailure("this workload has keys, not values: give the number of a key.")
-            }
-            return try value(in: &log, showing: line)
+
+        if var log = try TestLog.opened(at: path) { return try value(in: &log, showing: line) }
+        return try value(inTraceAt: path, showing: line)
+    }
+
+    /// Repeats the run of a trace if that is possible, and otherwise measures the trace's events.
+    private func value(inTraceAt path: String, showing line: ProgressLine) throws -> ValueID? {
+        var lines = try NumberedLines(path: RunStore.logPath(in: path))
+        let firstLine = try lines.readFirstEntry()
+        var file = try TraceFile(firstLine, followedBy: lines)
+
+        if file.canBeRepeated {
+            let report = Experiment(file.scenario).run { progress in line.update { progress.text } }
+            return value(in: report)
         }
 
-        var lines = try NumberedLines(path: RunStore.logPath(in: path))
-        let first = try lines.readFirstEntry()
-        var file = try TraceFile(first, followedBy: lines)
-        if file.canBeRepeated {
-            return value(
-                in: Experiment(file.scenario).run { progress in line.update { progress.text } })
-        }
         var measurements = Measurements(nodeCount: file.scenario.nodeCount)
         try file.read(
             while: { number in line.update { "line \(number)" } },
-            { measurements.fold($0.event, at: $0.instant) })
+            { entry in measurements.fold(entry.event, at: entry.instant) })
+
         let ledger = measurements.ledger
         guard ledger.valueCount > 0 else { return Self.placeholder }
         return self == .lost ? ledger.firstMissingValue : ledger.slowestValue
     }
 
-    /// Real nodes may hold values that no message shows, so only their reads prove a loss.
     private func value(in log: inout TestLog, showing line: ProgressLine) throws -> ValueID? {
+        guard !log.record.plan.workload.hasKeys else {
+            throw InputFailure("this workload has keys, not values: give the number of a key.")
+        }
+
         var measurements = Measurements(nodeCount: log.record.plan.nodeNames.count)
         _ = try log.readValues(showing: line) { entry, _, _ in
             measurements.fold(entry.event, at: entry.instant)
         }
         guard measurements.ledger.valueCount > 0 else { return Self.placeholder }
+
+        // Real nodes may hold values that no message shows, so only their reads prove a loss.
         return self == .lost ? log.record.firstMissingValue : measurements.ledger.slowestValue
     }
 }

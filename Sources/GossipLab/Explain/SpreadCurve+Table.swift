@@ -2,7 +2,10 @@ import Engine
 import Formats
 import Text
 
-/// The informed nodes and the messages of one value as a table.
+/// The informed nodes and the messages of one value as a table: as CSV for `explain --format csv`,
+/// and as text with a row for each round of gossip, below this heading:
+///
+///     after round     informed  of the live     messages
 extension SpreadCurve {
     static let csvHeader = ["round", "milliseconds", "informed", "live", "messages"].csvRow
 
@@ -23,6 +26,8 @@ extension SpreadCurve {
     var lines: [String] {
         let points = points
         guard let last = points.last, last.round != nil else { return [] }
+
+        // Take every `step`-th round, and always the last.
         let step = (points.count + Self.maxRowCount - 1) / Self.maxRowCount
         let shown = stride(from: 0, to: points.count - 1, by: step).map { points[$0] } + [last]
 
@@ -32,8 +37,10 @@ extension SpreadCurve {
                 point.round?.grouped ?? "",
                 [point.informedCount.grouped, share.percentText, point.messageCount.grouped])
         }
-        let hint = shown.count < points.count ? "  (all: --format csv)" : ""
-        return [Self.line("after round", ["informed", "of the live", "messages"]) + hint] + rows
+
+        var heading = Self.line("after round", ["informed", "of the live", "messages"])
+        if shown.count < points.count { heading += "  (all: --format csv)" }
+        return [heading] + rows
     }
 
     private static func line(_ title: String, _ cells: [String]) -> String {

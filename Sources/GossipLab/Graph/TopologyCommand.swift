@@ -6,6 +6,9 @@ import GraphLayout
 import Text
 
 /// `gossip-lab topology`: describes a graph, or writes it as DOT.
+///
+/// For example, `gossip-lab topology heap --node-count 100` prints a `TopologyReport`. The options
+/// are read as those of a run, so the graph is the same that a run with them would use.
 struct TopologyCommand: ParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text, json, ndjson, dot
@@ -52,58 +55,76 @@ struct TopologyCommand: ParsableCommand {
     var format = Format.text
 
     func run() throws {
-        let scenario = try read()
-        let (overlay, nodeCount) = (scenario.overlay, scenario.nodeCount)
-        let graph = overlay.graph(nodeCount: nodeCount)
-        guard let format = ReportFormat(rawValue: format.rawValue) else {
-            return try StandardOutput.write(Array(Self.laidOut(graph).dotText.utf8))
+        let scenario = try readScenario()
+        printWarnings(about: scenario)
+        let graph = scenario.overlay.graph(nodeCount: scenario.nodeCount)
+
+        // DOT is the only format that is not a report.
+        guard let reportFormat = ReportFormat(rawValue: format.rawValue) else {
+            try StandardOutput.write(Array(Self.laidOut(graph).dotText.utf8))
+            return
         }
-        let name = topology == "-" ? "standard input" : overlay.name
-        var report = TopologyReport(
-            graph, title: name + (overlay.isRandom ? ", seed \(scenario.seed)" : ""))
+
+        var title = topology == "-" ? "standard input" : scenario.overlay.name
+        if scenario.overlay.isRandom { title += ", seed \(scenario.seed)" }
+        var report = TopologyReport(graph, title: title)
         report.scenario = scenario
-        try format.write(report.text, report.json)
+        try reportFormat.write(report.text, report.json)
     }
 
-    /// Returns the scenario of a run with the same options, and prints the warnings about its
-    /// graph.
-    private func read() throws -> Scenario {
-        let options = [
-            ("seed", seed), ("node-count", nodeCount.map { "\($0)" }), ("topology", topology),
-            ("topology-format", topologyFormat), ("link-latency", linkLatency),
-        ]
+    /// Returns the scenario of a run with the same options.
+    private func readScenario() throws -> Scenario {
+        var arguments: [String] = []
+        if let seed { arguments += ["--seed", seed] }
+        if let nodeCount { arguments += ["--node-count", "\(nodeCount)"] }
+        arguments += ["--topology", topology]
+        if let topologyFormat { arguments += ["--topology-format", topologyFormat] }
+        if let linkLatency { arguments += ["--link-latency", linkLatency] }
         // Without clients, the limits on a run's values do not apply.
-        let arguments = (options + [("rate", "0")]).flatMap { name, text in
-            text.map { ["--\(name)", $0] } ?? []
-        }
+        arguments += ["--rate", "0"]
+
         let given = try GivenSettings(arguments: arguments)
-        let scenario: Scenario
         do {
-            scenario = try given.scenario()
+            return try given.scenario()
         } catch {
             throw InputFailure("\(error)")
         }
-        let warnings =
-            scenario.overlay.metadata.warnings + [scenario.editWarning].compactMap(\.self)
-            + (linkLatency == nil ? [] : scenario.latencyWarnings)
+    }
+
+    private func printWarnings(about scenario: Scenario) {
+        var warnings = scenario.overlay.metadata.warnings
+        if let editWarning = scenario.editWarning { warnings.append(editWarning) }
+        if linkLatency != nil { warnings += scenario.latencyWarnings }
+
         for warning in warnings { StandardError.writeLine("gossip-lab: warning: \(warning)") }
-        return scenario
     }
 
     /// Returns the graph with a position for every node. Unless the graph has positions of its own,
     /// they are in Graphviz's points, with links about 100 long.
-    static func laidOut(_ graph: TopologyGraph) -> TopologyGraph {
-        let given = graph.positions.map { $0.map { LayoutPoint(x: $0.x, y: $0.y) } }
-        let points = LayoutGraph(neighbors: graph.neighbors.map { $0.map(\.index) }).points(
-            keeping: given)
-        let (left, bottom) = (points.map(\.x).min() ?? 0, points.map(\.y).min() ?? 0)
-        let inPoints = { (length: Double) in (length * 10_000).rounded() / 100 }
+    private static func laidOut(_ graph: TopologyGraph) -> TopologyGraph {
+        let givenPoints = graph.positions.map { position in
+            position.map { LayoutPoint(x: $0.x, y: $0.y) }
+        }
+        let neighborIndices = graph.neighbors.map { $0.map(\.index) }
+        let points = LayoutGraph(neighbors: neighborIndices).points(keeping: givenPoints)
+
         var graph = graph
-        graph.positions = points.map { point in
-            given.isEmpty
-                ? TopologyGraph.Position(x: inPoints(point.x - left), y: inPoints(point.y - bottom))
-                : TopologyGraph.Position(x: point.x, y: point.y)
+        if givenPoints.isEmpty {
+            // Move the lower left corner of the picture to the origin.
+            let left = points.map(\.x).min() ?? 0
+            let bottom = points.map(\.y).min() ?? 0
+            graph.positions = points.map {
+                TopologyGraph.Position(
+                    x: inGraphvizPoints($0.x - left), y: inGraphvizPoints($0.y - bottom))
+            }
+        } else {
+            graph.positions = points.map { TopologyGraph.Position(x: $0.x, y: $0.y) }
         }
         return graph
+    }
+
+    /// Returns 100 times `length`, rounded to two decimals. In a layout, links are about 1 long.
+    private static func inGraphvizPoints(_ length: Double) -> Double {
+        (length * 10_000).rounded() / 100
     }
 }

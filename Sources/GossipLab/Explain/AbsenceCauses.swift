@@ -1,0 +1,102 @@
+import Engine
+
+/// The reasons why its neighbours sent a node nothing with a value, as far as the value's journey
+/// and the topology show them. An example is `n2, which has a link to it, never had it`.
+///
+/// An *absence* is a node that lacks the value, and a *learning* is the event in which a node got
+/// the value.
+struct AbsenceCauses {
+    private let journey: ValueJourney
+    private let learningsOfNode: [NodeID: [ValueJourney.Learning]]
+    /// `linkSources[i]` contains the nodes with a link to node i. The array is empty if links
+    /// cannot be the reason.
+    private let linkSources: [[NodeID]]
+    /// The nodes that receive values, but pass none on.
+    private let silentNodes: NodeSet
+    private let floods: Bool
+    /// The protocol's own words for why a node with the value did not send it to a neighbour.
+    private let reasonForNotSending: String?
+
+    init(scenario: Scenario, journey: ValueJourney) {
+        let broadcastProtocol = scenario.broadcastProtocol
+        self.journey = journey
+        learningsOfNode = Dictionary(grouping: journey.learnings, by: \.node)
+        silentNodes = broadcastProtocol.silentNodes(among: scenario.nodeCount)
+        floods = broadcastProtocol.rule.floods
+        reasonForNotSending = broadcastProtocol.traits.wording.reasonForNotSending
+
+        // If no node has the value, none could send it.
+        let hasPartialRepair = broadcastProtocol.traits.recovery.partialRepair != nil
+        let canBlameLinks = (floods || hasPartialRepair) && journey.heldCount > 0
+        linkSources = canBlameLinks ? Self.linkSources(in: scenario) : []
+    }
+
+    private static func linkSources(in scenario: Scenario) -> [[NodeID]] {
+        let nodeCount = scenario.nodeCount
+        var sources: [[NodeID]] = Array(repeating: [], count: nodeCount)
+        for (index, neighbors) in scenario.overlay.neighbors(nodeCount: nodeCount).enumerated() {
+            for neighbor in neighbors where neighbor.index != index {
+                sources[neighbor.index].append(NodeID(index))
+            }
+        }
+        return sources
+    }
+
+    /// Returns the reason why nothing was sent to the node; nil if it is unknown. The first case
+    /// that applies decides:
+    ///
+    /// 1. The node had the value, and lost it in a crash.
+    /// 2. A fault was in the way while the value spread, and the protocol is not a flood.
+    /// 3. No neighbour ever had the value.
+    /// 4. Neighbours had the value, but did not send it.
+    func cause(of absence: ValueJourney.Absence) -> String? {
+        guard !linkSources.isEmpty else { return nil }
+        if absence.forgottenAt != nil { return floods ? "a flood passes only once" : nil }
+        if !floods, let fault = faultText(about: absence.node) { return fault }
+
+        let neighbors = linkSources[absence.node.index]
+        if neighbors.isEmpty { return "no node has a link to it" }
+
+        let learnings = neighbors.flatMap { learningsOfNode[$0] ?? [] }
+        if learnings.isEmpty {
+            let verb = neighbors.count == 1 ? "has" : "have"
+            return "\(neighbors.names()), which \(verb) a link to it, never had it"
+        }
+        return causeAtNeighbors(with: learnings)
+    }
+
+    /// Returns the fault that struck `node`, or cut the value's origin off, while the value spread:
+    /// `cut off from 4.000 s to 6.000 s`.
+    private func faultText(about node: NodeID) -> String? {
+        guard let first = journey.learnings.first, let last = journey.learnings.last else {
+            return nil
+        }
+
+        // The extra microsecond gives the span a length even if only the origin had the value.
+        let spreading = first.at...(last.at + .microseconds(1))
+        guard let fault = journey.faults.blockage(from: first.node, to: node, during: spreading),
+            let struckNode = fault.node
+        else { return nil }
+
+        if struckNode == node { return fault.period.text }
+        return fault.period.obstacle == .cut ? "\(struckNode) was \(fault.period.text)" : nil
+    }
+
+    /// Returns the reason why the neighbours with these `learnings`, at least one, sent nothing.
+    private func causeAtNeighbors(with learnings: [ValueJourney.Learning]) -> String? {
+        let silentCount = learnings.count { $0.hop > 0 && silentNodes.contains($0.node) }
+        if silentCount == learnings.count { return "only silent neighbours had it" }
+        if 2 * silentCount > learnings.count { return "most neighbours that had it are silent" }
+
+        let firstHolder = learnings[0].node
+        let haveAllCrashed = learnings.allSatisfy { $0.sentCount == 0 && $0.forgottenAt != nil }
+        if haveAllCrashed { return "\(firstHolder) crashed before it had sent it to anyone" }
+
+        // The protocol itself is the reason only if no drop, crash or cut is to blame.
+        guard journey.state == .diedOut(isCutOff: false), let reasonForNotSending else {
+            return nil
+        }
+        let holders = learnings.count == 1 ? "\(firstHolder)" : "each neighbour with the value"
+        return "\(holders) \(reasonForNotSending)"
+    }
+}

@@ -1,0 +1,195 @@
+import Engine
+import Text
+
+/// A single hop on the path of the value, and the words for what delayed it:
+///
+///     n1>n2        170 ms; the link was clogged by 70 ms; one of its two copies
+///
+/// A *carrier* is a message with the value, and a *learning* is the event in which a node got the
+/// value.
+extension Explanation {
+    /// One message of the path, from the time when its sender learned the value until its receiver
+    /// learned it.
+    ///
+    ///     senderLearnedAt     carrier.sentAt       end.at
+    ///            ├── waitAtSender ──┼── transitTime ──┤
+    struct Hop {
+        let carrier: Carrier
+        let start: ValueJourney.Learning
+        let end: ValueJourney.Learning
+        /// The link's mean latency if the message arrived when its receiver resumed; else nil.
+        var latencyBeforePause: TimeSpan?
+
+        var senderLearnedAt: Instant { start.at }
+        var waitAtSender: TimeSpan { carrier.sentAt - senderLearnedAt }
+        var transitTime: TimeSpan { end.at - carrier.sentAt }
+        var totalTime: TimeSpan { end.at - senderLearnedAt }
+        var isRepair: Bool { carrier.isRepair }
+
+        /// The `totalTime`, split into finer parts.
+        var times: HopTimes {
+            // A node does not validate a value that it has from a client.
+            let isFromOrigin = start.carrier == nil
+            var times = HopTimes(
+                knownAt: senderLearnedAt, sentAt: carrier.sentAt, arrivedAt: end.at,
+                transmission: carrier.departure.transmission,
+                validationTime: isFromOrigin ? .zero : carrier.departure.validationTime)
+            if let latencyBeforePause { times.countPause(beyond: latencyBeforePause) }
+            return times
+        }
+    }
+
+    /// Returns the hops between the consecutive learnings of `path`.
+    func hops(along path: [ValueJourney.Learning]) -> [Hop] {
+        zip(path, path.dropFirst()).compactMap { start, end in
+            guard let carrier = end.carrier else { return nil }
+
+            var hop = Hop(carrier: carrier, start: start, end: end)
+            let endsWithPause = endOfPauseText(of: end.node, at: end.at) != nil
+            if endsWithPause {
+                let latency = scenario.network.latency(from: start.node, to: end.node)
+                hop.latencyBeforePause = latency.mean
+            }
+            return hop
+        }
+    }
+
+    // MARK: The wait at the sender
+
+    /// The name of the messages that carry values without disseminating them: `anti-entropy`. In a
+    /// protocol with a goal, they serve its computation, and have the protocol's name.
+    var exchangeName: String {
+        let traits = scenario.broadcastProtocol.traits
+        return traits.goal == nil ? "anti-entropy" : traits.name
+    }
+
+    /// Returns the name of the exchange to which a message belongs, such as `IHAVE and IWANT`; nil
+    /// if it disseminates.
+    func exchangeName(of carrier: Carrier) -> String? {
+        guard carrier.isRepair else { return nil }
+        return carrier.departure.protocolExchangeName ?? exchangeName
+    }
+
+    /// The event for which a node keeps a new value; nil if it has no schedule.
+    var awaitedEventName: String? {
+        let broadcastProtocol = scenario.broadcastProtocol
+        if broadcastProtocol.rule.roundInterval != nil { return "round" }
+        return broadcastProtocol.batching == .eager ? nil : "batch"
+    }
+
+    /// Returns the wait and the transit time of `hop`, in one of these forms:
+    ///
+    ///     100 ms
+    ///     21 ms until n0's next batch, then 100 ms
+    ///     anti-entropy from n1 to n2, 1500 ms after n1 had it, then 100 ms
+    func timesText(of hop: Hop) -> String {
+        let sender = hop.carrier.source
+        let wait = hop.waitAtSender.adaptiveUnitText
+        let transit = hop.transitTime.adaptiveUnitText
+
+        if let exchange = exchangeName(of: hop.carrier) {
+            return "\(exchange) from \(sender) to \(hop.carrier.destination), "
+                + "\(wait) after \(sender) had it, then \(transit)"
+        }
+
+        guard hop.waitAtSender > .zero else { return transit }
+        guard let awaitedEventName else {
+            return "\(wait) until \(sender) sent it, then \(transit)"
+        }
+        return "\(wait) until \(sender)'s next \(awaitedEventName), then \(transit)"
+    }
+
+    // MARK: Faults and queues
+
+    /// Returns the causes of delays on the hop, and a note if its message was duplicated.
+    func delayNotes(on hop: Hop) -> [String] {
+        let carrier = hop.carrier
+        var notes: [String] = []
+
+        // Before the sending: the sender was paused or down, or the link was cut.
+        if hop.waitAtSender > .zero,
+            let outages = outagesText(
+                of: carrier.source, from: hop.senderLearnedAt, to: carrier.sentAt)
+        {
+            notes.append(outages)
+        }
+        if let cut = cutText(before: hop) { notes.append(cut) }
+
+        // On the link.
+        let clog = journey.delay(of: carrier)
+        if clog > .zero { notes.append("the link was clogged by \(clog.adaptiveUnitText)") }
+
+        // At the receiver: it was paused, or the message waited in its queue.
+        let pause = endOfPauseText(of: carrier.destination, at: hop.end.at)
+        if let wait = pause ?? queueText(of: hop, clog: clog) { notes.append(wait) }
+
+        if journey.duplicates.contains(carrier.number) { notes.append("one of its two copies") }
+        return notes
+    }
+
+    /// Returns a clause such as `the link was cut from 0.000 s to 1.000 s` if a cut is to blame for
+    /// the wait at the sender.
+    private func cutText(before hop: Hop) -> String? {
+        let carrier = hop.carrier
+        let wait = min(hop.senderLearnedAt, carrier.sentAt)...carrier.sentAt
+        let fault = journey.faults.blockage(
+            from: carrier.source, to: carrier.destination, during: wait, isolation: .fromAll)
+
+        guard let fault, fault.period.obstacle == .cut else { return nil }
+        return fault.period.clause(about: fault.node, or: "the link")
+    }
+
+    /// Returns the time that the message waited in its receiver's queue, in Maelstrom's network:
+    /// `150 ms of it in n1's queue behind a message from n0`.
+    ///
+    /// The wait is certain only if the flight took longer than the link's longest latency, its
+    /// `clog` and the usual delay of delivery together. Otherwise the result is nil.
+    private func queueText(of hop: Hop, clog: TimeSpan) -> String? {
+        let network = scenario.network
+        let latency = network.latency(from: hop.carrier.source, to: hop.carrier.destination)
+        guard network.delivery == .maelstrom, let longestLatency = latency.longest else {
+            return nil
+        }
+
+        let flight = hop.times[.flight]
+        guard flight > longestLatency + clog + network.delivery.longestUsualDelay else {
+            return nil
+        }
+
+        let leastWait = (flight - longestLatency - clog).adaptiveUnitText
+        let wait = latency.distribution == .constant ? leastWait : "at least \(leastWait)"
+        let whole = hop.carrier.hasTimeBreakdown ? "the flight" : "it"
+        var text = "\(wait) of \(whole) in \(hop.end.node)'s queue"
+        if let forerunner = hop.end.behind { text += " \(Self.text(of: forerunner))" }
+        return text
+    }
+
+    /// Returns a text about the message that blocked the receiver's queue (head-of-line blocking):
+    /// `behind a message from n0 over a link clogged by 700 ms`.
+    static func text(of forerunner: ValueJourney.Forerunner) -> String {
+        let text = "behind a message from \(forerunner.source)"
+        guard forerunner.delay > .zero else { return text }
+        return "\(text) over a link clogged by \(forerunner.delay.adaptiveUnitText)"
+    }
+}
+
+extension Carrier {
+    /// The link of the message, such as `n3>n8`.
+    var linkText: String { "\(source)>\(destination)" }
+
+    /// True if the message belongs to anti-entropy, or to another exchange that repairs losses.
+    var isRepair: Bool { kind != .dissemination }
+
+    /// True if it was sent under a bandwidth limit or with a validation time.
+    var hasTimeBreakdown: Bool {
+        departure.transmission.total > .zero || departure.validationTime > .zero
+    }
+}
+
+extension ValueJourney.Learning {
+    /// The time and the sender: `at 8.176 s from n3`.
+    var text: String {
+        guard let carrier else { return "at \(at.text)" }
+        return "at \(at.text) from \(carrier.source)"
+    }
+}
