@@ -2,31 +2,45 @@ import Engine
 import Formats
 
 /// The arguments of a sweep, in a form that another command can repeat.
+///
+/// An input that cannot be read again, such as a pipe, is written *inline*: its contents take the
+/// place of its name. For example, `--topology ring,/dev/fd/63` becomes `--topology ring,graph:…`.
 extension Array where Element == String {
     /// Returns the arguments with the contents of each input of the `combinations` that cannot be
-    /// read again. For example, `--topology ring,/dev/fd/63` becomes `--topology ring,graph:…`.
+    /// read again.
     func withInlineInputs(of combinations: [Scenario]) -> [String] {
-        ["topology", "latency-map", "link-latency"].compactMap { Setting.named($0) }
-            .reduce(self) { $0.replacingValues(of: $1, with: $1.inlineValues(in: combinations)) }
+        var arguments = self
+        for name in ["topology", "latency-map", "link-latency"] {
+            guard let setting = Setting.named(name) else { continue }
+            let contentsByName = setting.inlineValues(in: combinations)
+            arguments = arguments.replacingValues(of: setting, with: contentsByName)
+        }
+        return arguments
     }
 
-    private func replacingValues(of setting: Setting, with inline: [String: String]) -> [String] {
-        guard !inline.isEmpty else { return self }
+    /// Replaces names in the lists of `setting`, in any of three spellings: `--topology=ring,-`,
+    /// `--topology ring,-`, or `ring,-` before the first option.
+    private func replacingValues(of setting: Setting, with contentsByName: [String: String])
+        -> [String]
+    {
+        guard !contentsByName.isEmpty else { return self }
         let option = "--\(setting.name)"
         let separator: Character = setting.hasCommas ? ";" : ","
-        func replaced(_ list: Substring) -> String {
-            list.split(separator: separator).map { inline[String($0)] ?? String($0) }
-                .joined(separator: String(separator))
+
+        func inlined(_ list: Substring) -> String {
+            let names = list.split(separator: separator).map(String.init)
+            return names.map { contentsByName[$0] ?? $0 }.joined(separator: String(separator))
         }
 
         // The words before the first option are short for '--topology' and the like.
-        let bareCount = prefix { !$0.hasPrefix("--") }.count
+        let bareWordCount = prefix { !$0.hasPrefix("--") }.count
         return enumerated().map { index, word in
             if word.hasPrefix("\(option)=") {
-                return "\(option)=" + replaced(word.dropFirst(option.count + 1))
+                return "\(option)=" + inlined(word.dropFirst(option.count + 1))
             }
-            let isValue = index < bareCount || self[..<index].last == option
-            return isValue ? replaced(word[...]) : word
+            let followsOption = self[..<index].last == option
+            let isList = index < bareWordCount || followsOption
+            return isList ? inlined(word[...]) : word
         }
     }
 }
@@ -35,14 +49,18 @@ extension Setting {
     /// Returns the contents of the setting's inputs that cannot be read again, by their names. A
     /// name that stands for different contents, such as a column of two graphs, is left out.
     fileprivate func inlineValues(in combinations: [Scenario]) -> [String: String] {
-        var values: [String: Set<String>] = [:]
+        var contentsByName: [String: Set<String>] = [:]
         for scenario in combinations {
             guard let argument = scenario.fileArgument(of: name) else { continue }
-            let typed = scenario.text(of: name)
-            guard argument != typed else { continue }
+            let typedName = scenario.text(of: name)
+            let isInline = argument != typedName
+            guard isInline else { continue }
+
             // A comma would separate the values of a list.
-            values[typed, default: []].insert(argument.replacing(",", with: "%2C"))
+            contentsByName[typedName, default: []].insert(argument.replacing(",", with: "%2C"))
         }
-        return values.filter { $1.count == 1 }.compactMapValues(\.first)
+        return contentsByName.compactMapValues { contents in
+            contents.count == 1 ? contents.first : nil
+        }
     }
 }

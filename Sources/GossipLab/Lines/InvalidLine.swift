@@ -3,8 +3,15 @@ import Files
 import Formats
 
 /// A line in a file of runs that a sweep or a report cannot use.
+///
+/// Such a file has a `RunLine` of JSON for each run. The error gives the place, a reason and
+/// advice:
+///
+///     'a.ndjson', line 7: it is cut off, without a line break at its end: make the run again.
 struct InvalidLine: Error, Equatable {
+    /// The reason why the line is invalid. An *engine* is a version of the simulator.
     enum Flaw: Error, Equatable {
+        /// The line by itself cannot be read as a run.
         case unusable(RunLine.Failure)
         /// The run belongs to another sweep. `option` is a setting that no run of this sweep has,
         /// such as `--topology ring`; nil if only the combination is unknown.
@@ -43,14 +50,14 @@ struct InvalidLine: Error, Equatable {
             "it is the same run as \(other), with the result of another engine"
         case .corrected(let other, let notice): "it is the same run as \(other), but \(notice)"
         case .otherEngine(let origin):
-            "it is from engine \(origin.engine.number), and engine "
-                + "\(EngineVersion.current.number) may "
-                + "give other results, which would be mixed with them"
+            "it is from engine \(origin.engine.number), and engine \(EngineVersion.current.number) "
+                + "may give other results, which would be mixed with them"
         case .cutOff: "it is cut off, without a line break at its end"
         case .zeroFilled: "it is filled with zeros, as after the crash of a machine"
         }
     }
 
+    /// Returns the advice of the first case that applies.
     private func advice(in path: String) -> String {
         switch flaw {
         case .unusable(.traceHeader):
@@ -60,6 +67,7 @@ struct InvalidLine: Error, Equatable {
         case .corrected:
             "leave out the runs of the earlier version"
         case _ where path == "-":
+            // The lines come from standard input, so there is no file to edit or to replace.
             "correct what writes the lines"
         case .conflictingResult(let other):
             "one of the two was edited: run it again, and delete line \(lineNumber) or \(other)"

@@ -10,21 +10,42 @@ struct SkippedLines {
     /// The error about the first such line; nil if there is none.
     private(set) var firstInvalidLine: InvalidLine?
     /// The last line of the file if it has only the start of a run, or zeros. It is not counted.
-    fileprivate(set) var unfinishedLastLine: LineReader.Line?
+    private(set) var unfinishedLastLine: LineReader.Line?
 
-    fileprivate mutating func add(_ line: InvalidLine) {
-        count += 1
-        firstInvalidLine = firstInvalidLine ?? line
+    /// Skips a line that has anything but whole runs, for the reason `failure`. `hasRuns` is true
+    /// if it has some whole runs too. Throws if the line is JSON of another kind.
+    fileprivate mutating func skip(
+        _ numbered: NumberedLine, because failure: RunLine.Failure, hasRuns: Bool
+    ) throws(InvalidLine) {
+        let line = numbered.line
+        let isUnfinishedLastLine =
+            line.end == .endOfFile && !hasRuns && failure.isSyntactic
+            && RunLine.isStartOfRunLine(line.withoutTrailingZeros)
+        if isUnfinishedLastLine {
+            unfinishedLastLine = line
+            return
+        }
+
+        let isZeroFilled = line.bytes.first == 0 && failure.isSyntactic
+        let invalid = InvalidLine(
+            lineNumber: numbered.number, flaw: isZeroFilled ? .zeroFilled : .unusable(failure))
+        guard case .notJSON = failure else { throw invalid }
+        add(invalid)
     }
 
-    /// Counts the `unfinished` line, which has this `number`, like any other.
+    private mutating func add(_ line: InvalidLine) {
+        count += 1
+        if firstInvalidLine == nil { firstInvalidLine = line }
+    }
+
+    /// Counts the `unfinishedLastLine`, which has this `number`, like any other skipped line.
     mutating func countUnfinishedLine(number: Int) {
         guard let line = unfinishedLastLine.take() else { return }
         add(InvalidLine(lineNumber: number, flaw: line.bytes.first == 0 ? .zeroFilled : .cutOff))
     }
 
     /// Returns the notice that `count` lines were skipped, the `first` of them in the file at
-    /// `path`.
+    /// `path`: "line 7 of a.ndjson is not a whole run, and was skipped".
     static func notice(count: Int, first: InvalidLine, in path: String) -> String {
         let place = "line \(first.lineNumber) of \(path)"
         return count == 1
@@ -33,10 +54,21 @@ struct SkippedLines {
     }
 }
 
+private struct NumberedLine {
+    let line: LineReader.Line
+    let number: Int
+}
+
+/// The reading of a file of runs, which has a `RunLine` of JSON for each run.
+///
+/// The lines are read in batches. Each batch is parsed on all cores, and then handed over in order.
 extension LineFile {
     /// The number of other lines before the first run at which the file counts as another kind of
     /// file.
     private static let maxLeadingLines = 10_000
+
+    private static var maxLinesPerBatch: Int { 2_000 }
+    private static var maxBytesPerBatch: Int { 4 << 20 }
 
     /// Parses all lines as runs, on all cores, and passes each run with its line number to `take`,
     /// in order. Returns the lines that are not JSON.
@@ -50,51 +82,41 @@ extension LineFile {
     ) throws -> SkippedLines {
         var skipped = SkippedLines()
         var hasRuns = false
-        while case let lines = try nextLines(), !lines.isEmpty {
-            let contents = lines.concurrentMap(chunkSize: 100) { line, _ in
-                RunLine.parseAll(in: line.text, with: scenarios)
+        while let batch = try nextBatch() {
+            let parsedLines = batch.concurrentMap(chunkSize: 100) { numbered in
+                RunLine.parseAll(in: numbered.line.text, with: scenarios)
             }
-            for ((line, number), (runs, failure)) in zip(lines, contents) {
-                do throws(InvalidLine.Flaw) {
-                    for run in runs { try take(run, number) }
-                } catch {
-                    throw InvalidLine(lineNumber: number, flaw: error)
-                }
-                hasRuns = hasRuns || !runs.isEmpty
 
-                guard let failure else { continue }
-                let hasZeros = line.bytes.first == 0 && failure.isSyntactic
-                let invalid = InvalidLine(
-                    lineNumber: number, flaw: hasZeros ? .zeroFilled : .unusable(failure))
-                if line.end == .endOfFile, runs.isEmpty, failure.isSyntactic,
-                    RunLine.isStartOfRunLine(line.withoutTrailingZeros)
-                {
-                    skipped.unfinishedLastLine = line
-                } else if case .notJSON = failure {
-                    skipped.add(invalid)
-                } else {
-                    throw invalid
+            for (line, parsed) in zip(batch, parsedLines) {
+                do throws(InvalidLine.Flaw) {
+                    for run in parsed.runs { try take(run, line.number) }
+                } catch {
+                    throw InvalidLine(lineNumber: line.number, flaw: error)
+                }
+                if !parsed.runs.isEmpty { hasRuns = true }
+                if let failure = parsed.failure {
+                    try skipped.skip(line, because: failure, hasRuns: !parsed.runs.isEmpty)
                 }
             }
-            if !hasRuns, skipped.count >= Self.maxLeadingLines, let first = skipped.firstInvalidLine
-            {
-                throw first
-            }
+
+            let isOtherKindOfFile = !hasRuns && skipped.count >= Self.maxLeadingLines
+            if isOtherKindOfFile, let first = skipped.firstInvalidLine { throw first }
         }
         return skipped
     }
 
-    /// Returns the next lines with their numbers; none at the end. The first batches are short, so
-    /// that input of another kind is refused at once.
-    private mutating func nextLines() throws -> [(line: LineReader.Line, number: Int)] {
-        var lines: [(LineReader.Line, Int)] = []
+    /// Returns the next lines; nil at the end. The first batches are short, so that input of
+    /// another kind is refused at once.
+    private mutating func nextBatch() throws -> [NumberedLine]? {
+        var batch: [NumberedLine] = []
         var byteCount = 0
-        let maxLines = min(lineNumber + 1, 2_000)
-        while lines.count < maxLines, byteCount < 4 << 20, let line = try next() {
+        let maxLines = min(lineNumber + 1, Self.maxLinesPerBatch)
+        while batch.count < maxLines, byteCount < Self.maxBytesPerBatch, let line = try next() {
             byteCount += line.bytes.count
             // Skip blank lines, which an editor may have added.
-            if !line.text.allSatisfy(\.isWhitespace) { lines.append((line, lineNumber)) }
+            if line.text.allSatisfy(\.isWhitespace) { continue }
+            batch.append(NumberedLine(line: line, number: lineNumber))
         }
-        return lines
+        return batch.isEmpty ? nil : batch
     }
 }

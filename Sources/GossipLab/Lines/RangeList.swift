@@ -14,19 +14,27 @@ struct RangeList: Hashable, CustomStringConvertible {
         }
     }
 
-    /// Parses a `description`; nil if `text` is none.
+    /// Parses a `description` such as `1,5,42..61`; nil if `text` is none, or if a range has more
+    /// numbers than a sweep may have runs.
     init?(parsing text: String) {
         for part in text.split(separator: ",", omittingEmptySubsequences: false) {
-            let ends = part.split(separator: ".")
-            guard let first = ends.first.flatMap({ UInt64($0) }),
-                let last = ends.last.flatMap({ UInt64($0) }), first <= last,
-                last - first < SweepOutline.maxRunCount,
-                ranges.last.map({ $0.upperBound < first }) ?? true
-            else { return nil }
-            ranges.append(first...last)
+            guard let range = Self.range(in: part) else { return nil }
+            if let previous = ranges.last, previous.upperBound >= range.lowerBound { return nil }
+            ranges.append(range)
         }
     }
 
+    /// Parses `42..61`, or `5` for a range of one number.
+    private static func range(in text: Substring) -> ClosedRange<UInt64>? {
+        let ends = text.split(separator: ".")
+        guard let firstText = ends.first, let first = UInt64(firstText),
+            let lastText = ends.last, let last = UInt64(lastText)
+        else { return nil }
+        guard first <= last, last - first < SweepOutline.maxRunCount else { return nil }
+        return first...last
+    }
+
+    /// The number of numbers in all ranges.
     var count: Int { ranges.reduce(0) { $0 + $1.count } }
 
     func contains(_ number: UInt64) -> Bool { ranges.contains { $0.contains(number) } }

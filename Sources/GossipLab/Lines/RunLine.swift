@@ -2,10 +2,11 @@ import Engine
 import Files
 import Formats
 import Maelstrom
-import Synchronization
 import Text
 
 /// A finished run as one line of text: the object that `gossip-lab run --format ndjson` prints.
+///
+///     {"version":"0.9.0","engine":4,"scenario":{"node-count":25,…},…}
 ///
 /// It contains the measurements and everything needed to repeat the run, including any latency map.
 /// Results from several machines can therefore be joined with `cat`, and need only one reader. A
@@ -28,7 +29,10 @@ struct RunLine {
 
         /// True if the line by itself is not JSON.
         var isSyntactic: Bool {
-            if case .notJSON = self { true } else { self == .prettyPrinted }
+            switch self {
+            case .notJSON, .prettyPrinted: true
+            default: false
+            }
         }
 
         var description: String {
@@ -64,10 +68,13 @@ struct RunLine {
     /// The place of the run in its sweep; nil for a single run, and before version 0.11.0.
     private(set) var job: SweepJob?
 
+    // MARK: Torn lines
+
     /// The starts of a stored run with and without an engine, with `%` for each number.
-    static let linePrefixPatterns = [#""engine":%,"#, ""].map {
-        #"{"version":"%",\#($0)"scenario":{"#
-    }
+    static let linePrefixPatterns = [
+        #"{"version":"%","engine":%,"scenario":{"#,
+        #"{"version":"%","scenario":{"#,
+    ]
 
     /// Returns true if `bytes` are the start of a line of any version. They may end anywhere.
     static func isStartOfRunLine(_ bytes: [UInt8]) -> Bool {
@@ -78,7 +85,8 @@ struct RunLine {
 
     /// Returns the runs in a line of a file, and the reason why it has anything else.
     ///
-    /// After a torn line, `cat` and `>>` put the next run into the same line.
+    /// A killed job may leave a *torn* line, which lacks its end. `cat` and `>>` then put the next
+    /// run into the same line: `{"version":"0.9.0","eng{"version":"0.9.0",…}`.
     static func parseAll(in text: String, with scenarios: ScenarioReader)
         -> (runs: [RunLine], failure: Failure?)
     {
@@ -86,20 +94,64 @@ struct RunLine {
             return ([try RunLine(parsing: text, with: scenarios)], nil)
         } catch {
             guard error.isSyntactic else { return ([], error) }
-            let start = #"{"version":""#
-            let parts = text.split(separator: start, omittingEmptySubsequences: false)
-            let runs = parts.dropFirst().compactMap {
-                try? RunLine(parsing: start + $0, with: scenarios)
+
+            // Split the line wherever a run may start, and keep the parts that are whole runs.
+            let runStart = #"{"version":""#
+            let parts = text.split(separator: runStart, omittingEmptySubsequences: false)
+            let candidates = parts.dropFirst()
+            let runs = candidates.compactMap {
+                try? RunLine(parsing: runStart + $0, with: scenarios)
             }
-            let hasOnlyRuns = parts[0].isEmpty && runs.count == parts.count - 1
+
+            let hasOnlyRuns = parts[0].isEmpty && runs.count == candidates.count
             return (runs, hasOnlyRuns ? nil : error)
         }
     }
+
+    // MARK: Parsing
 
     /// Creates the run from a line that any version of the program has written.
     init(
         parsing text: String, with scenarios: ScenarioReader = ScenarioReader()
     ) throws(Failure) {
+        self.text = text
+        let json = try Self.reportOfSingleRun(in: text)
+        origin = try Self.origin(in: json)
+
+        // A partial run is usable if it is a session or records an early end. Otherwise it was
+        // interrupted.
+        let isSession = json.value(at: "commands") != nil
+        let isPartial = json.value(at: "partial") != nil
+        if isPartial && !isSession && json.value(at: RunReport.earlyEndKey) == nil {
+            throw .partial
+        }
+
+        do {
+            session = isSession ? try Session(json) : nil
+            scenario = try session?.scriptedScenario() ?? Self.scenario(in: json, with: scenarios)
+        } catch {
+            throw .invalidScenario("\(error)")
+        }
+
+        let endsEarly = isPartial || ReportCorrection.hidesEarlyEnd(json, of: scenario)
+        outcome = try Self.outcome(in: json, seed: scenario.seed, endsEarly: endsEarly)
+        outcome.protocolMetrics = Self.metrics(of: scenario.broadcastProtocol.rule, in: json)
+        if let traffic = Self.trafficByKind(in: json) { outcome.trafficByKind = traffic }
+
+        derivedReadings = Self.outcomesPerOperation(in: json)
+        hasGroups = json.value(at: "groups") != nil
+        hasMembership = json.value(at: "membership") != nil
+        challenge = json.challenge
+
+        if let member = json.value(at: SweepJob.jsonKey) {
+            guard let job = SweepJob(member) else { throw .missingMember(SweepJob.jsonKey) }
+            self.job = job
+            outcome.addResults(ofJob: member)
+        }
+    }
+
+    /// Parses `text` as JSON. Throws if it is none, or one of the program's other kinds of output.
+    private static func reportOfSingleRun(in text: String) throws(Failure) -> JSONValue {
         let json: JSONValue
         do {
             json = try JSONValue(parsing: Array(text.utf8)[...])
@@ -108,54 +160,94 @@ struct RunLine {
         }
         if json.isTraceHead { throw .traceHeader }
         if let count = json.value(at: "seeds", "count")?.integer { throw .series(count: count) }
-        guard case .string(let version) = json.value(at: "version") else {
-            throw .missingMember("version")
-        }
-        guard let engine = try? EngineVersion(of: json) else { throw .missingMember("engine") }
-        origin = Provenance(version: version, engine: engine)
-        let isSession = json.value(at: "commands") != nil
-        let isPartial = json.value(at: "partial") != nil
-        guard !isPartial || isSession || json.value(at: RunReport.earlyEndKey) != nil else {
-            throw .partial
-        }
-        do {
-            session = try isSession ? Session(json) : nil
-            scenario =
-                try session?.scriptedScenario()
-                ?? scenarios.scenario(json.value(at: "scenario") ?? .null).adoptingModels(
-                    impliedBy: json)
-        } catch {
-            throw .invalidScenario("\(error)")
-        }
-        let endsEarly = isPartial || ReportCorrection.hidesEarlyEnd(json, of: scenario)
-        outcome = try Self.outcome(in: json, seed: scenario.seed, endsEarly: endsEarly)
-        outcome.protocolMetrics = Self.metrics(of: scenario.broadcastProtocol.rule, in: json)
-        if case .object(let kinds)? = json.value(at: Metric.kindsPath) {
-            outcome.trafficByKind = kinds.members.map {
-                KindCounts.Entry(
-                    kind: $0.key, messageCount: $0.value.value(at: "send-count")?.integer ?? 0,
-                    byteCount: $0.value.value(at: "byte-count")?.integer ?? 0)
-            }
-        }
-        derivedReadings = Self.outcomesPerOperation(in: json)
-        hasGroups = json.value(at: "groups") != nil
-        hasMembership = json.value(at: "membership") != nil
-        challenge = json.challenge
-        if let member = json.value(at: SweepJob.jsonKey) {
-            guard let job = SweepJob(member) else { throw .missingMember(SweepJob.jsonKey) }
-            self.job = job
-            outcome.addResults(ofJob: member)
-        }
-        self.text = text
+        return json
     }
 
+    /// Reads `"version":"0.9.0","engine":4`.
+    private static func origin(in json: JSONValue) throws(Failure) -> Provenance {
+        guard let version = json.string(at: "version") else { throw .missingMember("version") }
+        guard let engine = try? EngineVersion(of: json) else { throw .missingMember("engine") }
+        return Provenance(version: version, engine: engine)
+    }
+
+    /// Reads `"scenario":{"node-count":25,…}`.
+    private static func scenario(in json: JSONValue, with scenarios: ScenarioReader) throws
+        -> Scenario
+    {
+        let stored = try scenarios.scenario(json.value(at: "scenario") ?? .null)
+        return try stored.adoptingModels(impliedBy: json)
+    }
+
+    /// Reads the digest (the hash of the run), the verdict `"valid?":true` and the metrics.
+    private static func outcome(in json: JSONValue, seed: UInt64, endsEarly: Bool) throws(Failure)
+        -> RunOutcome
+    {
+        guard let digits = json.string(at: "digest"), let digest = UInt64(digits, radix: 16) else {
+            throw .missingMember("digest")
+        }
+
+        // A run that ended early has no verdict, and does not count as invalid.
+        var isValid = true
+        if !endsEarly {
+            guard case .bool(let verdict)? = json.value(at: "valid?") else {
+                throw .missingMember("valid?")
+            }
+            isValid = verdict
+        }
+
+        for metric in Metric.basicColumns {
+            let isMissing = metric.value(inReport: json) == nil && !metric.isNull(inReport: json)
+            if isMissing { throw .missingMember(metric.jsonPath.joined(separator: ".")) }
+        }
+
+        var outcome = RunOutcome(
+            seed: seed, digest: digest, isValid: isValid, measuring: { $0.value(inReport: json) })
+        outcome.endsEarly = endsEarly
+
+        // Without a count of the values that had stopped spreading, any missing value may have.
+        let stoppedCount =
+            json.value(at: RunReport.earlyEndKey, "stopped-count")
+            ?? json.value(at: "propagation", "incomplete-count")
+        outcome.hasStoppedValues = endsEarly && (stoppedCount?.integer ?? 0) > 0
+        return outcome
+    }
+
+    /// Returns a protocol's own metrics, which a report has under the protocol's name.
+    private static func metrics(of rule: DisseminationRule, in json: JSONValue)
+        -> ProtocolMetricValues
+    {
+        guard case .object(let object)? = json.value(at: rule.name) else { return [:] }
+
+        var values: [(ProtocolMetric, Double?)] = []
+        for member in object.members {
+            let declared = rule.metrics.first { $0.name == member.key }
+            guard let metric = declared ?? ProtocolMetric(ofFile: member.key) else { continue }
+            values.append((metric, member.value.metricReading))
+        }
+        return ProtocolMetricValues(values)
+    }
+
+    /// Reads an entry such as `{"send-count":56,"byte-count":4480}` for each kind of message; nil
+    /// if the line has no such list.
+    private static func trafficByKind(in json: JSONValue) -> [KindCounts.Entry]? {
+        guard case .object(let kinds)? = json.value(at: Metric.kindsPath) else { return nil }
+        return kinds.members.map { member in
+            KindCounts.Entry(
+                kind: member.key,
+                messageCount: member.value.value(at: "send-count")?.integer ?? 0,
+                byteCount: member.value.value(at: "byte-count")?.integer ?? 0)
+        }
+    }
+
+    /// Returns the messages per operation for each outcome of a message, such as `empty/op`.
     private static func outcomesPerOperation(in json: JSONValue) -> [String: Double?] {
         guard let total = Metric.messages.value(inReport: json),
-            let cost = Metric.messagesPerOperation.value(inReport: json)
+            let perOperation = Metric.messagesPerOperation.value(inReport: json)
         else { return [:] }
 
         // A report does not have the number of operations. Without messages, any number will do.
-        let operationCount = cost > 0 ? max(1, (total / cost).rounded()) : 1
+        let operationCount = perOperation > 0 ? max(1, (total / perOperation).rounded()) : 1
+
         var readings: [String: Double?] = [:]
         for outcome in MessageOutcome.allCases {
             let count = json.value(at: "net", "servers", "by-outcome", outcome.rawValue)?.integer
@@ -164,82 +256,9 @@ struct RunLine {
         }
         return readings
     }
-
-    /// Returns a protocol's own metrics, which a report has under the protocol's name.
-    private static func metrics(of rule: DisseminationRule, in json: JSONValue)
-        -> ProtocolMetricValues
-    {
-        guard case .object(let object)? = json.value(at: rule.name) else { return [:] }
-        return ProtocolMetricValues(
-            object.members.compactMap { member -> (ProtocolMetric, Double?)? in
-                let metric =
-                    rule.metrics.first { $0.name == member.key }
-                    ?? ProtocolMetric(ofFile: member.key)
-                return metric.map { ($0, member.value.metricReading) }
-            })
-    }
-
-    private static func outcome(in json: JSONValue, seed: UInt64, endsEarly: Bool) throws(Failure)
-        -> RunOutcome
-    {
-        guard case .string(let digits) = json.value(at: "digest"),
-            let digest = UInt64(digits, radix: 16)
-        else { throw .missingMember("digest") }
-        guard case .bool(let isValid)? = endsEarly ? true : json.value(at: "valid?") else {
-            throw .missingMember("valid?")
-        }
-        for metric in Metric.basicColumns
-        where metric.value(inReport: json) == nil && !metric.isNull(inReport: json) {
-            throw .missingMember(metric.jsonPath.joined(separator: "."))
-        }
-        var outcome = RunOutcome(
-            seed: seed, digest: digest, isValid: isValid, measuring: { $0.value(inReport: json) })
-        outcome.endsEarly = endsEarly
-        // Without that count, any missing value may have stopped.
-        let stopped =
-            json.value(at: RunReport.earlyEndKey, "stopped-count")
-            ?? json.value(at: "propagation", "incomplete-count")
-        outcome.hasStoppedValues = endsEarly && (stopped?.integer ?? 0) > 0
-        return outcome
-    }
 }
 
 extension JSONValue {
     /// True if the value is the first line of a trace, of any version.
     var isTraceHead: Bool { value(at: "trace") != nil }
-}
-
-/// A caching parser for the scenarios of many runs.
-///
-/// Scenarios that differ only in their seeds are parsed once, because that dominates the time per
-/// line.
-final class ScenarioReader: Sendable {
-    /// The number of scenarios from which no more are kept. Each takes a few kilobytes.
-    private static let capacity = 10_000
-
-    /// The parsed scenarios, with seed 0, by the text of their JSON objects.
-    private let known: Mutex<[String: Scenario]>
-
-    /// Creates a reader that already knows `scenarios`, with any seed.
-    init(knowing scenarios: [Scenario] = []) {
-        known = Mutex(
-            Dictionary(
-                scenarios.map { scenario in
-                    let unseeded = scenario.seeded(0)
-                    return (unseeded.json.description, unseeded)
-                }, uniquingKeysWith: { first, _ in first }))
-    }
-
-    /// Returns the scenario in `json`; throws the same errors as `Scenario(json)`.
-    func scenario(_ json: JSONValue) throws -> Scenario {
-        guard case .object(var object) = json, case .number(let number) = object["seed"],
-            let seed = UInt64(number.text), "\(seed)" == number.text
-        else { return try Scenario(json) }
-        object["seed"] = 0
-        let key = JSONValue.object(object).description
-        if let scenario = known.withLock({ $0[key] }) { return scenario.seeded(seed) }
-        let scenario = try Scenario(json)
-        known.withLock { if $0.count < Self.capacity { $0[key] = scenario } }
-        return scenario
-    }
 }

@@ -1,12 +1,16 @@
 import ArgumentParser
 import Engine
 
-/// One of several parts of a sweep, which together have each run once.
+/// One of several parts of a sweep, which together have each run once: `--shard 3/20` is the
+/// third of 20 parts. A sweep runs each *combination* of its options with each of its seeds.
 ///
 /// The runs are dealt like cards: the largest clusters first, and one combination after the other.
 /// Each machine computes the same deal, so no coordinator is needed.
 struct Shard: Hashable, CustomStringConvertible {
     private static let maxCount = 1_000_000
+
+    /// The fractional part of the golden ratio, 0.618…, in units of 2^-64.
+    private static var goldenFraction: UInt64 { 0x9E37_79B9_7F4A_7C15 }
 
     /// The number of the shard, from 1 to `count`.
     let number: Int
@@ -20,26 +24,39 @@ struct Shard: Hashable, CustomStringConvertible {
     /// Returns the indices of the shard's runs, ascending. The sweep runs its `combinations` with
     /// the first of `seedCount` seeds, then with the second, and so on.
     func runIndices(of combinations: [Scenario], seedCount: Int) -> [Int] {
-        let sizes = combinations.map(\.size)
-        let largestFirst = sizes.indices.sorted { (sizes[$1], $0) < (sizes[$0], $1) }
-        return dealtPositions(among: combinations.count * seedCount).map { place in
-            let (rank, seed) = place.quotientAndRemainder(dividingBy: seedCount)
-            return seed * combinations.count + largestFirst[rank]
-        }.sorted()
+        let work = combinations.map(\.estimatedWork)
+        let largestFirst = work.indices.sorted { one, other in
+            if work[one] != work[other] { return work[one] > work[other] }
+            return one < other
+        }
+
+        // The pile has all seeds of the largest combination, then all seeds of the next, and so on.
+        let positions = dealtPositions(among: combinations.count * seedCount)
+        let indices = positions.map { position in
+            let (rank, seedIndex) = position.quotientAndRemainder(dividingBy: seedCount)
+            return seedIndex * combinations.count + largestFirst[rank]
+        }
+        return indices.sorted()
     }
 
-    /// Returns the places of the shard's runs in a pile of `runCount` runs, which are dealt like
-    /// cards.
+    /// Returns the positions of the shard's runs in a pile of `runCount` runs, which are dealt
+    /// like cards: in each round, every shard gets one run.
     ///
     /// If every round began with the same shard, then 2 shards of `--topology line,complete` would
     /// get one topology each. Multiples of the golden ratio spread the starts evenly, whatever the
     /// lengths of the lists are (Fibonacci hashing).
     func dealtPositions(among runCount: Int) -> [Int] {
-        stride(from: 0, to: runCount, by: count).enumerated().map { round, start in
-            let fraction = UInt64(round) &* 0x9E37_79B9_7F4A_7C15
-            let offset = Int(fraction.multipliedFullWidth(by: UInt64(count)).high)
-            return start + (number - 1 + offset) % count
-        }.filter { $0 < runCount }
+        var positions: [Int] = []
+        for (round, roundStart) in stride(from: 0, to: runCount, by: count).enumerated() {
+            // The fractional part of round × 0.618…, scaled to a number below `count`.
+            let fraction = UInt64(round) &* Self.goldenFraction
+            let rotation = Int(fraction.multipliedFullWidth(by: UInt64(count)).high)
+
+            // The last round may have fewer runs than there are shards.
+            let position = roundStart + (number - 1 + rotation) % count
+            if position < runCount { positions.append(position) }
+        }
+        return positions
     }
 }
 
@@ -63,7 +80,7 @@ extension Shard {
 
 extension Scenario {
     /// The approximate number of deliveries, as a measure of the work of a run.
-    fileprivate var size: Double {
+    fileprivate var estimatedWork: Double {
         let seconds = (workload.timeLimit ?? plannedDuration)?.inSeconds ?? 0
         return Double(nodeCount) * max(1, workload.valueRate * seconds)
     }

@@ -2,8 +2,12 @@ import Engine
 import Formats
 
 /// The results of a run in a file, without its scenario.
+///
+/// Files may have the same run twice, as when a job was repeated. `merge` then keeps one run, and
+/// reports different results with the place of the first line, such as `line 7 of a.ndjson`.
 struct StoredRun {
     private(set) var outcome: RunOutcome
+    /// The version of the program and of its engine (the simulator) that made the run.
     let origin: Provenance
     /// The number of the run in its sweep; nil if it is not known.
     let runNumber: Int?
@@ -25,10 +29,10 @@ struct StoredRun {
     /// Adds the readings of another line with the same `scenario`, so that a duplicate run counts
     /// once. Throws if its results differ.
     mutating func merge(_ other: StoredRun, of scenario: Scenario) throws(InvalidLine.Flaw) {
-        let engine = other.origin.engine
-        // Engines may compute digests in different ways.
+        // Engines may compute digests (the hashes of runs) in different ways.
+        let areDigestsComparable = origin.engine.hasSameDigests(as: other.origin.engine)
         let isSame =
-            origin.engine.hasSameDigests(as: engine)
+            areDigestsComparable
             ? outcome.isSame(as: other.outcome) : outcome.hasSameMetrics(as: other.outcome)
         guard isSame else { throw conflict(with: other.origin, in: scenario) }
         add(other.outcome.readings)
@@ -39,7 +43,11 @@ struct StoredRun {
         outcome.readings.merge(readings) { own, _ in own }
     }
 
-    /// Returns the likely reason why `other` has stored another result for this run.
+    /// Returns the likely reason why `other` has stored another result for this run:
+    ///
+    /// 1. Its engine simulates differently.
+    /// 2. The releases differ, and a result of the older release has been corrected since.
+    /// 3. Otherwise, nothing in the program explains the conflict.
     private func conflict(with other: Provenance, in scenario: Scenario) -> InvalidLine.Flaw {
         let place = "line \(line)" + (path.map { " of \($0)" } ?? "")
         guard origin.engine.hasSameEvents(as: other.engine) else {

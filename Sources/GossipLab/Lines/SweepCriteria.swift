@@ -1,7 +1,8 @@
 import Engine
 import Formats
 
-/// The goals of a sweep and the axes of its chart, as they were typed.
+/// The goals of a sweep and the axes of its chart, as they were typed, such as
+/// `--goal 'p99 <= 700ms' --x-axis d --y-axis bytes`. `SweepCriteria` is the parsed form.
 struct SweepCriteriaText: Hashable {
     var goals: [String] = []
     var xAxis: String?
@@ -9,10 +10,10 @@ struct SweepCriteriaText: Hashable {
 
     /// The options that give these goals and axes.
     var arguments: [String] {
-        let axes = [("--x-axis", xAxis), ("--y-axis", yAxis)].flatMap { option, text in
-            text.map { [option, $0] } ?? []
-        }
-        return goals.flatMap { ["--goal", $0] } + axes
+        var arguments = goals.flatMap { ["--goal", $0] }
+        if let xAxis { arguments += ["--x-axis", xAxis] }
+        if let yAxis { arguments += ["--y-axis", yAxis] }
+        return arguments
     }
 
     /// Returns the text with the goals and axes of `defaults` where it has none.
@@ -39,8 +40,8 @@ struct SweepCriteria {
 
     /// The quantities that each run must have. An axis that is a setting needs no run.
     var requiredQuantities: [Quantity] {
-        let ofAxes = [xAxis, yAxis].compactMap(\.self).flatMap(\.operands)
-        return ofAxes.filter { $0.metric.subject != .settings }
-            + goals.quantities.flatMap(\.operands)
+        let operandsOfAxes = [xAxis, yAxis].compactMap(\.self).flatMap(\.operands)
+        let operandsOfGoals = goals.quantities.flatMap(\.operands)
+        return operandsOfAxes.filter { $0.metric.subject != .settings } + operandsOfGoals
     }
 }

@@ -4,7 +4,9 @@ import Formats
 import Maelstrom
 
 /// The place of a run in its sweep. Its line has it as the member `sweep`, so that a report needs
-/// nothing but lines.
+/// nothing but lines:
+///
+///     "sweep":{"id":"9f2c…","combinations":2,"seeds":"42..61","arguments":[…],"run":5}
 ///
 /// A header or a manifest would be lost with the task that writes it, or by `split` and `sort`. The
 /// member also contains whatever would take another simulation: the readings of goals and axes, and
@@ -12,6 +14,8 @@ import Maelstrom
 struct SweepJob: Hashable {
     /// The name of the member.
     static let jsonKey = "sweep"
+    fileprivate static let readingsKey = "readings"
+    fileprivate static let disturbancesKey = "disturbances"
 
     let outline: SweepOutline
     /// The number of the run in the order of the sweep, from 1.
@@ -22,36 +26,40 @@ struct SweepJob: Hashable {
     /// The shard that makes the run; nil if the sweep is not split.
     var shard: Shard?
 
+    /// The members of the outline and of the job, without those that have no value.
     private var members: [(key: String, value: JSONValue)] {
-        let own: [(String, JSONValue?)] = [
-            ("run", JSONValue(runNumber)), ("shard", shard.map { .string("\($0)") }),
+        let ownMembers: [(String, JSONValue?)] = [
+            ("run", JSONValue(runNumber)),
+            ("shard", shard.map { .string("\($0)") }),
             ("preset", preset.map(JSONValue.string)),
             ("challenge", challenge.map { .string($0.name) }),
         ]
-        return (outline.members + own).compactMap { key, value in value.map { (key, $0) } }
+        var members: [(key: String, value: JSONValue)] = []
+        for (key, value) in outline.members + ownMembers {
+            if let value { members.append((key, value)) }
+        }
+        return members
     }
 
     /// Returns the line for the run in `report`, whose `outcome` has the readings for the sweep's
     /// goals and axes.
     func line(of report: RunReport, _ outcome: RunOutcome) -> JSONValue {
-        let own = JSONValue(members: members.map { ($0.key, $0.value) })
+        let job = JSONValue(members: members.map { ($0.key, $0.value) })
             .appendingMember(Self.readingsKey, outcome.readingsJSON)
             .appendingMember(Self.disturbancesKey, outcome.disturbances?.json)
         return report.json.withVerdict(in: challenge, on: [ChallengeEvidence(report)])
-            .appendingMember(Self.jsonKey, own)
+            .appendingMember(Self.jsonKey, job)
     }
 
     /// Returns the line for the run in `report`, after measuring the goals and axes; nil if
     /// `isWanted` has returned false. Throws a `ValidationError` if these cannot be parsed.
     func line(measuring report: RunReport, while isWanted: () -> Bool) throws -> JSONValue? {
         let quantities = try SweepCriteria(parsing: outline.criteria).requiredQuantities
-        return RunOutcome(report, measuring: quantities, while: isWanted).map {
-            line(of: report, $0)
+        guard let outcome = RunOutcome(report, measuring: quantities, while: isWanted) else {
+            return .none
         }
+        return line(of: report, outcome)
     }
-
-    fileprivate static let readingsKey = "readings"
-    fileprivate static let disturbancesKey = "disturbances"
 }
 
 extension SweepJob {
@@ -68,38 +76,50 @@ extension SweepJob {
 
     // MARK: The value of --job
 
-    /// The members as one word: `id=9f2c…:combinations=3:arguments=+--topology+grid,heap:run=5`.
+    /// The members as one word, in which `+` begins each element of a list:
+    ///
+    ///     id=9f2c…:combinations=2:seeds=42..61:arguments=+--topology+grid,heap:run=5
     ///
     /// It needs no quotes, which a list of jobs would lose in `xargs` or in `$(sed -n 5p jobs)`.
     var argument: String {
-        func text(of value: JSONValue) -> String {
-            switch value {
-            case .array(let elements): elements.map { "+" + text(of: $0) }.joined()
-            case .string(let string): string.percentEncoded(keeping: "-,/")
-            default: value.description
-            }
-        }
-        return members.filter { $0.value != [] }.map { "\($0.key)=\(text(of: $0.value))" }
-            .joined(separator: ":")
+        let withoutEmptyLists = members.filter { $0.value != [] }
+        let fields = withoutEmptyLists.map { "\($0.key)=\(Self.fieldText(of: $0.value))" }
+        return fields.joined(separator: ":")
     }
 
-    /// Parses a `word`. Throws a `ValidationError` if it is none.
-    init(argument word: String) throws {
-        let members = word.split(separator: ":").map { field -> (String, JSONValue) in
-            let key = String(field.prefix { $0 != "=" })
-            let text = field.dropFirst(key.count + 1)
-            if ["combinations", "run"].contains(key) {
-                return (key, Int(text).map { JSONValue($0) } ?? .null)
-            }
-            let texts = text.split(separator: "+", omittingEmptySubsequences: false)
-                .map { JSONValue.string($0.percentDecoded) }
-            return (key, texts.count == 1 ? texts[0] : .array(Array(texts.dropFirst())))
+    private static func fieldText(of value: JSONValue) -> String {
+        switch value {
+        case .array(let elements): elements.map { "+" + fieldText(of: $0) }.joined()
+        case .string(let string): string.percentEncoded(keeping: "-,/")
+        default: value.description
         }
+    }
+
+    /// Parses a `word` in the form of `argument`. Throws a `ValidationError` if it is none.
+    init(argument word: String) throws {
+        let members = word.split(separator: ":").map(Self.member(inField:))
         guard let job = SweepJob(JSONValue(members: members)) else {
             throw ValidationError("it must be as 'gossip-lab sweep --list-jobs' has printed it")
         }
+
+        // Parsing the goals and axes reports any mistake in them.
         _ = try SweepCriteria(parsing: job.outline.criteria)
         self = job
+    }
+
+    /// Parses a number (`run=5`), a text (`seeds=42..61`) or a list (`arguments=+--rate+1,2`).
+    private static func member(inField field: Substring) -> (String, JSONValue) {
+        let key = String(field.prefix { $0 != "=" })
+        let text = field.dropFirst(key.count + 1)
+        if ["combinations", "run"].contains(key) {
+            guard let number = Int(text) else { return (key, .null) }
+            return (key, JSONValue(number))
+        }
+
+        let pieces = text.split(separator: "+", omittingEmptySubsequences: false)
+            .map { JSONValue.string($0.percentDecoded) }
+        let isList = pieces.count > 1
+        return (key, isList ? .array(Array(pieces.dropFirst())) : pieces[0])
     }
 }
 
@@ -112,13 +132,15 @@ extension RunOutcome {
     /// The readings as an object, with null for nothing to measure; nil if there are none.
     fileprivate var readingsJSON: JSONValue? {
         guard !readings.isEmpty else { return .none }
+        let sortedReadings = readings.sorted { $0.key < $1.key }
         return JSONValue(
-            members: readings.sorted { $0.key < $1.key }.map { key, value in
+            members: sortedReadings.map { key, value in
                 (key, value == .infinity ? Self.infinity : JSONValue(value))
             })
     }
 
-    /// Adds the readings and the disturbances in `json`, the member `sweep` of the run's line.
+    /// Adds the readings and the disturbances in `json`, the member `sweep` of the run's line:
+    /// `{…,"readings":{"detect":"infinity"},"disturbances":{…}}`.
     mutating func addResults(ofJob json: JSONValue) {
         disturbances = Disturbances(json.value(at: SweepJob.disturbancesKey) ?? [:])
         guard case .object(let object)? = json.value(at: SweepJob.readingsKey) else { return }
@@ -132,8 +154,8 @@ extension RunOutcome {
 extension JSONValue {
     /// The number; nil if it is none, or so large that its square would overflow.
     var metricReading: Double? {
-        guard case .number(let number) = self else { return nil }
-        return Double(number.text).flatMap { abs($0) < 1e150 ? $0 : nil }
+        guard case .number(let number) = self, let value = Double(number.text) else { return nil }
+        return abs(value) < 1e150 ? value : nil
     }
 }
 
@@ -147,11 +169,12 @@ extension Disturbances {
         ]
     }
 
+    /// Reads `{"changes":false,"faults":true,"longest-separation-us":4000000}`.
     fileprivate init(_ json: JSONValue) {
         let separation = json.value(at: "longest-separation-us")?.integer ?? 0
         self.init(
-            hasChanges: json.value(at: "changes") == true,
-            hasFaults: json.value(at: "faults") == true,
+            hasChanges: json.value(at: "changes") == .bool(true),
+            hasFaults: json.value(at: "faults") == .bool(true),
             longestSeparation: .microseconds(Int64(separation)))
     }
 }

@@ -4,6 +4,10 @@ import Maelstrom
 import Text
 
 /// The facts about a sweep that each of its stored runs repeats.
+///
+/// A sweep runs each *combination* of its options with each seed: `--topology grid,heap --runs 20`
+/// has 2 combinations and 40 runs. A single stored line thus tells a report how many runs to
+/// expect, and which command makes them.
 struct SweepOutline: Hashable {
     /// A hash of the sweep's combinations.
     let id: String
@@ -25,13 +29,15 @@ struct SweepOutline: Hashable {
             + criteria.arguments
     }
 
-    /// Returns true if this sweep has the options of `other`, but with longer lists of values.
+    /// Returns true if this sweep has the options of `other`, but with longer lists of values, as
+    /// `--topology grid,heap` extends `--topology grid`.
     func extends(_ other: SweepOutline) -> Bool {
         guard combinationCount > other.combinationCount, doArguments == other.doArguments,
             let axes, let otherAxes = other.axes
         else { return false }
-        return axes.elementsEqual(otherAxes) {
-            $0.option == $1.option && Set($0.argumentsPerValue).isSuperset(of: $1.argumentsPerValue)
+        return axes.elementsEqual(otherAxes) { axis, otherAxis in
+            axis.option == otherAxis.option
+                && Set(axis.argumentsPerValue).isSuperset(of: otherAxis.argumentsPerValue)
         }
     }
 
@@ -40,9 +46,10 @@ struct SweepOutline: Hashable {
 
     /// The options that make the combinations, sorted by name; nil if they cannot be parsed.
     private var axes: [SweepAxis]? {
-        try? SweepAxis.axes(of: arguments.dropLast(doArguments.count))
-            .filter { !["--seed", "--runs"].contains($0.option) }
-            .sorted { $0.option < $1.option }
+        let options = Array(arguments.dropLast(doArguments.count))
+        guard let allAxes = try? SweepAxis.axes(of: options) else { return nil }
+        let withoutSeeds = allAxes.filter { !["--seed", "--runs"].contains($0.option) }
+        return withoutSeeds.sorted { $0.option < $1.option }
     }
 
     /// Returns the `id` of a sweep with these `combinations`, in any order and with any seeds.
@@ -56,12 +63,14 @@ extension SweepOutline {
     /// The largest number of runs in a sweep.
     static let maxRunCount = 1_000_000
 
-    /// The members of a JSON object.
+    /// The members of a JSON object; those with nil are left out.
     var members: [(String, JSONValue?)] {
-        let list = { (texts: [String]) in JSONValue.array(texts.map(JSONValue.string)) }
+        func list(_ texts: [String]) -> JSONValue { .array(texts.map(JSONValue.string)) }
         return [
-            ("id", .string(id)), ("combinations", JSONValue(combinationCount)),
-            ("seeds", .string("\(seeds)")), ("arguments", list(arguments)),
+            ("id", .string(id)),
+            ("combinations", JSONValue(combinationCount)),
+            ("seeds", .string("\(seeds)")),
+            ("arguments", list(arguments)),
             ("goals", criteria.goals.isEmpty ? .none : .some(list(criteria.goals))),
             ("x-axis", criteria.xAxis.map(JSONValue.string)),
             ("y-axis", criteria.yAxis.map(JSONValue.string)),
@@ -69,17 +78,24 @@ extension SweepOutline {
     }
 
     /// Creates the outline from an object with its `members`; nil if one is missing or wrong.
+    ///
+    ///     {"id":"9f2c…","combinations":2,"seeds":"42..61","arguments":["--topology","grid,heap"]}
     init?(_ json: JSONValue) {
-        guard let id = json.string(at: "id"), let count = json.value(at: "combinations")?.integer,
+        guard let id = json.string(at: "id"),
+            let combinationCount = json.value(at: "combinations")?.integer,
             let seeds = json.string(at: "seeds").flatMap(RangeList.init(parsing:)),
-            (0...Self.maxRunCount / seeds.count).contains(count),
-            let arguments = json.strings(at: "arguments"), let goals = json.strings(at: "goals")
+            let arguments = json.strings(at: "arguments"),
+            let goals = json.strings(at: "goals")
         else { return nil }
-        let comparison = SweepCriteriaText(
+
+        let maxCombinationCount = Self.maxRunCount / seeds.count
+        guard (0...maxCombinationCount).contains(combinationCount) else { return nil }
+
+        let criteria = SweepCriteriaText(
             goals: goals, xAxis: json.string(at: "x-axis"), yAxis: json.string(at: "y-axis"))
         self.init(
-            id: id, combinationCount: count, seeds: seeds, arguments: arguments,
-            criteria: comparison)
+            id: id, combinationCount: combinationCount, seeds: seeds, arguments: arguments,
+            criteria: criteria)
     }
 }
 
@@ -98,7 +114,11 @@ extension JSONValue {
     /// strings.
     fileprivate func strings(at key: String) -> [String]? {
         guard case .array(let elements) = value(at: key) ?? [] else { return nil }
-        let texts = elements.compactMap { if case .string(let text) = $0 { text } else { nil } }
-        return texts.count == elements.count ? texts : nil
+        var texts: [String] = []
+        for element in elements {
+            guard case .string(let text) = element else { return nil }
+            texts.append(text)
+        }
+        return texts
     }
 }

@@ -6,6 +6,9 @@ import Maelstrom
 import Search
 
 /// `gossip-lab race`: runs two to four scenarios with the same seeds, and says which is better.
+///
+/// In `gossip-lab race grid heap --loss 0.01`, `grid` and `heap` are the *contenders*. A `RacePlan`
+/// runs them, and returns a `RaceReport` on each pair of contenders.
 struct RaceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "race",
@@ -36,6 +39,7 @@ struct RaceCommand: ParsableCommand {
             valid, 2 when the options are wrong, 70 when the program failed, 130 after Ctrl-C.
             """)
 
+    /// The properties that come from the command line: all but `race`.
     private enum CodingKeys: CodingKey {
         case format, seeds, commands, arguments
     }
@@ -67,22 +71,21 @@ struct RaceCommand: ParsableCommand {
     func run() throws {
         guard let race else { throw ExitCode.internalError }
         let scenarios = race.contenders.map(\.scenario)
-        if arguments.contains(where: { $0.contains("--topology") || Overlay.named($0) != nil }) {
-            Scenario.warnAboutUnusedTopology(in: scenarios)
-        }
-        Scenario.warnAboutSettingsAndCost(of: scenarios)
-        Scenario.printWarnings(race.warnings)
-        if format != .text { LegacyNotice(on: scenarios).printWarnings() }
+        printWarnings(about: race, with: scenarios)
         CombinationNames.labelProtocolOutput(of: scenarios)
-        let line = ProgressLine()
+
+        let runCount = scenarios.count * race.seeds.count
+        let progressLine = ProgressLine()
         let pairs = race.runPairs { progress in
-            line.update { progress().text(totalCount: scenarios.count * race.seeds.count) }
+            progressLine.update { progress().text(totalCount: runCount) }
         }
-        line.clear()
+        progressLine.clear()
+
         Scenario.warnAboutUnusedCommands(in: pairs.flatMap(\.series).flatMap(\.outcomes))
         if let ignoredCommandsNote = race.ignoredCommandsNote {
             StandardError.writeLine("gossip-lab: \(ignoredCommandsNote)")
         }
+
         if pairs.count == 1 {
             try format.write(pairs[0].text, pairs[0].json)
         } else {
@@ -90,72 +93,15 @@ struct RaceCommand: ParsableCommand {
         }
         if pairs[0].isPartial { throw ExitCode.interrupted }
     }
-}
 
-/// Two to four scenarios to be run with the same seeds.
-struct RacePlan: Equatable {
-    private static let longestName = 32
-
-    let contenders: [RaceReport.Contender]
-    let warnings: [String]
-    private let challenge: BroadcastChallenge?
-    /// Consecutive seeds, starting with the scenarios' own.
-    let seeds: [UInt64]
-    /// A note that the commands in the contenders' files are ignored; nil if there are none.
-    let ignoredCommandsNote: String?
-
-    /// Creates the race that `arguments` describe: contenders, and options for all. `commands` is
-    /// the text of `--do`; nil if there is none.
-    ///
-    /// Throws a `ValidationError` about the first mistake.
-    init(arguments: [String], seedCount: Int, commands: String? = nil) throws {
-        let contenders = try Contenders(arguments, program: "gossip-lab race", commands: commands)
-        seeds = try contenders.scenarios[0].seed.consecutiveSeeds(seedCount)
-        let scenarios = contenders.scenarios
-        let names = Self.names(of: scenarios, given: contenders.names)
-        self.contenders = zip(names, scenarios).map { RaceReport.Contender(name: $0, scenario: $1) }
-        warnings = contenders.warnings
-        challenge = contenders.challenge
-        ignoredCommandsNote = contenders.ignoredCommandsNote
-    }
-
-    /// Runs all scenarios with every seed, on all cores, and returns a report on each pair.
-    ///
-    /// `shouldContinue` is called as by `RunPool`. If it returns false, the report covers only the
-    /// seeds before the first one that any scenario has not finished.
-    func runPairs(
-        while shouldContinue: @escaping @Sendable (_ progress: () -> RunPool.Progress) -> Bool
-    ) -> [RaceReport] {
-        let scenarios = seeds.flatMap { seed in contenders.map { $0.scenario.seeded(seed) } }
-        let (outcomes, count) = (
-            RunPool(scenarios: scenarios).outcomes(while: shouldContinue), contenders.count
-        )
-        return contenders.indices.flatMap { a in
-            (a + 1..<count).map { b in
-                let heats = (0..<outcomes.count / count).map {
-                    RaceReport.Heat(a: outcomes[count * $0 + a], b: outcomes[count * $0 + b])
-                }
-                var report = RaceReport(
-                    a: contenders[a], b: contenders[b], requestedCount: seeds.count, heats: heats)
-                report.chosenChallenge = challenge
-                return report
-            }
+    /// Prints the warnings that are known before the first run.
+    private func printWarnings(about race: RacePlan, with scenarios: [Scenario]) {
+        let namesTopology = arguments.contains { argument in
+            argument.contains("--topology") || Overlay.named(argument) != nil
         }
-    }
-
-    /// Returns the names for the reports: the `given` names, or else the options in which the
-    /// scenarios differ. Letters replace names that are equal, empty or too long.
-    private static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
-        let combinations = scenarios.map { SweepReport.Combination(scenario: $0, outcomes: []) }
-        let sweepNames = CombinationNames(SweepReport(combinations))
-        // A comma would split the name when it is part of a sentence.
-        let names = zip(given, combinations).map { name, combination in
-            name ?? sweepNames.name(of: combination).replacing(", ", with: " ")
-        }
-        let letters = ["A", "B", "C", "D"]
-        guard Set(names).count == names.count else { return letters }
-        return zip(names, letters).map { name, letter in
-            name.isEmpty || name.count > longestName ? letter : name
-        }
+        if namesTopology { Scenario.warnAboutUnusedTopology(in: scenarios) }
+        Scenario.warnAboutSettingsAndCost(of: scenarios)
+        Scenario.printWarnings(race.warnings)
+        if format != .text { LegacyNotice(on: scenarios).printWarnings() }
     }
 }

@@ -2,32 +2,48 @@ import Engine
 import Formats
 import Maelstrom
 
+/// The report on a race of two contenders as JSON, for `--format json`:
+///
+///     {"version":…,"names":{"a":"grid","b":"heap"},…,"seeds":[42,43,44],…,"winner":"b"}
 extension RaceReport {
     /// The report as a JSON object. The contenders are always `a` and `b`, and latencies are in
     /// milliseconds. Unmeasured metrics are null, and so is the winner if there is none.
     var json: JSONValue {
         let metrics = (Metric.basicColumns + Metric.deliveryColumns).map {
-            ($0.exportKey, json(of: $0))
+            ($0.exportKey, comparisonJSON(of: $0))
         }
         let results: JSONObject = [
-            "names": both { .string(self[$0].name) }, "scenarios": both { self[$0].scenario.json },
-            "seeds": .array(heats.map { JSONValue($0.seed) }),
-            "digests": both { side in .array(heats.map { .string($0[side].digest.digestText) }) },
+            "names": perSide { .string(self[$0].name) },
+            "scenarios": perSide { self[$0].scenario.json },
+            "seeds": Self.json(ofSeeds: heats.map(\.seed)),
+            "digests": perSide(digestsJSON),
             "figures": JSONValue(members: metrics),
-            "invalid-seeds": both { .array(invalidSeeds(of: $0).map { JSONValue($0) }) },
+            "invalid-seeds": perSide { Self.json(ofSeeds: invalidSeeds(of: $0)) },
             "winner": Self.json(of: verdict.winner),
         ]
-        let earlySeeds = both { side in
-            .array(heats.filter { $0[side].endsEarly }.map { JSONValue($0.seed) })
+
+        var json = JSONValue.report(
+            by: Provenance.current.jsonMembers, results, isPartial: isPartial)
+        if endsEarly {
+            json = json.appendingMember("ended-early-seeds", perSide(endedEarlySeedsJSON))
         }
-        let verdicts = chosenChallenge.map { _ in both { self.results(of: $0).first?.json ?? .null }
+        if chosenChallenge != nil {
+            let verdicts = perSide { self.results(of: $0).first?.json ?? .null }
+            json = json.appendingMember(ChallengeResult.jsonKey, verdicts)
         }
-        return .report(by: Provenance.current.jsonMembers, results, isPartial: isPartial)
-            .appendingMember("ended-early-seeds", endsEarly ? .some(earlySeeds) : .none)
-            .appendingMember(ChallengeResult.jsonKey, verdicts)
+        return json
     }
 
-    private func json(of metric: Metric) -> JSONValue {
+    private func digestsJSON(of side: Side) -> JSONValue {
+        .array(outcomes(of: side).map { .string($0.digest.digestText) })
+    }
+
+    private func endedEarlySeedsJSON(of side: Side) -> JSONValue {
+        Self.json(ofSeeds: outcomes(of: side).filter(\.endsEarly).map(\.seed))
+    }
+
+    /// Returns the means of `metric` on both sides, their difference, and the better side.
+    private func comparisonJSON(of metric: Metric) -> JSONValue {
         let comparison = comparison(by: metric)
         return [
             "a": comparison.a.json, "b": comparison.b.json,
@@ -36,8 +52,13 @@ extension RaceReport {
         ]
     }
 
-    private func both(_ value: (Side) -> JSONValue) -> JSONValue {
+    /// Returns the object `{"a":…,"b":…}` with the `value` of each side.
+    private func perSide(_ value: (Side) -> JSONValue) -> JSONValue {
         JSONValue(members: Side.allCases.map { ($0.rawValue, value($0)) })
+    }
+
+    private static func json(ofSeeds seeds: [UInt64]) -> JSONValue {
+        .array(seeds.map { JSONValue($0) })
     }
 
     private static func json(of side: Side?) -> JSONValue {

@@ -3,106 +3,142 @@ import Engine
 import Formats
 import Text
 
-/// The verdicts of a race in words.
+/// The verdicts of a race in words, such as "heap wins: it needs 36 % fewer msgs/op and is faster,
+/// by 240 ms in max latency (mean of 3 runs)."
+///
+/// `RaceVerdict` decides between two contenders; this file supplies the numbers and the caveats.
+/// A run is *invalid* if it lost a value or left it missing at a node, or if its protocol missed
+/// its goal.
 extension RaceReport {
-    /// Returns the contender that wins all its pairs, or else those that lose none.
+    /// Returns a sentence on a race of more than two contenders, which has a report on each pair.
+    /// It names the contender that wins all its pairs, or else those that lose none.
     static func winnerText(ofPairs pairs: [RaceReport]) -> String {
         let first = pairs[0]
         guard !first.heats.isEmpty, first.a.scenario.hasClients else { return first.verdictText }
         if pairs.allSatisfy({ $0.verdict.complete.isEmpty }) {
             return "no contender is valid in all runs."
         }
-        let names = [first.a.name] + pairs.filter { $0.a == first.a }.map(\.b.name)
-        let results = pairs.compactMap { pair in
-            pair.verdict.winner.map { (winner: pair[$0].name, loser: pair[$0.other].name) }
+
+        var winCounts: [String: Int] = [:]
+        var losers: Set<String> = []
+        for pair in pairs {
+            guard let winner = pair.verdict.winner else { continue }
+            winCounts[pair[winner].name, default: 0] += 1
+            losers.insert(pair[winner.other].name)
         }
 
-        for name in names where results.count(where: { $0.winner == name }) == names.count - 1 {
-            return "\(name) beats each of the others."
+        let names = entrants(ofPairs: pairs).map(\.contender.name)
+        let opponentCount = names.count - 1
+        if let champion = names.first(where: { winCounts[$0, default: 0] == opponentCount }) {
+            return "\(champion) beats each of the others."
         }
-        let unbeaten = names.filter { name in !results.contains { $0.loser == name } }
-        return "no contender beats all the others"
-            + (unbeaten.isEmpty ? "." : "; unbeaten: \(unbeaten.joined(separator: ", ")).")
+
+        let unbeaten = names.filter { !losers.contains($0) }
+        if unbeaten.isEmpty { return "no contender beats all the others." }
+        return "no contender beats all the others; unbeaten: \(unbeaten.joined(separator: ", "))."
     }
 
     /// The verdict in a sentence or two: the winner, if there is one, and its advantages.
+    ///
+    /// It has up to three parts, in this order:
+    ///
+    /// 1. The invalid runs, if there are any.
+    /// 2. The comparison of cost and speed, or the reason why they are not comparable.
+    /// 3. A caveat if only one contender repairs losses.
     var verdictText: String {
         guard !heats.isEmpty else { return "none: no seed was finished by both." }
         guard a.scenario.hasClients else {
             return "none: without clients, only the table compares them."
         }
         let verdict = verdict
-        let areValid = verdict.complete.count == 2
-        if !areValid || endsEarly, let side = sideWithLowerReach {
-            let reach = comparison(by: .reachedShare)
-            let shares = [side, side.other].map { (100 * (reach[$0].mean ?? 0)).fixed(1) }
-            return (areValid ? "on" : "\(validityText) On")
-                + " average, a value reaches \(shares[0]) % of the nodes with "
-                + "\(self[side].name), and \(shares[1]) % with \(self[side.other].name), so their "
-                + "costs and latencies are not comparable.\(repairText)"
+        let areAllRunsValid = verdict.complete.count == 2
+
+        // A side may have saved time and messages merely by leaving nodes out.
+        let mayMissNodes = !areAllRunsValid || endsEarly
+        if mayMissNodes, let side = sideWithLowerReach {
+            let opening = areAllRunsValid ? "on average" : "\(validityText) On average"
+            return "\(opening), \(unequalReachText(lowerSide: side))\(repairText)"
         }
-        let cost = comparison(by: decidingMetrics.cost)
-        let speed = comparison(by: decidingMetrics.speed)
-        let costName = decidingMetrics.cost.name
-        let speedName = decidingMetrics.speed.title
-        let metrics = verdict.text(
-            names: [a.name, b.name], verb: areValid && verdict.areLatenciesKnown ? "wins" : nil,
-            cost: (
-                cost.advantage { "needs \((100 * (1 - $0 / $1)).brief) % fewer \(costName)" },
-                "no significant difference in \(costName)"
-            ),
-            speed: (
-                speed.advantage { "is faster, by \(($1 - $0).brief) ms in \(speedName)" },
-                speed.difference.mean == nil
-                    ? "no run of both has a latency to compare"
-                    : "no significant difference in \(speedName)"
-            ))
-        let remark = meansText.map { " (\($0))" } ?? ""
-        let text = (metrics.map { "\($0)\(remark)." } ?? sameText) + repairText
-        return areValid ? text : "\(validityText) Otherwise, \(text)"
+
+        let canWin = areAllRunsValid && verdict.areLatenciesKnown
+        let comparisonText = advantagesText(in: verdict, verb: canWin ? "wins" : nil) ?? tieText
+        let opening = areAllRunsValid ? "" : "\(validityText) Otherwise, "
+        return opening + comparisonText + repairText
     }
 
     /// True if the commands have ended any run early.
     var endsEarly: Bool { heats.contains { $0.a.endsEarly || $0.b.endsEarly } }
 
-    /// A sentence that notes that only one contender repairs losses; otherwise empty.
-    private var repairText: String {
-        let repairing = Side.allCases.filter {
-            self[$0].scenario.broadcastProtocol.survivesPartitions == true
-        }
-        // A protocol with a goal is not judged by its values.
-        guard repairing.count == 1, let side = repairing.first,
-            self[side.other].scenario.broadcastProtocol.survivesPartitions == false,
-            self[side].scenario.broadcastProtocol.traits.goal == nil
-        else { return "" }
-        if let limit = self[side.other].scenario.broadcastProtocol.repairLimit {
-            return " In \(self[side.other].name), \(limit); \(self[side].name) recovers all."
-        }
-        return
-            " Values dropped by a cut are never delivered by \(self[side.other].name), which "
-            + "has no repair; "
-            + "\(self[side].name) delivers them later."
-    }
+    // MARK: Invalid runs
 
-    /// A sentence about the invalid runs.
+    /// A sentence about the invalid runs, of which there must be some: "both leave values missing,
+    /// grid in 1 of 3 runs and heap in 3."
     private var validityText: String {
-        let counts = Side.allCases.map { invalidSeeds(of: $0).count }
         let ofRuns = "of \(heats.count.withNoun("run"))"
-        let hasGoals = [a, b].contains { $0.scenario.broadcastProtocol.traits.goal != nil }
         guard let winner = verdict.winner else {
-            return "both \(hasGoals ? "miss their goal" : "leave values missing"), \(a.name) in "
-                + "\(counts[0]) \(ofRuns) and \(b.name) in \(counts[1])."
+            let hasGoals = [a, b].contains { $0.scenario.broadcastProtocol.traits.goal != nil }
+            let failure = hasGoals ? "miss their goal" : "leave values missing"
+            return "both \(failure), \(a.name) in \(invalidSeeds(of: .a).count) \(ofRuns) and "
+                + "\(b.name) in \(invalidSeeds(of: .b).count)."
         }
+
+        // With invalid runs in the race, the winner is the side that has none.
         let loser = self[winner.other]
-        let node = loser.scenario.convergesOnLiveNodes && loser.scenario.hasFaults ? "live " : ""
-        let failure =
-            loser.scenario.broadcastProtocol.traits.goal.map { "not \($0.condition)" }
-            ?? "values are lost or missing at some \(node)node"
-        return "\(self[winner].name) wins: in \(counts[0] + counts[1]) \(ofRuns) of "
-            + "\(loser.name) \(failure) in the end."
+        let invalidCount = invalidSeeds(of: winner.other).count
+        return "\(self[winner].name) wins: in \(invalidCount) \(ofRuns) of \(loser.name) "
+            + "\(Self.failureText(in: loser.scenario)) in the end."
     }
 
-    private var sameText: String {
+    /// Returns the clause that says what is wrong in an invalid run of `scenario`.
+    private static func failureText(in scenario: Scenario) -> String {
+        if let goal = scenario.broadcastProtocol.traits.goal { return "not \(goal.condition)" }
+        let node = scenario.convergesOnLiveNodes && scenario.hasFaults ? "live node" : "node"
+        return "values are lost or missing at some \(node)"
+    }
+
+    // MARK: Cost and speed
+
+    /// Returns a text such as "a value reaches 80.0 % of the nodes with grid, and 100.0 % with
+    /// heap, so their costs and latencies are not comparable."
+    private func unequalReachText(lowerSide side: Side) -> String {
+        let reach = comparison(by: .reachedShare)
+        func percentage(of side: Side) -> String { (100 * (reach[side].mean ?? 0)).fixed(1) }
+
+        return "a value reaches \(percentage(of: side)) % of the nodes with \(self[side].name), "
+            + "and \(percentage(of: side.other)) % with \(self[side.other].name), so their costs "
+            + "and latencies are not comparable."
+    }
+
+    /// Returns the sentence that says which side is cheaper and which is faster, and by how much;
+    /// nil if neither side is either.
+    private func advantagesText(in verdict: RaceVerdict, verb: String?) -> String? {
+        let costName = decidingMetrics.cost.name
+        let cheaper = comparison(by: decidingMetrics.cost).advantage { low, high in
+            let savedPercentage = 100 * (1 - low / high)
+            return "needs \(savedPercentage.briefText) % fewer \(costName)"
+        }
+        let sameCost = "no significant difference in \(costName)"
+
+        let speedName = decidingMetrics.speed.title
+        let speed = comparison(by: decidingMetrics.speed)
+        let faster = speed.advantage { low, high in
+            "is faster, by \((high - low).briefText) ms in \(speedName)"
+        }
+        let sameSpeed =
+            speed.difference.mean == nil
+            ? "no run of both has a latency to compare"
+            : "no significant difference in \(speedName)"
+
+        let advantages = verdict.text(
+            names: [a.name, b.name], verb: verb, cost: (better: cheaper, equal: sameCost),
+            speed: (better: faster, equal: sameSpeed))
+        guard let advantages else { return nil }
+        guard let meansText else { return "\(advantages)." }
+        return "\(advantages) (\(meansText))."
+    }
+
+    /// The sentence for a race in which neither side is cheaper or faster.
+    private var tieText: String {
         if heats.allSatisfy({ $0.a.digest == $0.b.digest }) {
             return "all runs were identical: the difference has no effect here."
         }
@@ -113,6 +149,35 @@ extension RaceReport {
         }
         return "no significant difference at 95 %, in \(decidingMetrics.cost.name) or in "
             + "\(decidingMetrics.speed.title): more '--runs' may show one."
+    }
+
+    // MARK: Repair
+
+    /// A sentence, after a space, that notes that only one contender repairs losses; otherwise
+    /// empty.
+    private var repairText: String {
+        guard let side = onlySideSurvivingPartitions else { return "" }
+        let repairing = self[side]
+        let other = self[side.other]
+
+        // A protocol with a goal is not judged by its values.
+        guard repairing.scenario.broadcastProtocol.traits.goal == nil else { return "" }
+
+        if let limit = other.scenario.broadcastProtocol.repairLimit {
+            return " In \(other.name), \(limit); \(repairing.name) recovers all."
+        }
+        return " Values dropped by a cut are never delivered by \(other.name), which has no "
+            + "repair; \(repairing.name) delivers them later."
+    }
+
+    /// The side whose values cross a healed partition, if it is known that those of the other side
+    /// do not; otherwise nil.
+    private var onlySideSurvivingPartitions: Side? {
+        guard let doesASurvive = a.scenario.broadcastProtocol.survivesPartitions,
+            let doesBSurvive = b.scenario.broadcastProtocol.survivesPartitions,
+            doesASurvive != doesBSurvive
+        else { return nil }
+        return doesASurvive ? .a : .b
     }
 }
 
@@ -129,7 +194,10 @@ extension RaceReport.Comparison {
 
 extension Double {
     /// The positive number with at least two significant digits, but at most four decimals.
-    fileprivate var brief: String {
-        fixed(self >= 10 ? 0 : self >= 1 ? 1 : self >= 0.1 ? 2 : 4)
+    fileprivate var briefText: String {
+        if self >= 10 { return fixed(0) }
+        if self >= 1 { return fixed(1) }
+        if self >= 0.1 { return fixed(2) }
+        return fixed(4)
     }
 }

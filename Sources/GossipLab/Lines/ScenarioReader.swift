@@ -1,0 +1,47 @@
+import Engine
+import Formats
+import Maelstrom
+import Synchronization
+
+/// A caching parser for the scenarios of many runs.
+///
+/// Scenarios that differ only in their seeds are parsed once, because that dominates the time per
+/// line. A sweep of 3 topologies with 20 seeds has 60 lines, but only 3 such scenarios. Several
+/// threads may use the same reader.
+final class ScenarioReader: Sendable {
+    /// The number of scenarios from which no more are kept. Each takes a few kilobytes.
+    private static let capacity = 10_000
+
+    /// The parsed scenarios, by the text of their JSON objects with the seed set to 0.
+    private let known: Mutex<[String: Scenario]>
+
+    /// Creates a reader that already knows `scenarios`, with any seed.
+    init(knowing scenarios: [Scenario] = []) {
+        var scenariosByKey: [String: Scenario] = [:]
+        for scenario in scenarios {
+            let unseeded = scenario.seeded(0)
+            let key = unseeded.json.description
+            if scenariosByKey[key] == nil { scenariosByKey[key] = unseeded }
+        }
+        known = Mutex(scenariosByKey)
+    }
+
+    /// Returns the scenario in `json`, such as `{"node-count":25,…,"seed":42}`; throws the same
+    /// errors as `Scenario(json)`.
+    func scenario(_ json: JSONValue) throws -> Scenario {
+        // Unless the seed is a plain whole number, only the full parser can judge it.
+        guard case .object(var object) = json, case .number(let number) = object["seed"],
+            let seed = UInt64(number.text), "\(seed)" == number.text
+        else { return try Scenario(json) }
+
+        object["seed"] = 0
+        let key = JSONValue.object(object).description
+        if let scenario = known.withLock({ $0[key] }) { return scenario.seeded(seed) }
+
+        let scenario = try Scenario(json)
+        known.withLock { known in
+            if known.count < Self.capacity { known[key] = scenario }
+        }
+        return scenario
+    }
+}

@@ -1,0 +1,87 @@
+import Engine
+import Formats
+import Search
+
+/// Two to four scenarios, the *contenders* of a race, to be run with the same seeds.
+///
+/// Each contender runs once per seed, but they are compared in pairs: `grid heap tree4` gives
+/// reports on grid and heap, grid and tree4, and heap and tree4.
+struct RacePlan: Equatable {
+    private static let maxNameLength = 32
+
+    let contenders: [RaceReport.Contender]
+    let warnings: [String]
+    private let challenge: BroadcastChallenge?
+    /// Consecutive seeds, starting with the scenarios' own.
+    let seeds: [UInt64]
+    /// A note that the commands in the contenders' files are ignored; nil if there are none.
+    let ignoredCommandsNote: String?
+
+    /// Creates the race that `arguments` describe: contenders, and options for all. `commands` is
+    /// the text of `--do`; nil if there is none.
+    ///
+    /// Throws a `ValidationError` about the first mistake.
+    init(arguments: [String], seedCount: Int, commands: String? = nil) throws {
+        let parsed = try Contenders(arguments, program: "gossip-lab race", commands: commands)
+        let scenarios = parsed.scenarios
+        seeds = try scenarios[0].seed.consecutiveSeeds(seedCount)
+
+        let names = Self.names(of: scenarios, given: parsed.names)
+        contenders = zip(names, scenarios).map { RaceReport.Contender(name: $0, scenario: $1) }
+        warnings = parsed.warnings
+        challenge = parsed.challenge
+        ignoredCommandsNote = parsed.ignoredCommandsNote
+    }
+
+    /// Runs all scenarios with every seed, on all cores, and returns a report on each pair.
+    ///
+    /// `shouldContinue` is called as by `RunPool`. If it returns false, the report covers only the
+    /// seeds before the first one that any scenario has not finished.
+    func runPairs(
+        while shouldContinue: @escaping @Sendable (_ progress: () -> RunPool.Progress) -> Bool
+    ) -> [RaceReport] {
+        let scenarios = seeds.flatMap { seed in contenders.map { $0.scenario.seeded(seed) } }
+        let outcomes = RunPool(scenarios: scenarios).outcomes(while: shouldContinue)
+
+        var reports: [RaceReport] = []
+        for a in contenders.indices {
+            for b in (a + 1)..<contenders.count {
+                reports.append(report(comparing: a, with: b, in: outcomes))
+            }
+        }
+        return reports
+    }
+
+    /// Returns the report on the contenders at the indices `a` and `b`. `outcomes` has the runs of
+    /// all contenders with the first seed, then those with the second seed, and so on.
+    private func report(comparing a: Int, with b: Int, in outcomes: [RunOutcome]) -> RaceReport {
+        let finishedSeedCount = outcomes.count / contenders.count
+        let heats = (0..<finishedSeedCount).map { seedIndex in
+            let start = seedIndex * contenders.count
+            return RaceReport.Heat(a: outcomes[start + a], b: outcomes[start + b])
+        }
+
+        var report = RaceReport(
+            a: contenders[a], b: contenders[b], requestedCount: seeds.count, heats: heats)
+        report.chosenChallenge = challenge
+        return report
+    }
+
+    /// Returns the names for the reports: the `given` names, or else the options in which the
+    /// scenarios differ. Letters replace names that are equal, empty or too long.
+    private static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
+        let combinations = scenarios.map { SweepReport.Combination(scenario: $0, outcomes: []) }
+        let sweepNames = CombinationNames(SweepReport(combinations))
+        // A comma would split the name when it is part of a sentence.
+        let names = zip(given, combinations).map { name, combination in
+            name ?? sweepNames.name(of: combination).replacing(", ", with: " ")
+        }
+
+        let letters = RaceReport.contenderLetters
+        let areDistinct = Set(names).count == names.count
+        guard areDistinct else { return letters }
+        return zip(names, letters).map { name, letter in
+            name.isEmpty || name.count > maxNameLength ? letter : name
+        }
+    }
+}
