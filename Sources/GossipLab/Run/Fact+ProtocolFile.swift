@@ -2,14 +2,22 @@ import Engine
 import Formats
 import Text
 
+/// Advice for the author of a *protocol file*, a protocol written in Python, whose values do not
+/// reach all nodes.
 extension Fact {
     /// Returns advice on the usual mistakes that keep the protocol file of `scenario` from
-    /// delivering values; empty if the run shows none, or has no file.
+    /// delivering values; empty if the run shows none, or has no file. The mistakes are:
+    ///
+    /// * The file has no `on_value`. This explains everything, so there is no other advice.
+    /// * A timer was due after the end of the run (`lateTimer`), perhaps because of a wrong unit.
+    /// * The nodes sent messages, but none of them carried a value (`sendsNoValues`).
     static func adviceOnFile(
         in scenario: Scenario, sendsNoValues: Bool, lateTimer: LateTimer?
     ) -> [Fact] {
         guard let file = scenario.protocolFile else { return [] }
-        guard file.declarations?.spreadsValues != false else {
+
+        let spreadsValues = file.declarations?.spreadsValues ?? true
+        guard spreadsValues else {
             let text =
                 "\(file.name) has no on_value, so it spreads no values: run it without clients"
             return [Fact("advice", "\(text), with " + "'--rate 0'".nonBreaking)]

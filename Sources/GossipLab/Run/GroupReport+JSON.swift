@@ -3,37 +3,40 @@ import Formats
 import Maelstrom
 import Text
 
+/// The JSON of the results for each *group* of nodes, such as a data centre of a latency map:
+///
+///     [{"name": "eu", "node-count": 9, …, "sent": {"eu": {…}, "asia": {…}}}, …]
 extension GroupReport {
     /// The results of each group, with latencies in milliseconds. Unmeasured metrics are null.
-    var json: JSONValue {
-        .array(
-            groups.indices.map { index in
-                let group = groups[index]
-                let sent = groups.indices.map {
-                    (groups[$0].name, traffic(from: index, to: $0).json)
-                }
-                return [
-                    "name": .string(group.name),
-                    "node-count": JSONValue(group.nodeCount),
-                    "latency-count": JSONValue(group.latencies.count),
-                    "latencies": group.latencies.json,
-                    "missed-count": JSONValue(group.missedCount),
-                    "longest-wait": JSONValue(group.longestCatchUpTime?.inMilliseconds),
-                    "incomplete-count": JSONValue(group.incompleteCount),
-                    "sent": JSONValue(members: sent),
-                ]
-            })
+    var json: JSONValue { .array(groups.indices.map(json(ofGroupAt:))) }
+
+    private func json(ofGroupAt index: Int) -> JSONValue {
+        let group = groups[index]
+        let sentByDestination = groups.indices.map { destination in
+            (groups[destination].name, traffic(from: index, to: destination).json)
+        }
+        return [
+            "name": .string(group.name),
+            "node-count": JSONValue(group.nodeCount),
+            "latency-count": JSONValue(group.latencies.count),
+            "latencies": group.latencies.json,
+            "missed-count": JSONValue(group.missedCount),
+            "longest-wait": JSONValue(group.longestCatchUpTime?.inMilliseconds),
+            "incomplete-count": JSONValue(group.incompleteCount),
+            "sent": JSONValue(members: sentByDestination),
+        ]
     }
 }
 
 extension RunReport {
     /// Returns the report as JSON, with the group and membership results if there are any.
     func json(with groups: GroupReport?, _ membership: MembershipReport? = nil) -> JSONValue {
-        json.appendingMember("groups", groups?.json)
-            .appendingMember(
-                "probes", membership.map { _ in Experiment(scenario).probeTraffic.json }
-            )
-            .appendingMember("membership", membership?.json)
+        let withGroups = json.appendingMember("groups", groups?.json)
+        guard let membership else { return withGroups }
+
+        let withProbes = withGroups.appendingMember(
+            "probes", Experiment(scenario).probeTraffic.json)
+        return withProbes.appendingMember("membership", membership.json)
     }
 }
 
@@ -41,10 +44,11 @@ extension LatencyHistogram {
     /// The latency quantiles, keyed as elsewhere in a report; null if there are none.
     fileprivate var json: JSONValue {
         guard count > 0 else { return .null }
-        return JSONValue(
-            members: Quantiles<Int>.shares.map { share in
-                (share.compactText, JSONValue(quantile(share)?.inMilliseconds))
-            })
+
+        let quantiles = Quantiles<Int>.shares.map { share in
+            (share.compactText, JSONValue(quantile(share)?.inMilliseconds))
+        }
+        return JSONValue(members: quantiles)
     }
 }
 

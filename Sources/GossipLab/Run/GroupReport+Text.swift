@@ -2,132 +2,193 @@ import Engine
 import Formats
 import Text
 
+/// The lines of a report on each *group* of nodes, such as a data centre of a latency map. They
+/// form two tables, of latencies and of traffic, in at most 80 columns:
+///
+/// ```
+/// groups       ms until all its nodes had a value; groups share the nodes evenly
+///              nodes  median     p99     max  missing when a fault ended
+/// eu               9     121     160     181  45 values, all there 120 ms later
+/// asia             8     160     191     202  450 values, all there 180 ms later
+/// traffic      bytes (messages) from each row's group to each column's group
+///              eu              asia
+/// eu           399 kB (5936)   42.0 kB (640)
+/// asia         41.5 kB (633)   350 kB (5330)
+/// ```
 extension GroupReport {
-    /// The maximum number of groups listed. If there are more, only the slowest are shown.
-    private static let maxLines = 6
-    /// The maximum number of groups for which the traffic matrix fits into 80 columns.
-    private static let maxColumns = 4
+    /// The messages from one group to a different group.
+    private struct Flow {
+        /// The two groups: `eu to asia`.
+        let name: String
+        let traffic: Traffic
+    }
 
-    /// The results in lines of at most 80 columns:
-    ///
-    /// ```
-    /// groups       ms until all its nodes had a value; groups share the nodes evenly
-    ///              nodes  median     p99     max  missing when a fault ended
-    /// eu               9     121     160     181  45 values, all there 120 ms later
-    /// asia             8     160     191     202  450 values, all there 180 ms later
-    /// traffic      bytes (messages) from each row's group to each column's group
-    ///              eu              asia
-    /// eu           399 kB (5936)   42 kB (640)
-    /// asia         41 kB (633)     350 kB (5330)
-    /// ```
+    /// The maximum number of groups listed. If there are more, only the slowest are shown.
+    private static let maxListedGroups = 6
+    /// The maximum number of groups for which the traffic matrix fits into 80 columns.
+    private static let maxMatrixColumns = 4
+    /// The number of flows that are listed if the matrix does not fit.
+    private static let listedFlowCount = 3
+    private static let trafficCellWidth = 16
+
     var lines: [String] {
-        latencyLines + (groups.count > Self.maxColumns ? heaviestLines : trafficLines)
+        let fitsMatrix = groups.count <= Self.maxMatrixColumns
+        return latencyLines + (fitsMatrix ? trafficMatrixLines : heaviestFlowLines)
     }
 
     /// The width of the first column, with its gap.
-    private var titleWidth: Int { 1 + max(12, titles.map(\.displayWidth).max() ?? 0) }
+    private var titleWidth: Int {
+        let widestTitle = titles.map(\.displayWidth).max() ?? 0
+        return max(Fact.nameWidth, widestTitle) + 1
+    }
 
-    /// The group names, truncated to fit a column. Long names with a common prefix keep their
-    /// endings.
+    /// The group names, truncated to fit a column: `australia-sout…`. Long names with a common
+    /// prefix keep their endings: `austr…outheast1`.
     private var titles: [String] {
         let names = groups.map(\.name)
-        let starts = names.map { $0.displayWidth > 15 ? $0.prefix(14) + "…" : $0 }
-        let counts = Dictionary(starts.map { ($0, 1) }, uniquingKeysWith: +)
-        return zip(names, starts).map { name, start in
-            counts[start] == 1 ? start : name.prefix(5) + "…" + name.suffix(9)
+        let beginnings = names.map { $0.displayWidth > 15 ? $0.prefix(14) + "…" : $0 }
+        let useCounts = Dictionary(beginnings.map { ($0, 1) }, uniquingKeysWith: +)
+
+        return zip(names, beginnings).map { name, beginning in
+            let isUnique = useCounts[beginning] == 1
+            return isUnique ? beginning : name.prefix(5) + "…" + name.suffix(9)
         }
     }
 
     // MARK: Latencies
 
     private var latencyLines: [String] {
-        let slowest = groups.indices.sorted { left, right in
-            (groups[left].slowness, right) > (groups[right].slowness, left)
-        }
-        let (titles, shown) = (titles, slowest.prefix(Self.maxLines).sorted())
-        let rest = groups.count - shown.count
+        let titles = titles
         let hasLosses = groups.contains { $0.lossText != nil }
-        let division = sharesNodesEvenly ? "; groups share the nodes evenly" : ""
-        let row = { (title: String, cells: [String], loss: String) in
+        func row(_ title: String, _ cells: [String], loss: String) -> String {
+            // The first cell is only as wide as its heading, "nodes".
             let numbers = cells.map { $0.rightAligned(to: 8) }.joined().dropFirst(3)
             return title.padded(to: titleWidth) + numbers + (hasLosses ? "  \(loss)" : "")
         }
-        return [Fact("groups", "ms until all its nodes had a value\(division)").line]
-            + [row("", ["nodes", "median", "p99", "max"], "missing when a fault ended")]
-            + shown.map { row(titles[$0], groups[$0].metrics, groups[$0].lossText ?? "nothing") }
-            + (rest > 0 ? [Fact("", "\(rest) more groups were faster").line] : [])
+
+        let division = sharesNodesEvenly ? "; groups share the nodes evenly" : ""
+        var lines = [
+            Fact("groups", "ms until all its nodes had a value\(division)").line,
+            row("", ["nodes", "median", "p99", "max"], loss: "missing when a fault ended"),
+        ]
+
+        let listed = indicesOfSlowestGroups
+        for index in listed {
+            let group = groups[index]
+            lines.append(row(titles[index], group.cells, loss: group.lossText ?? "nothing"))
+        }
+
+        let omittedCount = groups.count - listed.count
+        if omittedCount > 0 {
+            lines.append(Fact("", "\(omittedCount) more groups were faster").line)
+        }
+        return lines
+    }
+
+    /// The indices of the groups to list, ascending. The sort is stable, so of two equally slow
+    /// groups, the earlier is listed.
+    private var indicesOfSlowestGroups: [Int] {
+        let slowestFirst = groups.indices.sorted { groups[$0].slowness > groups[$1].slowness }
+        return slowestFirst.prefix(Self.maxListedGroups).sorted()
     }
 
     // MARK: Traffic
 
-    private var trafficLines: [String] {
-        let row = { (title: String, cells: [String]) in
-            (title.padded(to: titleWidth) + cells.map { $0.padded(to: 16) }.joined())
-                .trimmingTrailingBlanks
+    private var trafficMatrixLines: [String] {
+        func row(_ title: String, _ cells: [String]) -> String {
+            let paddedCells = cells.map { $0.padded(to: Self.trafficCellWidth) }
+            return (title.padded(to: titleWidth) + paddedCells.joined()).trimmingTrailingBlanks
         }
-        let head = "bytes (messages) from each row's group to each column's group"
+
         let titles = titles
-        return [Fact("traffic", head).line, row("", titles)]
-            + groups.indices.map { source in
-                row(titles[source], groups.indices.map { traffic(from: source, to: $0).text })
-            }
+        var lines = [
+            Fact("traffic", "bytes (messages) from each row's group to each column's group").line,
+            row("", titles),
+        ]
+        for source in groups.indices {
+            let cells = groups.indices.map { traffic(from: source, to: $0).text }
+            lines.append(row(titles[source], cells))
+        }
+        return lines
     }
 
-    /// The three heaviest flows between different groups.
-    private var heaviestLines: [String] {
+    /// The heaviest flows between different groups, each as `42.0 kB (640)    eu to asia`.
+    private var heaviestFlowLines: [String] {
         let titles = titles
-        let pairs = groups.indices.flatMap { source in
-            groups.indices.filter { $0 != source }.map {
-                (name: "\(titles[source]) to \(titles[$0])", amount: traffic(from: source, to: $0))
+        var flows: [Flow] = []
+        for source in groups.indices {
+            for destination in groups.indices where destination != source {
+                let name = "\(titles[source]) to \(titles[destination])"
+                flows.append(Flow(name: name, traffic: traffic(from: source, to: destination)))
             }
         }
+
         // The sort is stable.
-        let heaviest = pairs.sorted { $0.amount.byteCount > $1.amount.byteCount }.prefix(3)
-        return [Fact("traffic", "bytes (messages) between groups, the largest amounts").line]
-            + heaviest.map { Fact("", "\($1.text.padded(to: 16)) \($0)").line }
+        let heaviestFirst = flows.sorted { $0.traffic.byteCount > $1.traffic.byteCount }
+
+        var lines = [Fact("traffic", "bytes (messages) between groups, the largest amounts").line]
+        for flow in heaviestFirst.prefix(Self.listedFlowCount) {
+            let amount = flow.traffic.text.padded(to: Self.trafficCellWidth)
+            lines.append(Fact("", "\(amount) \(flow.name)").line)
+        }
+        return lines
     }
 }
 
 extension GroupReport.Group {
     /// The latency by which groups are ranked: p99, or a huge value if some values never arrived.
     fileprivate var slowness: TimeSpan {
-        incompleteCount > 0 ? .seconds(1_000_000) : latencies.quantile(0.99) ?? .zero
+        if incompleteCount > 0 { return .seconds(1_000_000) }
+        return latencies.quantile(0.99) ?? .zero
     }
 
-    /// The number of nodes, and the latencies in milliseconds.
-    fileprivate var metrics: [String] {
-        ["\(nodeCount)"]
-            + [0.5, 0.99, 1].map { share in
-                latencies.quantile(share).map { $0.inMilliseconds.fixed(0) } ?? "-"
-            }
+    /// The number of nodes, and the median, p99 and maximum of the latencies in milliseconds.
+    fileprivate var cells: [String] {
+        let latencyCells = [0.5, 0.99, 1].map { (share: Double) in
+            latencies.quantile(share)?.inMilliseconds.fixed(0) ?? "-"
+        }
+        return ["\(nodeCount)"] + latencyCells
     }
 
     /// The values that the group lacked after a fault or in the end; nil if there are none.
+    ///
+    ///     45 values, all there 120 ms later
+    ///     45 values, 3 missing in the end
     fileprivate var lossText: String? {
-        let missed = missedCount.withNoun("value")
+        var parts: [String] = []
+        if missedCount > 0 { parts.append(missedCount.withNoun("value")) }
+
         if incompleteCount > 0 {
-            return (missedCount > 0 ? "\(missed), " : "") + "\(incompleteCount) missing in the end"
+            parts.append("\(incompleteCount) missing in the end")
+        } else if missedCount > 0, let longestCatchUpTime {
+            let wait = longestCatchUpTime.adaptiveUnitText.replacing(
+                Fact.nonBreakingSpace, with: " ")
+            parts.append("all there \(wait) later")
         }
-        guard missedCount > 0 else { return nil }
-        let wait = longestCatchUpTime.map {
-            $0.adaptiveUnitText.replacing(Fact.nonBreakingSpace, with: " ")
-        }
-        return missed + (wait.map { ", all there \($0) later" } ?? "")
+        return parts.isEmpty ? nil : parts.joined(separator: ", ")
     }
 }
 
 extension GroupReport.Traffic {
     /// The bytes and the messages: `399 kB (5936)`.
-    fileprivate var text: String { "\(Self.short(byteCount, "B")) (\(Self.short(messageCount)))" }
+    fileprivate var text: String {
+        "\(Self.abbreviated(byteCount, unit: "B")) (\(Self.abbreviated(messageCount)))"
+    }
 
     /// Returns a number with three or four digits: `5936`, `59.4k`, `1.2 MB`.
-    private static func short(_ number: Int, _ unit: String = "") -> String {
+    private static func abbreviated(_ number: Int, unit: String = "") -> String {
         let gap = unit.isEmpty ? "" : " "
-        let scales = [(1_000_000_000, "G"), (1_000_000, "M"), (1_000, "k")]
-        guard number >= 10_000 || !unit.isEmpty && number >= 1_000,
-            let (scale, prefix) = scales.first(where: { number >= $0.0 })
-        else { return "\(number)\(gap)\(unit)" }
-        let scaled = Double(number) / Double(scale)
-        return "\(scaled.fixed(scaled < 100 ? 1 : 0))\(gap)\(prefix)\(unit)"
+        let smallestScaled = unit.isEmpty ? 10_000 : 1_000
+        guard number >= smallestScaled else { return "\(number)\(gap)\(unit)" }
+
+        let scale: (factor: Double, prefix: String) =
+            switch number {
+            case 1_000_000_000...: (1e9, "G")
+            case 1_000_000...: (1e6, "M")
+            default: (1e3, "k")
+            }
+        let scaled = Double(number) / scale.factor
+        let decimalCount = scaled < 100 ? 1 : 0
+        return "\(scaled.fixed(decimalCount))\(gap)\(scale.prefix)\(unit)"
     }
 }

@@ -6,6 +6,12 @@ import Maelstrom
 import ProtocolFiles
 
 /// `gossip-lab run`: runs one scenario, once or with many seeds, and reports on it.
+///
+/// `validate` turns the options into a `RunRequest`, and `run` takes one of three paths:
+///
+///     gossip-lab run heap                          one run, with all details (`RunResults`)
+///     gossip-lab run heap --runs 20                a series over 20 seeds (`SeriesReport`)
+///     gossip-lab run … --job … --format ndjson     one run of a sweep, as a line of JSON
 struct RunCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run",
@@ -59,6 +65,7 @@ struct RunCommand: ParsableCommand {
     /// The run. It is kept because a pipe can be read only once.
     private var request = RunRequest()
 
+    /// The properties that come from the command line: all but `request`.
     private enum CodingKeys: CodingKey {
         case format, seeds, workload, asSweep, job, repetition, options
     }
@@ -69,20 +76,34 @@ struct RunCommand: ParsableCommand {
                 "only broadcast is simulated: for real nodes, use 'gossip-lab test -w \(workload) --bin FILE'."
             )
         }
-        if job != nil, seeds != nil || format != .ndjson {
+
+        let isJob = job != nil
+        if isJob, seeds != nil || format != .ndjson {
             throw ValidationError(
                 "'--job' prints the line of one run: give '--format ndjson', and no '--runs'.")
         }
-        let isExact = seeds == nil && !asSweep && job == nil
-        request = try RunRequest(repetition, options, isExact: isExact, isJob: job != nil)
+
+        let isOrdinaryRun = seeds == nil && !asSweep && !isJob
+        request = try RunRequest(repetition, options, isExact: isOrdinaryRun, isJob: isJob)
+
+        // This throws if the last seed would overflow.
         if let seeds { _ = try request.scenario.seed.consecutiveSeeds(seeds) }
     }
 
     func run() throws {
-        if let job { return try runJob(job) }
+        if let job {
+            try runJob(job)
+            return
+        }
+
         request.printWarnings()
         if format != .text { LegacyNotice(on: [request.scenario]).printWarnings() }
-        if let seeds { try runSeries(of: seeds) } else { try runOnce(request) }
+
+        if let seeds {
+            try runSeries(of: seeds)
+        } else {
+            try runOnce(request)
+        }
     }
 
     /// Prints the line of `job`, and succeeds even if the run is invalid. The notices have come
@@ -92,6 +113,7 @@ struct RunCommand: ParsableCommand {
         let report = RunResults(running: request.scenario, hasDetails: false, showing: line).report
         let json = try job.line(measuring: report) { line.update { "measuring the metrics" } }
         line.clear()
+
         guard !report.isInterrupted, let json else { throw ExitCode.interrupted }
         try StandardOutput.writeJSON(json.description)
     }
@@ -101,45 +123,64 @@ struct RunCommand: ParsableCommand {
         let results = RunResults(running: request.scenario, hasDetails: !asSweep, showing: line)
         let report = results.report
         line.clear()
-        if !asSweep, !report.isInterrupted,
-            let other = try request.fallbackRequest(afterDigest: report.digest)
-        {
-            Scenario.printWarnings([other.session?.replayWarning].compactMap(\.self))
-            return try runOnce(other)
-        }
-        request.printResultWarnings(report.scriptResult, digest: report.digest)
 
-        let session = asSweep || request.session?.hasActivity != true ? nil : request.session
+        // A session that another version has saved may end with a different digest today. It is
+        // then run again, with its commands placed by their times alone.
+        let checksDigest = !asSweep && !report.isInterrupted
+        if checksDigest, let fallback = try request.fallbackRequest(afterDigest: report.digest) {
+            Scenario.printWarnings([fallback.session?.replayWarning].compactMap(\.self))
+            try runOnce(fallback)
+            return
+        }
+
+        request.printResultWarnings(report.scriptResult, digest: report.digest)
         try format.write(
             results.text(for: request),
-            results.json(in: request.challenge, as: session?.recorded(by: report)))
+            results.json(in: request.challenge, as: recordedSession(of: request, in: report)))
+
         if report.isInterrupted { throw ExitCode.interrupted }
         if !RunOutcome(report).isValid { throw ExitCode.invalidRun }
     }
 
+    /// Returns the session to store in the JSON, so that the dashboard can open the run; nil if
+    /// there is nothing to store, and with `--as-sweep`.
+    private func recordedSession(of request: RunRequest, in report: RunReport) -> Session? {
+        guard !asSweep, let session = request.session, session.hasActivity else { return nil }
+        return session.recorded(by: report)
+    }
+
     private func runSeries(of count: Int) throws {
-        let scenario = request.scenario
         let line = ProgressLine()
         ProtocolConsole.nameRuns { "seed \($0.seed)" }
-        let report = SeriesReport(running: scenario, seedCount: count) { progress in
+        let report = SeriesReport(running: request.scenario, seedCount: count) { progress in
             line.update { progress().text(totalCount: count) }
         }
-        let detection = scenario.forFailureDetection(
-            endsEarly: report.outcomes.contains(where: \.endsEarly))
-        let membership =
-            scenario.detectsFailures && !report.isPartial
-            ? MembershipSeries(of: detection, seedCount: count) { finishedCount in
-                line.update { "failure detection: \(finishedCount) of \(count) runs" }
-            } : nil
+        let membership = measureFailureDetection(after: report, showing: line)
         line.clear()
+
         Scenario.warnAboutUnusedCommands(in: report.outcomes)
         request.printResultWarnings(nil, digest: report.outcomes.first?.digest)
-
         try format.write(
             report.text(for: request, membership: membership),
-            report.json.appendingMember("membership", membership?.json).withVerdict(
-                in: request.challenge, on: report.evidence))
+            report.json.appendingMember("membership", membership?.json)
+                .withVerdict(in: request.challenge, on: report.evidence))
+
         if report.isPartial { throw ExitCode.interrupted }
         if !report.isValid { throw ExitCode.invalidRun }
+    }
+
+    /// Runs the seeds of `series` again to follow the failure detector; nil if the scenario has no
+    /// failure detector, or if the series was interrupted.
+    private func measureFailureDetection(
+        after series: SeriesReport, showing line: ProgressLine
+    ) -> MembershipSeries? {
+        guard series.scenario.detectsFailures, !series.isPartial else { return nil }
+
+        let endsEarly = series.outcomes.contains(where: \.endsEarly)
+        let scenario = series.scenario.forFailureDetection(endsEarly: endsEarly)
+        let count = series.requestedCount
+        return MembershipSeries(of: scenario, seedCount: count) { finishedCount in
+            line.update { "failure detection: \(finishedCount) of \(count) runs" }
+        }
     }
 }

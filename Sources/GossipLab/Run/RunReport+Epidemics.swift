@@ -2,71 +2,35 @@ import Engine
 import Formats
 import Text
 
-/// The lines of a report on gossip in rounds.
+/// The lines of a report on epidemic gossip: gossip in rounds, or a run *until convergence*, which
+/// ends once all live nodes have its value.
+///
+///     rounds       the value died out after 9
+///     reached      96.00 % of the nodes, residue 4.00 %
+///     to 90 %      1400 ms, 7 rounds, 61 messages
+///
+/// The *residue* is the share of the nodes that lack the value. A protocol may also have a goal of
+/// its own in place of spreading a value; `protocolReport.progress` then describes it.
 extension RunReport {
     /// The rounds, the reach of the values, and the protocol's own results, where they apply.
     var epidemicFacts: [Fact] {
         var facts: [Fact] = []
-        let hasRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
-        if let text = hasRounds ? roundsText : endingText {
-            facts.append(Fact(hasRounds ? "rounds" : "ending", text + downClause))
+        if let interval = scenario.broadcastProtocol.intervalIfOnlyRounds {
+            facts.append(Fact("rounds", roundsText(interval: interval) + downClause))
+        } else if let endingText {
+            facts.append(Fact("ending", endingText + downClause))
         }
-        if protocolReport.progress == nil, let share = epidemic.reachedShare,
-            share < 1 || !facts.isEmpty
-        {
+
+        // A full reach is shown only below a line on the rounds or the ending.
+        if !hasOwnGoal, let share = epidemic.reachedShare, share < 1 || !facts.isEmpty {
             let residue = share < 1 ? ", residue \((1 - share).percentText)" : ""
             facts.append(Fact("reached", "\(share.percentText) of the \(nodeNoun)s\(residue)"))
         }
         return facts + coverageFacts + protocolFacts
     }
 
-    /// The time, the rounds and the messages until most nodes had a value; empty unless the run has
-    /// a single value, or gossip runs in rounds.
-    private var coverageFacts: [Fact] {
-        let coverages = Coverage.Level.allCases.map(coverage)
-        let count = coverages[0].valueCount
-        let hasRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
-        guard count == 1 || (count > 1 && hasRounds) else { return [] }
-        return coverages.map { Fact("to \($0.level.rawValue) %", text(of: $0)) }
-    }
-
-    private func text(of coverage: Coverage) -> String {
-        let values = coverage.valueCount.groupedWithNoun("value")
-        let isMean = coverage.valueCount > 1
-        guard coverage.reachedCount == coverage.valueCount else {
-            let word = isPartial ? "not so far" : "never"
-            let missedCount = coverage.valueCount - coverage.reachedCount
-            return isMean ? "\(word) for \(missedCount.grouped) of \(values)" : word
-        }
-
-        let amount = { (number: Double, noun: String) in
-            Int(exactly: number).map { $0.withNoun(noun) } ?? "\(number.fixed(1)) \(noun)s"
-        }
-        let parts = [
-            coverage.milliseconds.map { "\($0.fixed(0)) ms" },
-            coverage.rounds.map { amount($0, "round") },
-            coverage.messages.map { amount($0, "message") },
-        ]
-        return parts.compactMap(\.self).joined(separator: ", ")
-            + (isMean ? ", mean of \(values)" : "")
-    }
-
-    /// The word for a node in the results: `live node` if they leave out some that are down.
-    var nodeNoun: String { epidemic.excludedCount > 0 ? "live node" : "node" }
-
-    /// True if no node is left to have a result.
-    var areAllDown: Bool { liveCount == 0 }
-
-    private var liveCount: Int { scenario.nodeCount - epidemic.excludedCount }
-
-    /// The end of a sentence that counts the nodes that are down; empty if there are none.
-    private var downClause: String {
-        guard epidemic.excludedCount > 0 else { return "" }
-        if areAllDown { return "; all nodes are down" }
-        let followsLiveCount = epidemic.ending == .converged && protocolReport.progress == nil
-        let (one, many) = followsLiveCount ? ("is", "are") : ("node is", "nodes are")
-        return "; \(epidemic.excludedCount.groupedWithNoun(one, plural: many)) down"
-    }
+    /// True if the protocol pursues a goal of its own.
+    var hasOwnGoal: Bool { protocolReport.progress != nil }
 
     /// The protocol's own lines, or else its metrics.
     private var protocolFacts: [Fact] {
@@ -79,63 +43,154 @@ extension RunReport {
         }
     }
 
-    /// The clause after "not converged". More time helps only if every node can be reached.
-    private var limitAdvice: String {
-        scenario.unreachableNodesWarning != nil
-            ? ": some nodes cannot be reached" : ": raise '--time-limit'"
+    // MARK: Nodes that are down
+
+    /// The word for a node in the results: `live node` if they leave out some that are down.
+    var nodeNoun: String { epidemic.excludedCount > 0 ? "live node" : "node" }
+
+    /// True if no node is left to have a result.
+    var areAllDown: Bool { liveCount == 0 }
+
+    private var liveCount: Int { scenario.nodeCount - epidemic.excludedCount }
+
+    /// The end of a sentence that counts the nodes that are down, such as `; 3 nodes are down`;
+    /// empty if there are none.
+    private var downClause: String {
+        let downCount = epidemic.excludedCount
+        guard downCount > 0 else { return "" }
+        if areAllDown { return "; all nodes are down" }
+
+        // After "all 22 live nodes have the value", the noun is not repeated.
+        let followsLiveCount = epidemic.ending == .converged && !hasOwnGoal
+        if followsLiveCount { return "; \(downCount.groupedWithNoun("is", plural: "are")) down" }
+        return "; \(downCount.groupedWithNoun("node is", plural: "nodes are")) down"
     }
 
-    /// The end of a run until convergence that has no rounds; nil for any other run.
+    // MARK: The end of the run
+
+    /// The end of a run that has no rounds, such as `converged after 800 ms: all nodes have the
+    /// value`; nil unless it is a run until convergence.
     private var endingText: String? {
         switch epidemic.ending {
-        case nil: return nil
+        case nil:
+            return nil
         case .converged:
-            let time = propagation.latencies[1].map { " after \($0.inMilliseconds.fixed(0)) ms" }
-            return "converged\(time ?? ""): \(spreadCondition)"
-        case .diedOut, .shifted: return "the value died out"
-        case .unreachable: return "not converged: \(obstacle)"
-        case .limit: return "not converged at the limit of \(duration.spaced)\(limitAdvice)"
+            let maxLatency = propagation.latencies[1]
+            let time = maxLatency.map { " after \($0.inMilliseconds.fixed(0)) ms" } ?? ""
+            return "converged\(time): \(spreadCondition)"
+        case .diedOut, .shifted:
+            return "the value died out"
+        case .unreachable:
+            return "not converged: \(obstacle)"
+        case .limit:
+            return "not converged at the limit of \(duration.spaced)\(limitAdvice)"
         }
     }
 
-    private var roundsText: String? {
-        guard let interval = scenario.broadcastProtocol.intervalIfOnlyRounds else { return nil }
-        let progress = protocolReport.progress
+    /// Returns the rounds until convergence, such as `12 until all nodes have the value`, or else
+    /// the reason why there was none. `interval` is the length of a round.
+    private func roundsText(interval: TimeSpan) -> String {
+        guard let rounds = epidemic.rounds else { return unconvergedText(interval: interval) }
+
+        let isMean = !hasOwnGoal && propagation.latencyCount > 1
+        let hasDecimal = isMean || rounds != rounds.rounded()
+        let condition = protocolReport.progress?.goal.condition ?? spreadCondition
+        let meanRemark = isMean ? ", mean of \(propagation.latencyCount) values" : ""
+        return "\(rounds.fixed(hasDecimal ? 1 : 0)) until \(condition)\(meanRemark)"
+    }
+
+    private func unconvergedText(interval: TimeSpan) -> String {
         // The round that begins at the time limit has no effect.
-        let count = max(0, duration.microseconds - 1) / interval.microseconds
-        if let rounds = epidemic.rounds {
-            let isMean = progress == nil && propagation.latencyCount > 1
-            let number = rounds.fixed(isMean || rounds != rounds.rounded() ? 1 : 0)
-            return "\(number) until \(progress?.goal.condition ?? spreadCondition)"
-                + (isMean ? ", mean of \(propagation.latencyCount) values" : "")
-        }
-        if isPartial { return "not converged after \(count)" }
+        let roundCount = max(0, duration.microseconds - 1) / interval.microseconds
+        let notConverged = "not converged after \(roundCount)"
+        if isPartial { return notConverged }
+
         switch epidemic.ending {
-        case .diedOut where progress != nil: return "not converged after \(count)"
-        case .diedOut: return "the value died out after \(count)"
-        case .unreachable: return "not converged after \(count): \(obstacle)"
+        case .diedOut:
+            return hasOwnGoal ? notConverged : "the value died out after \(roundCount)"
+        case .unreachable:
+            return "\(notConverged): \(obstacle)"
         case .shifted:
+            let subject = protocolReport.progress?.goal.subject ?? "the nodes"
+            return "\(subject) settled on a wrong value after \(roundCount)"
+        case .limit, .converged, nil:
+            let wasStillChanging =
+                protocolReport.progress?.isChanging ?? (epidemic.ending == .limit)
+            let advice = wasStillChanging ? limitAdvice : ""
             return
-                "\(progress?.goal.subject ?? "the nodes") settled on a wrong value after \(count)"
-        default:
-            let limit = "not converged at the limit of \(count + 1) rounds (\(duration.spaced))"
-            return limit + (progress?.isChanging ?? (epidemic.ending == .limit) ? limitAdvice : "")
+                "not converged at the limit of \(roundCount + 1) rounds (\(duration.spaced))\(advice)"
         }
+    }
+
+    /// The clause after "not converged". More time helps only if every node can be reached.
+    private var limitAdvice: String {
+        let hasUnreachableNodes = scenario.unreachableNodesWarning != nil
+        return hasUnreachableNodes ? ": some nodes cannot be reached" : ": raise '--time-limit'"
     }
 
     /// The condition for the convergence of values, as a clause.
     private var spreadCondition: String {
         guard epidemic.excludedCount > 0, !areAllDown else { return "all nodes have the value" }
-        return liveCount == 1
-            ? "the only live node has the value"
-            : "all \(liveCount.grouped) live nodes have the value"
+        if liveCount == 1 { return "the only live node has the value" }
+        return "all \(liveCount.grouped) live nodes have the value"
     }
 
     /// The reason why a run that faults have split cannot converge.
     private var obstacle: String {
-        unreachedText.map { "the value cannot reach \($0)" }
-            ?? "the \(nodeNoun)s cannot all reach each other"
+        guard let unreachedText else { return "the \(nodeNoun)s cannot all reach each other" }
+        return "the value cannot reach \(unreachedText)"
     }
+
+    /// The live nodes that lack the value, such as `3 of the 20 live nodes`; nil unless the run has
+    /// exactly one value, and the protocol no other goal.
+    private var unreachedText: String? {
+        guard !hasOwnGoal, traffic.broadcastCount == 1, let share = epidemic.reachedShare else {
+            return nil
+        }
+        let unreachedCount = Int(((1 - share) * Double(liveCount)).rounded())
+        return "\(unreachedCount.grouped) of the \(liveCount.groupedWithNoun(nodeNoun))"
+    }
+
+    // MARK: Coverage
+
+    /// The time, the rounds and the messages until most nodes had a value; empty unless the run has
+    /// a single value, or gossip runs in rounds.
+    private var coverageFacts: [Fact] {
+        let coverages = Coverage.Level.allCases.map(coverage)
+        let valueCount = coverages[0].valueCount
+        let hasRounds = scenario.broadcastProtocol.intervalIfOnlyRounds != nil
+        guard valueCount == 1 || (valueCount > 1 && hasRounds) else { return [] }
+
+        return coverages.map { Fact("to \($0.level.rawValue) %", text(of: $0)) }
+    }
+
+    /// Returns a text such as `1400 ms, 7 rounds, 61 messages`, or `never for 2 of 40 values`.
+    private func text(of coverage: Coverage) -> String {
+        let values = coverage.valueCount.groupedWithNoun("value")
+        let hasSeveralValues = coverage.valueCount > 1
+
+        let missedCount = coverage.valueCount - coverage.reachedCount
+        guard missedCount == 0 else {
+            let never = isPartial ? "not so far" : "never"
+            return hasSeveralValues ? "\(never) for \(missedCount.grouped) of \(values)" : never
+        }
+
+        var parts: [String] = []
+        if let milliseconds = coverage.milliseconds { parts.append("\(milliseconds.fixed(0)) ms") }
+        if let rounds = coverage.rounds { parts.append(Self.amount(rounds, of: "round")) }
+        if let messages = coverage.messages { parts.append(Self.amount(messages, of: "message")) }
+
+        let meanRemark = hasSeveralValues ? ", mean of \(values)" : ""
+        return parts.joined(separator: ", ") + meanRemark
+    }
+
+    /// Returns `1 round`, `7 rounds` or `7.5 rounds`.
+    private static func amount(_ number: Double, of noun: String) -> String {
+        guard let whole = Int(exactly: number) else { return "\(number.fixed(1)) \(noun)s" }
+        return whole.withNoun(noun)
+    }
+
+    // MARK: Verdicts
 
     /// The verdict on the only value of a run until convergence; nil if no live node lacks it, and
     /// for any other run.
@@ -144,21 +199,14 @@ extension RunReport {
         return unreachedText.map { "the value is missing at \($0)" }
     }
 
-    /// The live nodes that lack the value, such as `3 of the 20 live nodes`; nil unless the run has
-    /// exactly one value, and the protocol no other goal.
-    private var unreachedText: String? {
-        guard protocolReport.progress == nil, traffic.broadcastCount == 1,
-            let share = epidemic.reachedShare
-        else { return nil }
-        let count = Int(((1 - share) * Double(liveCount)).rounded())
-        return "\(count.grouped) of the \(liveCount.groupedWithNoun(nodeNoun))"
-    }
-
     /// The verdict on the protocol's own goal; nil if it has none, or if a value is missing too.
     var goalVerdict: Fact? {
-        guard let progress = protocolReport.progress, propagation.incomplete.isEmpty,
-            isValid || !progress.isMet
-        else { return nil }
-        return Fact(progress.isMet ? "valid" : "INVALID", progress.verdict)
+        guard let progress = protocolReport.progress, propagation.incomplete.isEmpty else {
+            return nil
+        }
+        guard progress.isMet else { return Fact("INVALID", progress.verdict) }
+
+        // A goal that is met does not explain why a run is invalid.
+        return isValid ? Fact("valid", progress.verdict) : nil
     }
 }

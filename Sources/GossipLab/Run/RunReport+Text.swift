@@ -2,295 +2,172 @@ import Engine
 import Formats
 import Text
 
-extension RunResults {
-    /// Returns the report on the run that `request` asks for: one fact per line, the verdict first.
-    func text(for request: RunRequest) -> String {
-        let scenario = report.scenario
-        let challenge = request.challenge
-        let series = report.isInterrupted ? [] : [RunOutcome(report)]
-        let causes = report.missingFacts + report.adviceFacts
-        let commands = [
-            report.valueToExplain.flatMap(request.command(explaining:)).map { Fact("explain", $0) },
-            Fact(
-                testCommandCompleting: challenge?.result(of: [ChallengeEvidence(report)]),
-                of: scenario,
-                preset: request.preset),
-        ]
-        let setting = [
-            Fact("scenario", scenario.summary.brokenAtCommas), scenario.commandsFact,
-            request.defaultsFact, Fact("digest", report.digest.digestText),
-        ]
-
-        let lines = { (facts: [Fact?]) in facts.flatMap { $0?.lines() ?? [] } }
-        let parts: [[String]] = [
-            lines([report.verdict] + report.challengeFacts(challenge)),
-            Fact.cautionLines(on: [(scenario, series)]) { request.command(for: $0) }, lines(causes),
-            lines([Fact(forcedHealingIn: report)]),
-            // A command stays in one line, so that it can be copied.
-            commands.compactMap { $0?.line }, lines(detectionFacts),
-            lines(report.epidemicFacts + report.figures), groups?.lines ?? [], lines(setting),
-            [Fact("repeat", request.repeatCommand).line],
-        ]
-        return parts.joined().joined(separator: "\n")
-    }
-
-    /// The results of failure detection, with the nodes' names; empty if there are none.
-    private var detectionFacts: [Fact] {
-        guard let membership else { return [] }
-        var facts = membership.facts
-        if report.endsEarly, !facts.isEmpty {
-            facts.append(Fact("", "failure detection was followed only until the early end"))
-        }
-        facts.append(Experiment(report.scenario).probeTraffic.fact)
-        return facts.map { $0.withNodeNames(report.scenario.overlay.nodeNames) }
-    }
-}
-
+/// The statistics in the report on a run, as lines of text:
+///
+///     messages     5.88 msgs/op, 11.29 per broadcast, 379.6 per second in 30 s
+///     stable       min 0  p50 545  p95 700  p99 767  max 848 ms
+///     propagation  min 419  p50 726  p95 820  p99 862  max 915 ms
+///     …
+///
+/// An *operation* (op) is a client's request: a broadcast or a read. The *stable* latency is the
+/// time until all reads show a value, whereas *propagation* is the time until all nodes have it.
 extension RunReport {
-    /// The report as text, without the details of a single run.
-    var text: String { RunResults(self).text(for: RunRequest(scenario)) }
-
-    private var hasValues: Bool {
-        traffic.broadcastCount > 0 || scenario.hasClients && protocolReport.progress == nil
-    }
-
-    /// False if clients only send single values, so that figures from reads mean nothing.
-    private var hasReads: Bool {
-        hasValues && scenario.workload.valueInterval == nil && !scenario.endsAtConvergence
-    }
-
-    private var hasOperations: Bool { hasValues && !scenario.endsAtConvergence }
-
-    /// Returns the verdict of the `chosen` challenge, or else of those whose load the run has.
-    fileprivate func challengeFacts(_ chosen: BroadcastChallenge?) -> [Fact] {
-        guard chosen != nil || !isInterrupted else { return [] }
-        return BroadcastChallenge.applicable(scenario, chosen: chosen).map {
-            Fact($0.result(of: [ChallengeEvidence(self)]))
-        }
-    }
+    static let unmeasuredStableText = "not measured: no client read before the end"
 
     /// The messages and latencies, beginning with those that the challenges limit.
-    fileprivate var figures: [Fact] {
+    var statisticsFacts: [Fact] {
         var facts = [Fact("messages", ratiosText)]
-        let cost = hasOperations ? traffic.messagesPerOperation : nil
-        if let outcomes = Fact(traffic.outcomes, messagesPerOperation: cost) {
+        if let outcomes = Fact(traffic.outcomes, messagesPerOperation: shownMessagesPerOperation) {
             facts.append(outcomes)
         }
+
         if hasReads {
-            facts += [
-                Fact("stable", stableText),
-                Fact("", "until all reads show a value: the latency that Maelstrom limits"),
-            ]
+            facts.append(Fact("stable", stableText))
+            facts.append(
+                Fact("", "until all reads show a value: the latency that Maelstrom limits"))
         }
         if hasValues { facts += propagationFacts + deliveryFacts }
-        facts += [Fact("counts", countsText), Fact("payload", payloadText)]
+
+        facts.append(Fact("counts", countsText))
+        facts.append(Fact("payload", payloadText))
+        if let kinds = Fact(kindsOf: traffic, in: scenario) { facts.append(kinds) }
+        if let faultsText { facts.append(Fact("faults", faultsText)) }
         return facts
-            + [Fact(kindsOf: traffic, in: scenario), faultsText.map { Fact("faults", $0) }]
-            .compactMap(\.self)
     }
 
+    /// True if the run is about values: clients have broadcast some, or could have while the
+    /// protocol has no other goal.
+    var hasValues: Bool { traffic.broadcastCount > 0 || (scenario.hasClients && !hasOwnGoal) }
+
+    /// True if the report counts the clients' operations, which a run until convergence does not.
+    private var hasOperations: Bool { hasValues && !scenario.endsAtConvergence }
+
+    /// False if clients only send single values, so that figures from reads mean nothing.
+    private var hasReads: Bool { hasOperations && scenario.workload.valueInterval == nil }
+
+    // MARK: Traffic
+
+    private var shownMessagesPerOperation: Double? {
+        hasOperations ? traffic.messagesPerOperation : nil
+    }
+
+    /// A text such as `5.88 msgs/op, 11.29 per broadcast, 379.6 per second in 30 s`.
     private var ratiosText: String {
-        [
-            (hasOperations ? traffic.messagesPerOperation : nil).map { "\($0.fixed(2)) msgs/op" },
-            traffic.messagesPerBroadcast.map { "\($0.fixed(2)) per broadcast" },
-            messagesPerSecond.map {
-                "\($0.fixed(1)) per second in \(duration.inSeconds.fixed(0)) s"
-            },
-        ].compactMap { $0 }.joined(separator: ", ")
+        var parts: [String] = []
+        if let perOperation = shownMessagesPerOperation {
+            parts.append("\(perOperation.fixed(2)) msgs/op")
+        }
+        if let perBroadcast = traffic.messagesPerBroadcast {
+            parts.append("\(perBroadcast.fixed(2)) per broadcast")
+        }
+        if let perSecond = messagesPerSecond {
+            parts.append("\(perSecond.fixed(1)) per second in \(duration.inSeconds.fixed(0)) s")
+        }
+        return parts.joined(separator: ", ")
     }
 
+    /// A text such as `11388 messages between nodes, 1938 operations, 1009 broadcasts`.
     private var countsText: String {
-        let operations =
-            ", \(traffic.operationCount.withNoun("operation")), \(traffic.broadcastCount.withNoun("broadcast"))"
-        return "\(traffic.serverSendCount.withNoun("message")) between nodes"
-            + (hasOperations ? operations : "")
+        var parts = ["\(traffic.serverSendCount.withNoun("message")) between nodes"]
+        if hasOperations {
+            parts.append(traffic.operationCount.withNoun("operation"))
+            parts.append(traffic.broadcastCount.withNoun("broadcast"))
+        }
+        return parts.joined(separator: ", ")
     }
 
+    /// A text such as `2.13 values and 107.7 bytes per message, 633 bytes/op, 1215 per broadcast`.
     private var payloadText: String {
         guard let values = traffic.valuesPerMessage, let bytes = traffic.bytesPerMessage else {
             return "nothing sent"
         }
-        return [
-            (hasValues ? "\(values.fixed(2)) values and " : "")
-                + "\(bytes.fixed(1)) bytes per message",
-            (hasOperations ? traffic.bytesPerOperation : nil).map { "\($0.fixed(0)) bytes/op" },
-            traffic.bytesPerBroadcast.map { "\($0.fixed(0)) per broadcast".nonBreaking },
-        ].compactMap { $0 }.joined(separator: ", ")
+
+        let valuesPart = hasValues ? "\(values.fixed(2)) values and " : ""
+        var parts = ["\(valuesPart)\(bytes.fixed(1)) bytes per message"]
+        if hasOperations, let perOperation = traffic.bytesPerOperation {
+            parts.append("\(perOperation.fixed(0)) bytes/op")
+        }
+        if let perBroadcast = traffic.bytesPerBroadcast {
+            parts.append("\(perBroadcast.fixed(0)) per broadcast".nonBreaking)
+        }
+        return parts.joined(separator: ", ")
     }
 
-    /// The numbers of dropped and duplicated messages and of time-outs; nil if all are 0.
+    /// The numbers of dropped and duplicated messages and of time-outs, such as `12 cut, 3 dropped,
+    /// 1 time-out`; nil if all are 0.
     private var faultsText: String? {
-        let counts = [
-            (traffic.cutCount, "cut"), (traffic.lostCount, "dropped"),
-            (traffic.downCount, "at nodes that were down"),
-            (traffic.duplicateCount, "arrived twice"),
-            (traffic.timeOutCount, traffic.timeOutCount == 1 ? "time-out" : "time-outs"),
-        ].filter { $0.0 > 0 }
-        return counts.isEmpty ? nil : counts.map { "\($0.0) \($0.1)" }.joined(separator: ", ")
+        var parts: [String] = []
+        func add(_ count: Int, _ label: String) {
+            if count > 0 { parts.append("\(count) \(label)") }
+        }
+
+        add(traffic.cutCount, "cut")
+        add(traffic.lostCount, "dropped")
+        add(traffic.downCount, "at nodes that were down")
+        add(traffic.duplicateCount, "arrived twice")
+        add(traffic.timeOutCount, traffic.timeOutCount == 1 ? "time-out" : "time-outs")
+        return parts.isEmpty ? nil : parts.joined(separator: ", ")
     }
 
-    /// The latency per delivery and the duplicates per node, as far as they were measured.
-    private var deliveryFacts: [Fact] {
-        let latency = Metric.meanDeliveryLatency.value(in: self).map { mean in
-            let quantiles = [0.5, 0.95, 0.99, 1].compactMap { (share: Double) in
-                Metric.deliveryLatency(share).value(in: self).map {
-                    "\(share.percentileLabel) \($0.fixed(0))"
-                }
-            }
-            let numbers = (["mean \(mean.fixed(0))"] + quantiles).joined(separator: "  ")
-            return Fact("delivery", "\(numbers) ms " + "until a node has a value".nonBreaking)
-        }
-        let duplicates = Metric.duplicatesPerNode.value(in: self).map {
-            Fact("duplicates", "\($0.fixed(2)) per node and value")
-        }
-        return [latency, duplicates].compactMap(\.self)
-    }
-
-    /// The word for a node that must have all values.
-    private var judgedNoun: String { scenario.convergesOnLiveNodes ? nodeNoun : "node" }
-
-    private var propagationFacts: [Fact] {
-        let incomplete = propagation.incomplete.count
-        let reached =
-            "\(propagation.completeCount) of \(propagation.completeCount + incomplete) values "
-            + "at every \(judgedNoun) \(isPartial ? "so far" : "in the end")"
-        guard let latencies = propagation.latencies.text({ $0.inMilliseconds.fixed(0) }) else {
-            return [Fact("propagation", reached)]
-        }
-        let count = propagation.latencyCount
-        let measured = count == propagation.completeCount ? "" : " of \(count) values"
-        return [
-            Fact(
-                "propagation",
-                "\(latencies)\(measured) " + "until all nodes have a value".nonBreaking),
-            Fact("", reached),
-        ]
-    }
-
-    static let unmeasuredStableText = "not measured: no client read before the end"
+    // MARK: Latencies
 
     private var stableText: String {
         if hasOnlyFinalReads { return Self.unmeasuredStableText }
         return Quantiles(sorted: workload.stableLatencies).text { "\($0)" } ?? "nothing to measure"
     }
 
-    // MARK: Verdicts
+    /// The time until all nodes had a value, and the number of values that got so far:
+    ///
+    ///     propagation  min 419  p50 726  p95 820  p99 862  max 915 ms
+    ///                  until all nodes have a value
+    ///                  1009 of 1009 values at every node in the end
+    private var propagationFacts: [Fact] {
+        let completeCount = propagation.completeCount
+        let valueCount = completeCount + propagation.incomplete.count
+        let when = isPartial ? "so far" : "in the end"
+        let reached = "\(completeCount) of \(valueCount) values at every \(judgedNoun) \(when)"
 
-    /// The causes of missing values.
-    fileprivate var missingFacts: [Fact] {
-        guard !missingValues.isEmpty, protocolReport.progress == nil else { return [] }
-        let run = PlannedRun(scenario)
-        // In a disconnected topology, several states have one cause.
-        let groups = missingValues.grouped {
-            Self.cause(of: $0.state, count: 1, in: run)
+        guard let quantiles = propagation.latencies.text({ $0.inMilliseconds.fixed(0) }) else {
+            return [Fact("propagation", reached)]
         }
-        let causes = groups.map { _, groups in
-            let state = groups[0].state
-            let count = groups.reduce(0) { $0 + $1.count }
-            return
-                "\(count.groupedWithNoun("value")) \(Self.cause(of: state, count: count, in: run))"
+
+        let measuredCount = propagation.latencyCount
+        let sample = measuredCount == completeCount ? "" : " of \(measuredCount) values"
+        let meaning = "until all nodes have a value".nonBreaking
+        return [Fact("propagation", "\(quantiles)\(sample) \(meaning)"), Fact("", reached)]
+    }
+
+    /// The latency per delivery and the duplicates per node, as far as they were measured:
+    ///
+    ///     delivery     mean 499  p50 507  p95 801  p99 817  max 915 ms
+    ///                  until a node has a value
+    ///     duplicates   0.00 per node and value
+    private var deliveryFacts: [Fact] {
+        var facts: [Fact] = []
+        if let mean = Metric.meanDeliveryLatency.value(in: self) {
+            var numbers = ["mean \(mean.fixed(0))"]
+            for share: Double in [0.5, 0.95, 0.99, 1] {
+                guard let latency = Metric.deliveryLatency(share).value(in: self) else { continue }
+                numbers.append("\(share.percentileLabel) \(latency.fixed(0))")
+            }
+            let meaning = "until a node has a value".nonBreaking
+            facts.append(Fact("delivery", "\(numbers.joined(separator: "  ")) ms \(meaning)"))
         }
-        var facts = [Fact("missing", causes.joined(separator: "; "))]
-        if !isPartial, missingValueVerdict == nil, !workload.lost.isEmpty {
-            facts.append(
-                Fact("", "Maelstrom calls a value lost only if the very last read lacks it"))
+
+        if let duplicates = Metric.duplicatesPerNode.value(in: self) {
+            facts.append(Fact("duplicates", "\(duplicates.fixed(2)) per node and value"))
         }
         return facts
-    }
-
-    /// Returns a predicate without the word "lost", which a report keeps for Maelstrom's verdict.
-    private static func cause(of state: ValueState, count: Int, in run: PlannedRun) -> String {
-        let were = count == 1 ? "was" : "were"
-        let usual = state.verbPhrase(count: count)
-        return switch state {
-        case .lost(.cut): "\(were) stopped by a cut"
-        case .lost(.lost): "\(were) not sent again after a message was dropped"
-        case .lost(.down): "\(were) erased or stopped by a crash"
-        case .diedOut, .unreachable: lackOfPaths(in: run) ?? usual
-        case .complete, .inFlight, .waiting, .blocked, .splitBrain, .unknown: usual
-        }
-    }
-
-    /// Returns a predicate if the topology is not connected at some time; otherwise nil.
-    private static func lackOfPaths(in run: PlannedRun) -> String? {
-        let reasons = run.successiveScenarios.map(\.unreachableNodesWarning)
-        guard let reason = reasons.compactMap(\.self).first else { return nil }
-        return reasons.contains(nil)
-            ? "died out, or had no path while the topology was not connected"
-            : "cannot reach all nodes: \(reason)"
-    }
-
-    /// The value for the command `explain`; nil if all have arrived or are merely under way.
-    var valueToExplain: ValueID? {
-        let hasFailed = isPartial ? missingValues.contains(where: \.state.isStranded) : !isValid
-        return hasFailed && protocolReport.progress == nil ? exampleMissingValue : nil
-    }
-
-    /// The likely causes of missing values.
-    fileprivate var adviceFacts: [Fact] {
-        guard !isPartial, !areAllDown, !propagation.incomplete.isEmpty else { return [] }
-        let mistakes = Fact.adviceOnFile(
-            in: scenario, sendsNoValues: traffic.serverSendCount > 0 && traffic.sentCopies == 0,
-            lateTimer: timerDueAfterEnd)
-        return mistakes.isEmpty ? [adviceOnSettings].compactMap(\.self) : mistakes
-    }
-
-    /// The advice after a split brain, if uplinks are full, or if the protocol recovers only recent
-    /// values; else nil.
-    private var adviceOnSettings: Fact? {
-        let spreading = scenario.broadcastProtocol
-        if missingValues.contains(where: { $0.state == .splitBrain }) { return .rejoinAdvice }
-        if hasQueuedValues {
-            return Fact(
-                "advice",
-                "the uplinks had not sent all copies when the run ended: raise '--recovery' or "
-                    + "'--bandwidth'")
-        }
-        guard missingValues.contains(where: \.state.hasStopped), let limit = spreading.repairLimit
-        else { return nil }
-        let count = spreading.silentNodes(among: scenario.nodeCount).count
-        let silence =
-            count == 0
-            ? "" : "\(count.groupedWithNoun("node is", plural: "nodes are")) silent, and "
-        return Fact("advice", "\(silence)\(limit): add '--gossip-mode push-pull-digest'")
-    }
-
-    fileprivate var verdict: Fact {
-        if isPartial {
-            let mayArrive = missingValues.contains { !$0.state.hasStopped }
-            let end =
-                endsEarly
-                ? scenario.earlyEndText(after: duration)
-                : "ended after \(duration.inSeconds.fixed(3)) simulated seconds"
-            return Fact(
-                "PARTIAL",
-                end
-                    + (mayArrive ? ": missing values may still have been on their way" : ""))
-        }
-        if areAllDown && !isValid { return Fact("INVALID", "all nodes are down in the end") }
-        if let goalVerdict { return goalVerdict }
-        if isValid {
-            return Fact(
-                "valid",
-                workload.validity == .valid
-                    ? "every value is at every \(judgedNoun) in the end"
-                    : hasValues
-                        ? "there was no value to lose"
-                        : "the run has ended; without clients, nothing is checked")
-        }
-        if let missingValueVerdict { return Fact("INVALID", missingValueVerdict) }
-        let missing = "missing at some \(judgedNoun)"
-        let losses = [(workload.lost, "lost"), (propagation.incomplete, missing)]
-            .filter { !$0.0.isEmpty }.map { "\($0.count) \($1): \($0.listed(atMost: 5))" }
-        return Fact("INVALID", losses.joined(separator: "; "))
     }
 }
 
 extension Quantiles {
-    /// Returns the quantiles in one line, in milliseconds; nil if there are none.
-    func text(_ element: (Element) -> String) -> String? {
+    /// Returns the quantiles in one line, such as `min 0  p50 545  p95 700  p99 767  max 848 ms`;
+    /// nil if there are none. `milliseconds` gives the text of one element.
+    func text(_ milliseconds: (Element) -> String) -> String? {
         guard !entries.isEmpty else { return nil }
-        return entries.map { "\($0.share.percentileLabel) \(element($0.value))" }
-            .joined(separator: "  ") + " ms"
+
+        let numbers = entries.map { "\($0.share.percentileLabel) \(milliseconds($0.value))" }
+        return numbers.joined(separator: "  ") + " ms"
     }
 }

@@ -4,13 +4,19 @@ import Text
 
 /// The run that a command line asks for. It carries the challenge, the preset and the warnings from
 /// the options to the report. `run`, `trace` and `explain` read their options through it.
+///
+/// The run may come from a *session*, which is a scenario with commands at given times:
+///
+///     --topology heap --seed 7      options alone
+///     --do 'kill n3@2s end@9s'      a session that was typed
+///     --scenario session.json       a stored session, whose digest shows if a repetition is exact
 struct RunRequest {
     /// The scenario, with the commands of the session as its script.
     private(set) var scenario: Scenario
     /// The session of `--do` or `--scenario`; nil if neither is given.
     private(set) var session: Session?
     /// The options of a session; nil if the request does not come from a command line.
-    private var repetition: SessionOptions?
+    private var sessionOptions: SessionOptions?
     private var options = ScenarioOptions()
 
     /// Creates the request for a run of `scenario`, without any options.
@@ -22,18 +28,22 @@ struct RunRequest {
     ///
     /// Throws a `ValidationError` about the first mistake.
     init(
-        _ repetition: SessionOptions, _ options: ScenarioOptions, isExact: Bool = false,
+        _ sessionOptions: SessionOptions, _ options: ScenarioOptions, isExact: Bool = false,
         isJob: Bool = false
     ) throws {
-        var repetition = repetition
-        let options = try repetition.moveBareWords(to: options)
-        let session = try repetition.session(with: options, checksMessages: !isJob)
-        let isStored = session?.digest != nil
-        scenario =
-            try (isExact && isStored ? session?.replayScenario() : session?.scriptedScenario())
-            ?? options.scenario()
+        var sessionOptions = sessionOptions
+        let options = try sessionOptions.moveBareWords(to: options)
+        let session = try sessionOptions.session(with: options, checksMessages: !isJob)
+
+        if let session {
+            let isStored = session.digest != nil
+            scenario =
+                try isExact && isStored ? session.replayScenario() : session.scriptedScenario()
+        } else {
+            scenario = try options.scenario()
+        }
         self.session = session
-        self.repetition = repetition
+        self.sessionOptions = sessionOptions
         self.options = options
     }
 
@@ -52,7 +62,7 @@ struct RunRequest {
 
     /// Prints the warnings about the options and the scenario on standard error.
     func printWarnings() {
-        Scenario.printWarnings(repetition?.warnings(about: options, in: scenario) ?? [])
+        Scenario.printWarnings(sessionOptions?.warnings(about: options, in: scenario) ?? [])
         Scenario.printWarnings([session?.replayWarning].compactMap(\.self))
         if options.given.contains("topology") { Scenario.warnAboutUnusedTopology(in: [scenario]) }
         Scenario.warnAboutSettingsAndCost(of: [scenario])
@@ -63,33 +73,42 @@ struct RunRequest {
     func printResultWarnings(_ result: ScriptResult?, digest: UInt64?) {
         guard !ProgressLine.isInterrupted else { return }
         Scenario.warnAboutUnusedCommands(listedIn: result?.unusedCommands ?? [])
-        let difference = digest.flatMap { session?.mismatchWarning(forDigest: $0) }
-        Scenario.printWarnings([difference].compactMap(\.self))
+
+        let mismatch = digest.flatMap { session?.mismatchWarning(forDigest: $0) }
+        Scenario.printWarnings([mismatch].compactMap(\.self))
     }
 
     /// Returns the request to run instead if a stored session has not ended with its `digest`; nil
     /// if it has. Throws a `ValidationError` unless the version may be the cause.
     func fallbackRequest(afterDigest digest: UInt64) throws -> RunRequest? {
-        guard let session,
-            let other = try repetition?.fallbackSession(for: session, replayDigest: digest)
+        guard let session, let sessionOptions else { return nil }
+        guard let fallback = try sessionOptions.fallbackSession(for: session, replayDigest: digest)
         else { return nil }
+
         var request = self
-        request.session = other
-        request.scenario = try other.replayScenario()
+        request.session = fallback
+        request.scenario = try fallback.replayScenario()
         return request
     }
 
     /// The fact about the defaults that `--do` has changed; nil if there are none.
+    ///
+    ///     defaults     --do begins with those of the dashboard, --rate 2 and
+    ///                  --gossip-mode push; for those of 'run', add the name maelstrom-grid
     var defaultsFact: Fact? {
-        guard repetition?.hasCommands == true, let usual = try? options.scenario() else {
-            return nil
+        guard let sessionOptions, sessionOptions.hasCommands else { return nil }
+        guard let withoutCommands = try? options.scenario() else { return nil }
+
+        let changedNames = ["rate", "gossip-mode"].filter { name in
+            withoutCommands.text(of: name) != scenario.text(of: name)
         }
-        let changed = ["rate", "gossip-mode"].filter { usual.text(of: $0) != scenario.text(of: $0) }
-        guard !changed.isEmpty else { return nil }
-        let list = changed.map { "--\($0) \(scenario.text(of: $0))".nonBreaking }
+        guard !changedNames.isEmpty else { return nil }
+
+        let changedOptions = changedNames.map { "--\($0) \(scenario.text(of: $0))".nonBreaking }
+        let list = changedOptions.joined(separator: " and ")
         return Fact(
             "defaults",
-            "--do begins with those of the dashboard, \(list.joined(separator: " and ")); for "
+            "--do begins with those of the dashboard, \(list); for "
                 + "those of 'run', add the name maelstrom-grid")
     }
 
@@ -97,7 +116,8 @@ struct RunRequest {
 
     /// The shell command that repeats the run.
     var repeatCommand: String {
-        storedArguments.map { (["gossip-lab", "run"] + $0).shellCommand } ?? command(for: scenario)
+        guard let sessionFileArguments else { return command(for: scenario) }
+        return (["gossip-lab", "run"] + sessionFileArguments).shellCommand
     }
 
     /// Returns the shell command for a `variant` of the run, with further `options`.
@@ -107,19 +127,26 @@ struct RunRequest {
 
     /// Returns the shell command that explains `value`; nil if only `run` can repeat the session.
     func command(explaining value: ValueID) -> String? {
-        guard let stored = storedArguments else {
+        guard let sessionFileArguments else {
             return scenario.command("explain", extraOptions: ["\(value)"], preset: preset)
         }
-        guard (try? session?.scriptedScenario()) != nil else { return nil }
-        return (["gossip-lab", "explain", "\(value)"] + stored).shellCommand
+
+        let canBeScripted = (try? session?.scriptedScenario()) != nil
+        guard canBeScripted else { return nil }
+        return (["gossip-lab", "explain", "\(value)"] + sessionFileArguments).shellCommand
     }
 
-    /// The options that name the file of a session whose end only that file has exactly; nil for
-    /// any other run.
-    private var storedArguments: [String]? {
-        guard scenario.script?.eventCountAtEnd != nil, let path = repetition?.scenario else {
+    /// The options that name the file of a stored session, such as `--scenario session.json`, if
+    /// the run ends after a certain number of events, which only that file records. Nil for any
+    /// other run.
+    private var sessionFileArguments: [String]? {
+        guard scenario.script?.eventCountAtEnd != nil, let path = sessionOptions?.scenario else {
             return nil
         }
-        return ["--scenario", path] + (scenario.protocolFile.map { ["--protocol", $0.path] } ?? [])
+
+        // A session does not store the code of its protocol file.
+        var arguments = ["--scenario", path]
+        if let file = scenario.protocolFile { arguments += ["--protocol", file.path] }
+        return arguments
     }
 }

@@ -2,7 +2,10 @@ import Engine
 import Formats
 import Maelstrom
 
-/// The report on one run, with the details that only a single run has.
+/// The report on one run, with the details that only a single run has: the results for each group
+/// of nodes, such as a data centre, and those of the failure detector.
+///
+/// Failure detection is measured in a second run of the scenario, which may last longer.
 struct RunResults {
     let report: RunReport
     /// The results of the groups of a latency map; nil if there are none.
@@ -16,13 +19,14 @@ struct RunResults {
     /// only what a sweep keeps.
     init(running scenario: Scenario, hasDetails: Bool, showing line: ProgressLine) {
         let experiment = Experiment(scenario)
-        let isWanted = { (progress: RunProgress) in line.update { progress.text } }
+        let shouldContinue = { (progress: RunProgress) in line.update { progress.text } }
         guard hasDetails else {
-            report = experiment.run(while: isWanted)
+            report = experiment.run(while: shouldContinue)
             return
         }
 
-        (report, groups) = experiment.runByGroups(while: isWanted)
+        (report, groups) = experiment.runByGroups(while: shouldContinue)
+
         if scenario.detectsFailures, !report.isInterrupted {
             let detection = Experiment(scenario.forFailureDetection(endsEarly: report.isPartial))
             membership = detection.runFailureDetector { progress in
@@ -32,23 +36,21 @@ struct RunResults {
     }
 
     /// Adds details by running `scenario`, which must be that of the report, again.
-    mutating func addDetails(
-        of scenario: Scenario, includesGroups hasGroups: Bool,
-        includesMembership hasMembership: Bool
-    ) {
-        if hasGroups { groups = Experiment(scenario).runByGroups().groups }
-        if hasMembership {
-            membership = Experiment(scenario.forFailureDetection(endsEarly: report.isPartial))
-                .runFailureDetector()
+    mutating func addDetails(of scenario: Scenario, includesGroups: Bool, includesMembership: Bool)
+    {
+        if includesGroups { groups = Experiment(scenario).runByGroups().groups }
+        if includesMembership {
+            let detection = Experiment(scenario.forFailureDetection(endsEarly: report.isPartial))
+            membership = detection.runFailureDetector()
         }
     }
 
     /// Returns the results as JSON, with the verdict in `challenge`. With a `session`, which has
     /// the commands of the run, the dashboard can open them.
     func json(in challenge: BroadcastChallenge?, as session: Session? = nil) -> JSONValue {
-        let json = report.json(with: groups, membership)
-        return (session?.json(extending: json) ?? json).withVerdict(
-            in: challenge, on: [ChallengeEvidence(report)])
+        var json = report.json(with: groups, membership)
+        if let session { json = session.json(extending: json) }
+        return json.withVerdict(in: challenge, on: [ChallengeEvidence(report)])
     }
 }
 

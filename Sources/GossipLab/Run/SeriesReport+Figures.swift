@@ -2,113 +2,167 @@ import Engine
 import Formats
 import Text
 
-/// The main figures of a series, under the labels that a single run has.
+/// The main figures of a *series* (one scenario with many seeds), under the labels that a single
+/// run has.
+///
+/// If each run has many values, it has its own quantiles, and the report shows their means:
+///
+///     messages     5.88 msgs/op, 11.29 per broadcast (mean of 20 runs)
+///     propagation  min 419  p50 726  p95 820  p99 862  max 915 ms (mean of 20 runs)
+///
+/// If each run has one value, the report shows quantiles over the runs:
+///
+///     propagation  min 900  p50 1100  p95 1500 ms  p99 never  max never
 extension SeriesReport {
-    /// The means over the runs. If each run has one value, its times are quantiles over the runs.
+    /// The numbers that the runs have measured for one metric. Infinity stands for "never".
+    private struct Sample {
+        let values: [Double]
+        let unit: String
+    }
+
+    /// The messages and the latencies; empty if there are no clients.
     var statisticsFacts: [Fact] {
         guard scenario.hasClients else { return [] }
-        let costs = [
-            scenario.endsAtConvergence ? nil : mean(.messagesPerOperation).map { "\($0) msgs/op" },
-            mean(.messagesPerBroadcast).map { "\($0) per broadcast" },
-        ].compactMap(\.self)
-        let costText = costs.joined(separator: ", ") + meansRemark(on: .messagesPerBroadcast)
-        let stable =
-            hasOnlyFinalReads ? RunReport.unmeasuredStableText : meanQuantiles(Metric.stableLatency)
 
-        let facts = [
-            costs.isEmpty ? nil : Fact("messages", costText),
-            hasReads ? stable.map { Fact("stable", $0) } : nil,
-        ]
-        return facts.compactMap(\.self) + (hasOneValue ? factsOnOneValue : factsOnManyValues)
+        var facts: [Fact] = []
+        if let messagesText { facts.append(Fact("messages", messagesText)) }
+        if hasReads, let stableText { facts.append(Fact("stable", stableText)) }
+        return facts + (hasOneValue ? factsOnOneValue : factsOnManyValues)
     }
+
+    /// True if the protocol gossips in rounds alone.
+    var hasRounds: Bool { scenario.broadcastProtocol.intervalIfOnlyRounds != nil }
 
     /// False if clients only send single values.
     var hasReads: Bool { scenario.workload.valueInterval == nil && !scenario.endsAtConvergence }
 
+    /// True if no client read before the end in any run, so that stable latencies mean nothing.
     var hasOnlyFinalReads: Bool { !outcomes.isEmpty && outcomes.allSatisfy(\.hasOnlyFinalReads) }
 
     /// True if clients broadcast exactly one value in every run.
-    var hasOneValue: Bool {
-        !outcomes.isEmpty
-            && outcomes.allSatisfy { outcome in
-                // An outcome does not count its values, but its ratio shows if there is only one.
-                guard let ratio = Metric.messagesPerBroadcast.value(in: outcome) else {
-                    return false
-                }
-                return ratio == Metric.messages.value(in: outcome)
-                    && (ratio > 0 || scenario.endsAtConvergence)
-            }
+    var hasOneValue: Bool { !outcomes.isEmpty && outcomes.allSatisfy(isOfOneValue) }
+
+    private func isOfOneValue(_ outcome: RunOutcome) -> Bool {
+        // An outcome does not count its values. But with only one, the messages per broadcast
+        // equal the messages.
+        guard let perBroadcast = Metric.messagesPerBroadcast.value(in: outcome),
+            perBroadcast == Metric.messages.value(in: outcome)
+        else { return false }
+
+        // Without any messages, the two are equal for any number of values.
+        return perBroadcast > 0 || scenario.endsAtConvergence
     }
+
+    /// Returns the value of `metric` in each run that has measured it.
+    func values(of metric: Metric) -> [Double] { outcomes.compactMap { metric.value(in: $0) } }
 
     // MARK: Means
 
-    private func mean(_ metric: Metric) -> String? {
-        outcomes.mean(of: metric).mean.map(metric.tableCellText)
-    }
-
-    /// Returns the end of a line with means, which counts the runs that have `metric`.
-    private func meansRemark(on metric: Metric) -> String {
-        let count = outcomes.mean(of: metric).count
-        let isOneOfMany = count == 1 && outcomes.count > 1
-        return isOneOfMany ? " " + "(in 1 run)".nonBreaking : Fact.meanRemark(runCount: count)
-    }
-
-    /// Returns the mean of each quantile that the runs have taken over their values.
-    private func meanQuantiles(_ metric: (Double) -> Metric) -> String? {
-        let texts = Quantiles<Int>.shares.compactMap { share in
-            mean(metric(share)).map { "\(share.percentileLabel) \($0)" }
+    private var messagesText: String? {
+        var parts: [String] = []
+        if !scenario.endsAtConvergence, let perOperation = meanText(of: .messagesPerOperation) {
+            parts.append("\(perOperation) msgs/op")
         }
-        guard !texts.isEmpty else { return nil }
-        return texts.joined(separator: "  ") + " ms" + meansRemark(on: metric(1))
+        if let perBroadcast = meanText(of: .messagesPerBroadcast) {
+            parts.append("\(perBroadcast) per broadcast")
+        }
+
+        guard !parts.isEmpty else { return nil }
+        return parts.joined(separator: ", ") + meansRemark(on: .messagesPerBroadcast)
+    }
+
+    private var stableText: String? {
+        if hasOnlyFinalReads { return RunReport.unmeasuredStableText }
+        return meanQuantilesText(of: Metric.stableLatency)
     }
 
     private var factsOnManyValues: [Fact] {
-        guard let text = meanQuantiles(Metric.latency) else { return [] }
+        guard let text = meanQuantilesText(of: Metric.latency) else { return [] }
         return [
             Fact("propagation", text),
             Fact("", "until all nodes have a value: the latency in the table"),
         ]
     }
 
+    private func meanText(of metric: Metric) -> String? {
+        outcomes.mean(of: metric).mean.map(metric.tableCellText)
+    }
+
+    /// Returns the mean of each quantile that the runs have taken over their values. `metricAt`
+    /// gives the metric for a quantile, such as 0.95.
+    private func meanQuantilesText(of metricAt: (Double) -> Metric) -> String? {
+        var numbers: [String] = []
+        for share in Quantiles<Int>.shares {
+            guard let mean = meanText(of: metricAt(share)) else { continue }
+            numbers.append("\(share.percentileLabel) \(mean)")
+        }
+
+        guard !numbers.isEmpty else { return nil }
+        let maximum = metricAt(1)
+        return numbers.joined(separator: "  ") + " ms" + meansRemark(on: maximum)
+    }
+
+    /// Returns the end of a line with means, such as ` (mean of 20 runs)`. It counts the runs that
+    /// have `metric`.
+    private func meansRemark(on metric: Metric) -> String {
+        let runCount = outcomes.mean(of: metric).count
+        let isOneOfMany = runCount == 1 && outcomes.count > 1
+        return isOneOfMany ? " " + "(in 1 run)".nonBreaking : Fact.meanRemark(runCount: runCount)
+    }
+
     // MARK: Quantiles over the runs
 
     private var factsOnOneValue: [Fact] {
-        // A run that does not converge has no rounds.
-        let rounds = hasRounds ? outcomes.map { Metric.rounds.value(in: $0) ?? .infinity } : []
         let runs = outcomes.count.groupedWithNoun("run")
-        var facts = Self.facts(
-            "propagation", [(values(of: .timeToAllNodes(1)), "ms"), (rounds, "rounds")])
+
+        var untilAllNodes = [Sample(values: values(of: .timeToAllNodes(1)), unit: "ms")]
+        if hasRounds {
+            // A run that does not converge has no rounds.
+            let rounds = outcomes.map { Metric.rounds.value(in: $0) ?? .infinity }
+            untilAllNodes.append(Sample(values: rounds, unit: "rounds"))
+        }
+        var facts = Self.quantileFacts("propagation", of: untilAllNodes)
         facts.append(Fact("", "until all nodes have the value: quantiles over \(runs)"))
 
         for level in Coverage.Level.allCases {
-            let samples = zip(Metric.coverage(level).map(values), ["ms", "rounds", "messages"])
-            facts += Self.facts("to \(level.rawValue) %", Array(samples))
+            let untilLevel = [
+                Sample(values: values(of: .time(to: level)), unit: "ms"),
+                Sample(values: values(of: .rounds(to: level)), unit: "rounds"),
+                Sample(values: values(of: .messages(to: level)), unit: "messages"),
+            ]
+            facts += Self.quantileFacts("to \(level.rawValue) %", of: untilLevel)
         }
-        return facts + [Fact("", "until that share of the nodes has it: quantiles over \(runs)")]
+        facts.append(Fact("", "until that share of the nodes has it: quantiles over \(runs)"))
+        return facts
     }
 
-    func values(of metric: Metric) -> [Double] { outcomes.compactMap { metric.value(in: $0) } }
+    /// Returns a line with the quantiles of each sample, or a single "never". Only the first line
+    /// has the `name`.
+    private static func quantileFacts(_ name: String, of samples: [Sample]) -> [Fact] {
+        let hasAnyNumber = samples.contains { $0.values.contains(where: \.isFinite) }
+        guard hasAnyNumber else { return [Fact(name, "never")] }
 
-    /// Returns a line with the quantiles of each sample, or a single "never".
-    private static func facts(_ name: String, _ samples: [(values: [Double], unit: String)])
-        -> [Fact]
-    {
-        guard samples.contains(where: { $0.values.contains(where: \.isFinite) }) else {
-            return [Fact(name, "never")]
+        var facts: [Fact] = []
+        for sample in samples where !sample.values.isEmpty {
+            facts.append(Fact(facts.isEmpty ? name : "", quantilesText(of: sample)))
         }
-        return samples.filter { !$0.values.isEmpty }.enumerated().map { index, sample in
-            Fact(index == 0 ? name : "", quantilesText(of: sample.values, in: sample.unit))
-        }
+        return facts
     }
 
-    /// Returns the quantiles of `values`, with the unit after the last that is not "never".
-    private static func quantilesText(of values: [Double], in unit: String) -> String {
-        let digits = unit == "rounds" && values.contains { $0 != $0.rounded() } ? 1 : 0
-        let entries = Quantiles(sorted: values.sorted()).entries
-        let lastNumber = entries.lastIndex(where: \.value.isFinite)
-        return entries.enumerated().map { index, entry in
-            let value = entry.value.isFinite ? entry.value.fixed(digits) : "never"
-            return "\(entry.share.percentileLabel) \(value)\(index == lastNumber ? " \(unit)" : "")"
-        }.joined(separator: "  ")
+    /// Returns the quantiles of `sample`, with the unit after the last that is not "never".
+    private static func quantilesText(of sample: Sample) -> String {
+        let hasPartialRounds =
+            sample.unit == "rounds" && sample.values.contains { $0 != $0.rounded() }
+        let decimalCount = hasPartialRounds ? 1 : 0
+
+        let entries = Quantiles(sorted: sample.values.sorted()).entries
+        var texts = entries.map { entry in
+            let number = entry.value.isFinite ? entry.value.fixed(decimalCount) : "never"
+            return "\(entry.share.percentileLabel) \(number)"
+        }
+        if let lastNumber = entries.lastIndex(where: \.value.isFinite) {
+            texts[lastNumber] += " \(sample.unit)"
+        }
+        return texts.joined(separator: "  ")
     }
 }

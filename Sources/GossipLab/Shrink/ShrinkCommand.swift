@@ -6,7 +6,11 @@ import Harness
 import Maelstrom
 import Search
 
-/// `gossip-lab shrink`: reduces a failed run to a minimal run.
+/// `gossip-lab shrink`: reduces a failed run to a minimal run, with fewer faults, nodes and
+/// requests, whose events are easier to follow.
+///
+///     gossip-lab shrink store/latest           reruns the real program of a logged test
+///     gossip-lab shrink --nemesis partition    reruns simulated nodes
 struct ShrinkCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "shrink",
@@ -39,12 +43,8 @@ struct ShrinkCommand: ParsableCommand {
     var options: ScenarioOptions
 
     mutating func validate() throws {
-        if let word = log, !LineFile.exists(at: word) || BareWord.isProtocolFile(word), word != "-",
-            let option = BareWord.option(for: word)
-        {
-            try options.addBareWord(option, word)
-            log = nil
-        }
+        try moveBareWordToOptions()
+
         guard log != nil || !options.given.isEmpty else {
             throw ValidationError(
                 "name the folder of a run that failed, such as store/latest, or options of a simulated "
@@ -54,6 +54,7 @@ struct ShrinkCommand: ParsableCommand {
             throw ValidationError(
                 "'--stress' is for real nodes: name the folder of a run, such as store/latest.")
         }
+
         let scenario = try options.scenario()
         if let log, !options.given.isEmpty {
             throw ValidationError("'\(log)' has its own scenario: omit the scenario options.")
@@ -63,77 +64,120 @@ struct ShrinkCommand: ParsableCommand {
         }
     }
 
+    /// Turns the argument into an option if it names no log, but something such as `heap` or
+    /// `mine.py`.
+    private mutating func moveBareWordToOptions() throws {
+        guard let word = log, word != "-" else { return }
+
+        let mayBeLog = LineFile.exists(at: word) && !BareWord.isProtocolFile(word)
+        guard !mayBeLog, let option = BareWord.option(for: word) else { return }
+        try options.addBareWord(option, word)
+        log = nil
+    }
+
     func run() throws {
         let line = ProgressLine()
         defer { line.clear() }
-        guard let log else { return try shrinkSimulation(line) }
-        let shrinking = try shrinking(log, line)
-        let minimal = try shrinking.shrink {
-            line.update { "shrinking: \(shrinking.runCount) runs so far" }
+
+        if let log {
+            try shrinkTest(loggedAt: log, showing: line)
+        } else {
+            try shrinkSimulation(showing: line)
+        }
+    }
+
+    // MARK: Real nodes
+
+    private func shrinkTest(loggedAt path: String, showing line: ProgressLine) throws {
+        let shrinker = try makeShrinker(for: path, showing: line)
+        let minimal = try shrinker.shrink {
+            line.update { "shrinking: \(shrinker.runCount) runs so far" }
         }
         line.clear()
-        if let obstacle = shrinking.obstacle { throw InputFailure("\(obstacle).") }
-        if let reason = shrinking.reasonForRealTime {
+
+        if let obstacle = shrinker.obstacle { throw InputFailure("\(obstacle).") }
+        if let reason = shrinker.reasonForRealTime {
             StandardError.writeLine("Note: the runs took real time, because \(reason).")
         }
-        if minimal == nil && ProgressLine.isInterrupted {
-            StandardError.writeLine("gossip-lab: interrupted before a minimal run was found")
-            throw ExitCode.interrupted
-        }
+
         guard let minimal else {
-            try StandardOutput.writeLine("none         of ten new runs failed in the same way")
+            if ProgressLine.isInterrupted {
+                StandardError.writeLine("gossip-lab: interrupted before a minimal run was found")
+                throw ExitCode.interrupted
+            }
+            try StandardOutput.writeLine(
+                Fact("none", "of ten new runs failed in the same way").line)
             throw ExitCode.invalidRun
         }
+
         try StandardOutput.writeLine(minimal.text)
         try StandardOutput.writeLine(Fact("log", minimal.path ?? "").line)
         if ProgressLine.isInterrupted { throw ExitCode.interrupted }
     }
 
-    /// Returns a shrinker for the run logged at `path`.
-    private func shrinking(_ path: String, _ line: ProgressLine) throws -> TestShrinker {
-        guard LineFile.exists(at: RunStore.logPath(in: path)) else {
+    /// Returns a shrinker for the run logged at `path`. Throws unless that is a whole run that has
+    /// failed.
+    private func makeShrinker(for path: String, showing line: ProgressLine) throws -> TestShrinker {
+        let record = try readRecord(at: path, showing: line)
+        if ProgressLine.isInterrupted { throw ExitCode.interrupted }
+
+        if record.isCutOff { throw TestShrinker.cutOffLog(in: path) }
+        if record.isPartial {
+            throw InputFailure("the run in '\(path)' was ended early, so it has no verdict.")
+        }
+        let hasPassed = record.exitStatus == 0 && record.defect == nil
+        if hasPassed {
+            throw InputFailure("the run in '\(path)' is valid, so there is nothing to shrink.")
+        }
+
+        guard var shrinker = TestShrinker(record, storingIn: store) else {
+            throw InputFailure("the log in '\(path)' does not name its program.")
+        }
+        if stress { shrinker.addStress() }
+        return shrinker
+    }
+
+    /// Reads the log of a test, whose first line begins with `{"trace":`. `path` is the log or its
+    /// folder.
+    private func readRecord(at path: String, showing line: ProgressLine) throws -> TestRecord {
+        let logPath = RunStore.logPath(in: path)
+        guard LineFile.exists(at: logPath) else {
             throw InputFailure(
                 "there is no run in '\(path)': give the folder of one that failed, such as "
                     + "store/latest.")
         }
-        var lines = try NumberedLines(path: RunStore.logPath(in: path))
+
+        var lines = try NumberedLines(path: logPath)
         guard let first = try lines.next() else {
             throw TestShrinker.cutOffLog(in: path, isEmpty: true)
         }
-        guard let json = try? JSONValue(parsing: first.bytes[...]), TestRecord.Reader.canRead(json)
+        guard let head = try? JSONValue(parsing: first.bytes[...]), TestRecord.Reader.canRead(head)
         else {
+            // The log may have been cut off within its first line, even within these bytes.
             let beginsLikeLog = zip(first.bytes, #"{"trace":"#.utf8).allSatisfy { $0 == $1 }
             if beginsLikeLog && first.end == .endOfFile { throw TestShrinker.cutOffLog(in: path) }
             throw InputFailure("'\(path)' is not the log of a run of 'gossip-lab test'.")
         }
-        var log = try TestLog(json, followedBy: lines)
+
+        var log = try TestLog(head, followedBy: lines)
         try log.read(showing: line)
-        if ProgressLine.isInterrupted { throw ExitCode.interrupted }
-        if log.record.isCutOff { throw TestShrinker.cutOffLog(in: path) }
-        if log.record.isPartial {
-            throw InputFailure("the run in '\(path)' was ended early, so it has no verdict.")
-        }
-        if log.record.exitStatus == 0 && log.record.defect == nil {
-            throw InputFailure("the run in '\(path)' is valid, so there is nothing to shrink.")
-        }
-        guard var shrinking = TestShrinker(log.record, storingIn: store) else {
-            throw InputFailure("the log in '\(path)' does not name its program.")
-        }
-        if stress { shrinking.addStress() }
-        return shrinking
+        return log.record
     }
 
-    private func shrinkSimulation(_ line: ProgressLine) throws {
+    // MARK: Simulated nodes
+
+    private func shrinkSimulation(showing line: ProgressLine) throws {
         let smallest = try options.scenario().smallestFailing {
             line.update { "shrinking" }
         }
         line.clear()
-        if let smallest {
-            return try StandardOutput.writeLine(
-                MinimalRun(smallest, command: smallest.command).text)
+
+        guard let smallest else {
+            if ProgressLine.isInterrupted { throw ExitCode.interrupted }
+            try StandardOutput.writeLine(
+                Fact("valid", "in all runs: there is nothing to shrink").line)
+            throw ExitCode.invalidRun
         }
-        if ProgressLine.isInterrupted { throw ExitCode.interrupted }
-        try StandardOutput.writeLine("valid        in all runs: there is nothing to shrink")
-        throw ExitCode.invalidRun
+        try StandardOutput.writeLine(MinimalRun(smallest, command: smallest.command).text)
     }
 }

@@ -1,0 +1,75 @@
+import Engine
+import Formats
+import Maelstrom
+import Text
+
+/// The JSON of a *series*: one scenario with many seeds. Its main members are:
+///
+///     "seeds": {"first": 42, "count": 20},
+///     "means": {…, "valid-share": {"mean": …, "low": …, "high": …, "count": 20}, …},
+///     "invalid-seeds": [],
+///     "valid?": true
+extension SeriesReport {
+    /// The report as a JSON object; the mean and the interval of an unmeasured metric are null.
+    var json: JSONValue {
+        let earlySeeds = outcomes.filter(\.endsEarly).map { JSONValue($0.seed) }
+
+        // One invalid run decides the verdict. But a valid series needs all its runs, to their end.
+        let isIncomplete = isPartial || !earlySeeds.isEmpty
+        let validity: JSONValue = isIncomplete && isValid ? "unknown" : .bool(isValid)
+
+        let results: JSONObject = [
+            "scenario": scenario.json,
+            "seeds": ["first": JSONValue(scenario.seed), "count": JSONValue(outcomes.count)],
+            "digests": .array(outcomes.map { .string($0.digest.digestText) }),
+            "means": meansJSON,
+            "invalid-seeds": .array(invalidSeeds.map { JSONValue($0) }),
+            "valid?": validity,
+        ]
+        let report = JSONValue.report(
+            by: Provenance.current.jsonMembers, results, isPartial: isPartial)
+
+        guard !earlySeeds.isEmpty else { return report }
+        return report.appendingMember("ended-early-seeds", .array(earlySeeds))
+    }
+
+    /// The means of the built-in metrics, the share of valid runs, the protocol's own real-valued
+    /// metrics, and the coverage, in that order.
+    private var meansJSON: JSONValue {
+        var builtIn = Metric.basicColumns + [.reachedShare]
+        if hasRounds { builtIn.append(.rounds) }
+        let meanDownCount = outcomes.mean(of: .down).mean ?? 0
+        if meanDownCount > 0 { builtIn.append(.down) }
+        builtIn += Metric.deliveryColumns
+
+        var members = builtIn.map { ($0.exportKey, outcomes.mean(of: $0).json) }
+        members.append(("valid-share", validShare.json))
+        for metric in outcomes.protocolMetrics where metric.unit == .real {
+            members.append((metric.name, outcomes.mean(of: metric).json))
+        }
+        for metric in coverageMetrics {
+            members.append((metric.exportKey, coverageJSON(of: metric)))
+        }
+        return JSONValue(members: members)
+    }
+
+    /// Returns the mean of `metric`, which is null if it is "never" in any run.
+    private func coverageJSON(of metric: Metric) -> JSONValue {
+        let values = values(of: metric)
+        let neverCount = values.count(where: \.isInfinite)
+        let estimate = neverCount > 0 ? MeanEstimate(of: []) : MeanEstimate(of: values)
+        return estimate.json.appendingMember("never-count", JSONValue(neverCount))
+    }
+}
+
+extension MeanEstimate {
+    /// The mean, the ends of its interval, and the size of the sample; null for missing values.
+    var json: JSONValue {
+        [
+            "mean": JSONValue(mean), "low": JSONValue(interval?.lowerBound),
+            // The interval of a median is unbounded if some values never arrive.
+            "high": JSONValue(interval?.upperBound),
+            "count": JSONValue(count),
+        ]
+    }
+}

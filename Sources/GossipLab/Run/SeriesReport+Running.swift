@@ -1,0 +1,24 @@
+import Engine
+import Formats
+import Search
+
+/// Runs a *series*: one scenario with many seeds, as in `gossip-lab run --runs 20`.
+extension SeriesReport {
+    /// Creates the report on new runs of `scenario` with `seedCount` consecutive seeds, starting
+    /// with its own.
+    ///
+    /// `shouldContinue` is called as by `RunPool`. If it returns false, the report covers only the
+    /// runs before the first unfinished one.
+    init(
+        running scenario: Scenario, seedCount: Int,
+        while shouldContinue: @escaping @Sendable (_ progress: () -> RunPool.Progress) -> Bool
+    ) {
+        let runs = (0..<UInt64(seedCount)).map { scenario.seeded(scenario.seed + $0) }
+        self.init(
+            scenario: scenario, requestedCount: seedCount,
+            outcomes: RunPool(scenarios: runs).outcomes(while: shouldContinue))
+    }
+
+    /// The results of each run by which a challenge is judged.
+    var evidence: [ChallengeEvidence] { outcomes.map { ChallengeEvidence($0, of: scenario) } }
+}
