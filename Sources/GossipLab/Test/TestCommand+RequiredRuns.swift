@@ -7,31 +7,43 @@ import Maelstrom
 
 /// The runs that `--must-pass` adds, because a challenge may need one with partitions and one
 /// without.
+///
+/// A *gap* is a reason why a run is not judged in its challenge, such as faults that the
+/// challenge's limits are not meant for. An added run that does not fail gets one line:
+///
+///     partitions   a second run, with seed 7: passed
 extension TestCommand {
     /// A run that was added, with its title, such as `partitions`.
     typealias AddedRun = (title: String, outcome: TestPool.Outcome)
 
-    /// Returns the result of the whole test that began with `round`, and writes its pending report.
-    func finishMustPassTest(_ round: TestResult) throws -> TestResult {
+    /// Returns the result of the whole test that began with `initial`, and writes its pending
+    /// report.
+    func finishMustPassTest(_ initial: TestResult) throws -> TestResult {
         var addedRuns: [AddedRun] = []
-        let whole = round.exitStatus == 0 ? try addRequiredRuns(to: round, &addedRuns) : round
-        if let report = round.pendingReport {
-            try format.write(
-                "", report.appendingMember("must-pass", whole.json(addedRuns: addedRuns)))
-            let results = whole.exitStatus == 0 ? round.outcomes.compactMap(\.challengeResult) : []
-            for line in try plan.linesOnUntestedPartitions(after: results) {
-                StandardError.writeLine(line)
-            }
+        var whole = initial
+        if initial.exitStatus == 0 { whole = try addRequiredRuns(to: initial, &addedRuns) }
+
+        // A text report has been written already.
+        guard let report = initial.pendingReport else { return whole }
+        try format.write("", report.appendingMember("must-pass", whole.json(addedRuns: addedRuns)))
+
+        let results = whole.exitStatus == 0 ? initial.outcomes.compactMap(\.challengeResult) : []
+        for line in try plan.linesOnUntestedPartitions(after: results) {
+            StandardError.writeLine(line)
         }
         return whole
     }
 
-    /// Returns the result of a valid `round`, after the runs that its challenge still requires.
-    private func addRequiredRuns(to round: TestResult, _ addedRuns: inout [AddedRun]) throws
-        -> TestResult
-    {
-        var judged = round
-        if round.challengeGaps == [.faults], let seed = round.outcomes.first?.seed {
+    /// Returns the result after the runs that the challenge still requires, given a valid `initial`
+    /// result. It stops at the first of these that fails:
+    ///
+    /// 1. If faults are the only gap, a run without faults is judged in place of `initial`.
+    /// 2. If the challenge requires partitions and no run had any, a run with partitions follows.
+    private func addRequiredRuns(
+        to initial: TestResult, _ addedRuns: inout [AddedRun]
+    ) throws -> TestResult {
+        var judged = initial
+        if initial.challengeGaps == [.faults], let seed = initial.outcomes.first?.seed {
             var plan = try plan.withoutFaults
             plan.scenario.seed = seed
             judged = try addRun(plan, titled: "no faults", to: &addedRuns) {
@@ -40,7 +52,7 @@ extension TestCommand {
             if judged.exitStatus != 0 { return judged }
         }
 
-        if round.outcomes.allSatisfy(\.lacksPartitions) {
+        if initial.outcomes.allSatisfy(\.lacksPartitions) {
             guard let plan = try plan.partitioned else {
                 StandardError.writeLine(
                     "Error: no partition separates nodes: raise '--time-limit'.")
@@ -66,79 +78,96 @@ extension TestCommand {
         verdict: (TestPool.Outcome) -> String
     ) throws -> TestResult {
         let plan = plan.usingDataSubfolder(title.replacing(" ", with: "-"))
-        let line = ProgressLine()
+        let progress = ProgressLine()
         let pool = TestPool(storingIn: store, mustPass: true)
-        let latest = FileIdentity.resolved("\(store)/latest")
-        let outcomes = pool.run([plan]) { line.update { "the run with \(title)" } }.outcomes
-        line.clear()
+        let previousLatest = FileIdentity.resolved("\(store)/latest")
+
+        let outcomes = pool.run([plan]) { progress.update { "the run with \(title)" } }.outcomes
+        progress.clear()
         guard let outcome = outcomes.compactMap(\.self).first else {
             if ProgressLine.isInterrupted {
                 return TestResult(exitStatus: ExitCode.interrupted.rawValue)
             }
             StandardError.writeLine("Error: \(pool.obstacle ?? "the run has no verdict").")
-            return TestResult(exitStatus: 255)
+            return TestResult(exitStatus: Self.noVerdictStatus)
         }
 
         let ordinal = addedRuns.isEmpty ? "second" : "third"
         addedRuns.append((title, outcome))
-        let result = outcome.reason.map { "not passed: \($0)" } ?? verdict(outcome)
+        let result = outcome.failureKind.map { "not passed: \($0)" } ?? verdict(outcome)
         let fact = Fact(title, "a \(ordinal) run, with seed \(outcome.seed): \(result)")
         if format == .text {
             try StandardOutput.writeLine(fact.line)
         } else {
             StandardError.writeLine("\(fact.line); see \(outcome.path.shellQuoted)")
         }
-        guard outcome.failure != nil else {
-            RunStore.linkAsLatest(latest, in: store)
+
+        if outcome.failure == nil {
+            RunStore.linkAsLatest(previousLatest, in: store)
             return TestResult(exitStatus: 0, outcomes: [outcome])
         }
-
-        if format == .text, var log = try TestLog.opened(at: outcome.path) {
-            try log.read(showing: line)
-            line.clear()
-            try StandardOutput.writeLine("\n\(log.record.reportText(logPath: outcome.path))")
-        }
+        if format == .text { try writeReport(onRunIn: outcome.path, showing: progress) }
         return TestResult(exitStatus: outcome.exitStatus, failures: [outcome])
+    }
+
+    /// Writes the full text report on a stored run, which it recomputes from the run's log.
+    private func writeReport(onRunIn folder: String, showing progress: ProgressLine) throws {
+        guard var log = try TestLog.opened(at: folder) else { return }
+        try log.read(showing: progress)
+        progress.clear()
+        try StandardOutput.writeLine("\n\(log.record.reportText(logPath: folder))")
     }
 }
 
 extension TestCommand.TestResult {
-    /// Returns the final verdict under `--must-pass`, with the verdicts on the added runs.
+    /// Returns the final verdict under `--must-pass`, with the verdicts on the added runs:
+    ///
+    ///     {"verdict": "passed", "reasons": [], "exit-status": 0, "added-runs": []}
     func json(addedRuns: [TestCommand.AddedRun]) -> JSONValue {
-        let runs = addedRuns.map { title, outcome -> JSONValue in
-            // A run with partitions need only be valid: no limit is meant for it.
-            let isJudged = outcome.faultFamilies.isEmpty
-            let alone = Self(
-                exitStatus: outcome.exitStatus, failures: [outcome],
-                outcomes: isJudged ? [outcome] : [])
-            let identity: [(String, JSONValue)] = [
-                ("name", .string(title)), ("seed", JSONValue(outcome.seed)),
-                ("store", .string(outcome.path)),
-            ]
-            return JSONValue(members: identity + alone.verdictMembers)
-        }
+        let runs = addedRuns.map(Self.json(of:))
         return JSONValue(members: verdictMembers + [("added-runs", .array(runs))])
     }
 
+    private static func json(of addedRun: TestCommand.AddedRun) -> JSONValue {
+        let outcome = addedRun.outcome
+        let identity: [(String, JSONValue)] = [
+            ("name", .string(addedRun.title)),
+            ("seed", JSONValue(outcome.seed)),
+            ("store", .string(outcome.path)),
+        ]
+
+        // A run with partitions need only be valid: no limit is meant for it.
+        let isJudged = outcome.faultFamilies.isEmpty
+        let result = Self(
+            exitStatus: outcome.exitStatus, failures: [outcome], outcomes: isJudged ? [outcome] : []
+        )
+        return JSONValue(members: identity + result.verdictMembers)
+    }
+
     private var verdictMembers: [(String, JSONValue)] {
-        let exitStatus =
-            exitStatus == 0 && !challengeGaps.isEmpty ? TestCommand.unknownStatus : exitStatus
+        let isValidButNotJudged = exitStatus == 0 && !challengeGaps.isEmpty
+        let finalStatus = isValidButNotJudged ? TestCommand.unknownStatus : exitStatus
         let verdict: ChallengeVerdict =
-            switch exitStatus {
+            switch finalStatus {
             case 0: .passed
-            case 1: .notPassed([])
+            case TestCommand.invalidStatus: .notPassed([])
             default: .notJudged(challengeGaps)
             }
-        let kinds = Set(failures.compactMap(\.reason)).sorted()
-        let reasons = kinds.isEmpty ? verdict.reasons : kinds
+
+        let failureKinds = Set(failures.compactMap(\.failureKind)).sorted()
+        let reasons = failureKinds.isEmpty ? verdict.reasons : failureKinds
         return [
-            ("verdict", .string(verdict.label)), ("reasons", .array(reasons.map { .string($0) })),
-            ("exit-status", JSONValue(Int(exitStatus))),
+            ("verdict", .string(verdict.label)),
+            ("reasons", .array(reasons.map { .string($0) })),
+            ("exit-status", JSONValue(Int(finalStatus))),
         ]
     }
 }
 
 extension TestPool.Outcome {
     /// The kind of failure, without the words "not passed"; nil if the run has not failed.
-    fileprivate var reason: String? { failure == objection?.failure ? objection?.kind : failure }
+    fileprivate var failureKind: String? {
+        if let objection, failure == objection.failure { return objection.kind }
+        return failure
+    }
 }

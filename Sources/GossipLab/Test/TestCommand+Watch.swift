@@ -6,11 +6,17 @@ import Harness
 import Search
 import Synchronization
 
-/// Watch mode: tests the program again after each edit.
+/// Watch mode (`--watch`): tests the program again after each edit.
+///
+/// It remembers the failed runs, and the *minimal run*: the smallest run that shrinking has found
+/// to fail in the same way. They come first after an edit, which then gets an answer such as:
+///
+///     minimal run  valid now
+///     seed 103     still fails: lost values
 extension TestCommand {
     private static let maxRepeatedSeeds = 5
     /// The time after which a search that has no result yet says so.
-    private static let patience = Duration.seconds(10)
+    private static let slowSearchNoticeDelay = Duration.seconds(10)
 
     /// Runs the test, and again after each change to the program, until Ctrl-C.
     ///
@@ -26,60 +32,84 @@ extension TestCommand {
                 "Note: the runs are stored beside the sources in '\(store)'; '--store' names "
                     + "another folder.")
         }
-        let waiting =
-            "Waiting for a change to the \(plan.build == nil ? "program" : "sources"). Ctrl-C quits."
+        let watched = plan.build == nil ? "program" : "sources"
+        let waitingNotice = "Waiting for a change to the \(watched). Ctrl-C quits."
+
         var failures: [TestPool.Outcome] = []
         var minimal: MinimalRun?
         while true {
             if try build(program.build) {
                 try retry(&minimal, &failures)
                 if minimal == nil && failures.isEmpty { failures = try runWholeTest().failures }
-                StandardError.writeLine(waiting)
-                minimal = try shrunk(minimal, or: failures.first, until: program) ?? minimal
+
+                StandardError.writeLine(waitingNotice)
+                minimal = try shrink(minimal, or: failures.first, until: program) ?? minimal
             } else {
-                StandardError.writeLine(waiting)
+                StandardError.writeLine(waitingNotice)
             }
-            let name = program.waitForChange { !ProgressLine.isInterrupted }
-            guard let name else { throw ExitCode.interrupted }
-            try StandardOutput.writeLine("\n\(name) has changed.")
+
+            let changedName = program.waitForChange { !ProgressLine.isInterrupted }
+            guard let changedName else { throw ExitCode.interrupted }
+            try StandardOutput.writeLine("\n\(changedName) has changed.")
         }
     }
 
+    // MARK: Between changes
+
     /// Shrinks the failure until `program` changes, and prints the minimal run. Returns nil if
     /// there is nothing to shrink, or if the search fails, which it reports.
-    private func shrunk(
+    private func shrink(
         _ minimal: MinimalRun?, or failure: TestPool.Outcome?, until program: WatchedProgram
     ) throws -> MinimalRun? {
+        guard let path = Self.folderToShrink(minimal, or: failure) else { return nil }
+
+        // The notice appears at most once, and not if a minimal run is known already.
         let start = ContinuousClock.now
-        let hasSpoken = Atomic(minimal != nil)
+        let skipsNotice = Atomic(minimal != nil)
         let shouldContinue = { @Sendable in
-            if .now - start > Self.patience, !hasSpoken.exchange(true, ordering: .relaxed) {
+            let isSlow = ContinuousClock.now - start > Self.slowSearchNoticeDelay
+            if isSlow, !skipsNotice.exchange(true, ordering: .relaxed) {
                 StandardError.writeLine(
                     "Still shrinking the failure. That has low priority, so a busy machine delays it."
                 )
             }
             return !ProgressLine.isInterrupted && !program.hasChanged
         }
-        let failed = failure.flatMap { $0.canBeShrunk ? $0 : nil }
-        // An interrupted search resumes from its best run.
-        guard let path = minimal.map({ $0.isReproducible ? nil : $0.path }) ?? failed?.path else {
-            return nil
-        }
-        var (found, reason): (MinimalRun?, String?)
+
+        var found: MinimalRun?
+        var reasonForNone: String?
         do {
             let search = try TestShrinker(
                 likeRunIn: path, storingIn: "\(store)/shrink", isLowPriority: true,
                 while: shouldContinue)
             found = try search?.shrink(while: shouldContinue)
-            reason = search?.reasonForNoMinimalRun
+            reasonForNone = search?.reasonForNoMinimalRun
         } catch {
-            reason = "\(error)"
+            reasonForNone = "\(error)"
         }
-        let excuse = minimal == nil ? reason.map { Fact("minimal", "none: \($0)").line } : nil
-        hasSpoken.store(true, ordering: .relaxed)
-        if shouldContinue(), let text = found?.text ?? excuse { try StandardOutput.writeLine(text) }
+        skipsNotice.store(true, ordering: .relaxed)
+
+        guard shouldContinue() else { return found }
+        if let found {
+            try StandardOutput.writeLine(found.text)
+        } else if minimal == nil, let reasonForNone {
+            try StandardOutput.writeLine(Fact("minimal", "none: \(reasonForNone)").line)
+        }
         return found
     }
+
+    /// Returns the folder of the run from which shrinking starts; nil if there is nothing to do.
+    private static func folderToShrink(
+        _ minimal: MinimalRun?, or failure: TestPool.Outcome?
+    ) -> String? {
+        // An interrupted search resumes from its best run.
+        if let minimal { return minimal.isReproducible ? nil : minimal.path }
+
+        guard let failure, failure.canBeShrunk else { return nil }
+        return failure.path
+    }
+
+    // MARK: After a change
 
     /// Repeats the minimal run and, unless that proves the program wrong, the failed seeds. Keeps
     /// the runs that still fail.
@@ -88,25 +118,33 @@ extension TestCommand {
     /// its hub. So any other failure counts only if a seed fails in the same way. Otherwise the
     /// minimal run is reported as `inconclusive`.
     private func retry(_ minimal: inout MinimalRun?, _ failures: inout [TestPool.Outcome]) throws {
-        let line = ProgressLine()
-        let again = try minimal?.repeated(plan, storingIn: store) {
-            line.update { "repeating the minimal run" }
+        // 1. Repeat the minimal run. The repetition is nil unless it fails again.
+        let progress = ProgressLine()
+        let repetition = try minimal?.repeated(plan, storingIn: store) {
+            progress.update { "repeating the minimal run" }
         }
-        line.clear()
+        progress.clear()
         if ProgressLine.isInterrupted { return }
-        if minimal != nil && again == nil {
+        if minimal != nil && repetition == nil {
             try StandardOutput.writeLine(Fact("minimal run", "valid now").line)
         }
         minimal = nil
-        let (outcomes, facts) = again?.isProof == true ? (failures, []) : try runAgain(failures)
+
+        // 2. Repeat the failed seeds, unless the program is already proven wrong.
+        let isProvenWrong = repetition?.isProof ?? false
+        let seeds =
+            isProvenWrong ? RepeatedSeeds(outcomes: failures) : try repeatSeeds(of: failures)
         if ProgressLine.isInterrupted { return }
-        failures = outcomes.filter { $0.failure != nil }
-        var lines = facts.map(\.line)
-        if let (run, isProof) = again {
-            if isProof || failures.contains(where: { $0.failures.contains(run.failureKind) }) {
+        failures = seeds.outcomes.filter { $0.failure != nil }
+
+        // 3. Report, and keep the minimal run if its failure counts.
+        var lines = seeds.facts.map(\.line)
+        if let run = repetition?.run {
+            let seedFailsAlike = failures.contains { $0.failures.contains(run.failureKind) }
+            if isProvenWrong || seedFailsAlike {
                 minimal = run
-                lines =
-                    [Fact("minimal run", "still fails: \(run.failureKind)").line] + run.conclusion
+                let text = "still fails: \(run.failureKind)"
+                lines = [Fact("minimal run", text).line] + run.conclusion
             } else {
                 let text = "inconclusive: \(run.failureKind), but not in a run of full size"
                 lines = [Fact("minimal run", text).line, Fact("repeat", run.command).line] + lines
@@ -115,29 +153,53 @@ extension TestCommand {
         for line in lines { try StandardOutput.writeLine(line) }
     }
 
-    /// Repeats the failed seeds, and returns their outcomes with the lines about them. Skips a seed
-    /// with too few requests for a correct node to pass.
-    private func runAgain(_ failures: [TestPool.Outcome]) throws -> ([TestPool.Outcome], [Fact]) {
-        let (line, runs) = (ProgressLine(), TestPool(storingIn: store, mustPass: mustPass))
+    /// The latest outcomes of the seeds that had failed, and the lines about them.
+    private struct RepeatedSeeds {
+        let outcomes: [TestPool.Outcome]
+        var facts: [Fact] = []
+    }
+
+    /// Repeats the first few failed seeds. Skips a seed with too few requests for a correct node to
+    /// pass.
+    private func repeatSeeds(of failures: [TestPool.Outcome]) throws -> RepeatedSeeds {
+        let progress = ProgressLine()
+        let pool = TestPool(storingIn: store, mustPass: mustPass)
         let plan = try plan
-        let plans = failures.prefix(Self.maxRepeatedSeeds).map { failure in
-            var plan = plan
-            plan.scenario.seed = failure.seed
-            plan.scenario.nemesis.families = failure.faultFamilies
-            if failure.isStressedInRealTime { plan.usesVirtualTime = false }
-            return plan
-        }.filter { $0.reasonWhyCorrectNodesFail == nil }
-        let outcomes = runs.run(plans) {
-            line.update { "\(plans.count == 1 ? "the seed that" : "seeds that") failed before" }
-        }.outcomes.compactMap(\.self)
-        line.clear()
-        let facts = outcomes.map { outcome in
-            let text =
-                outcome.failure.map { "still fails: \($0)" }
-                ?? outcome.objection.map { "valid now, but \($0.failure)" } ?? "valid now"
-            return Fact("seed \(outcome.seed)", text)
+        let plans = failures.prefix(Self.maxRepeatedSeeds)
+            .map(plan.repeating)
+            .filter { $0.reasonWhyCorrectNodesFail == nil }
+
+        let activity = plans.count == 1 ? "the seed that failed before" : "seeds that failed before"
+        let results = pool.run(plans) { progress.update { activity } }
+        progress.clear()
+        let outcomes = results.outcomes.compactMap(\.self)
+
+        var facts: [Fact] = []
+        if let reason = pool.reasonForRealTime {
+            facts.append(Fact("real time", "because \(reason)"))
         }
-        let realTime = runs.reasonForRealTime.map { Fact("real time", "because \($0)") }
-        return (outcomes, [realTime].compactMap(\.self) + facts)
+        facts += outcomes.map { Fact("seed \($0.seed)", $0.textAfterRepetition) }
+        return RepeatedSeeds(outcomes: outcomes, facts: facts)
+    }
+}
+
+extension TestPlan {
+    /// Returns the plan with the seed and the random faults of a failed run, and in real time if
+    /// that run needs it.
+    fileprivate func repeating(_ failure: TestPool.Outcome) -> TestPlan {
+        var plan = self
+        plan.scenario.seed = failure.seed
+        plan.scenario.nemesis.families = failure.faultFamilies
+        if failure.isStressedInRealTime { plan.usesVirtualTime = false }
+        return plan
+    }
+}
+
+extension TestPool.Outcome {
+    /// The verdict on a seed that had failed before, such as `still fails: lost values`.
+    fileprivate var textAfterRepetition: String {
+        if let failure { return "still fails: \(failure)" }
+        if let objection { return "valid now, but \(objection.failure)" }
+        return "valid now"
     }
 }

@@ -5,7 +5,10 @@ import Harness
 import Maelstrom
 import Workloads
 
-/// A test's log file, from which the results can be recomputed.
+/// A test's log file, such as `store/latest/log.ndjson`, from which the results can be recomputed.
+///
+/// Each line is a JSON value: first a description of the test, and then what happened in the run.
+/// Open the log, `read` it, and then take the results from `record`.
 struct TestLog: ~Copyable {
     private var reader: TestRecord.Reader
     private var lines: NumberedLines
@@ -13,7 +16,8 @@ struct TestLog: ~Copyable {
     /// The run as far as the log has been read.
     var record: TestRecord { reader.record }
 
-    /// Creates a log from its first line, `json`, and the remaining `lines`.
+    /// Creates a log from its first line, `json`, and the remaining `lines`. `change` may override
+    /// the rules for the verdict.
     init(
         _ json: JSONValue, followedBy lines: consuming NumberedLines,
         judgedBy change: (inout WorkloadOptions) -> Void = { _ in }
@@ -32,14 +36,19 @@ struct TestLog: ~Copyable {
         at path: String, judgedBy change: (inout WorkloadOptions) -> Void = { _ in }
     ) throws(InputFailure) -> TestLog? {
         // A pipe can be read only once, so leave it to the readers of other formats.
-        guard path != "-", !TextFile.mayBlock(path: path),
-            var lines = try? NumberedLines(path: RunStore.logPath(in: path)),
-            let first = try? lines.next(maxLength: 1 << 20),
-            let json = try? JSONValue(parsing: first.bytes[...]), TestRecord.Reader.canRead(json)
+        guard path != "-", !TextFile.mayBlock(path: path) else { return nil }
+
+        guard var lines = try? NumberedLines(path: RunStore.logPath(in: path)),
+            let firstLine = try? lines.next(maxLength: maxFirstLineBytes)
+        else { return nil }
+
+        guard let json = try? JSONValue(parsing: firstLine.bytes[...]),
+            TestRecord.Reader.canRead(json)
         else { return nil }
         return try TestLog(json, followedBy: lines, judgedBy: change)
     }
 
+    private static let maxFirstLineBytes = 1 << 20
     private static let advice = "give the log of a run of 'gossip-lab test' as it was written"
 
     /// Reads all events with the values that the test has found in them, and passes each to `take`
@@ -49,24 +58,26 @@ struct TestLog: ~Copyable {
         _ take: (TimedEvent, ClientMessage?, MessageOutcome?) -> Void
     ) throws(InputFailure) -> MessageReader {
         var messages = MessageReader(record.plan, loggedAt: lines.path)
-        try read(showing: progress) { news in
-            for case (.event(let entry, _, let message), let outcome) in messages.read(news) {
+        try read(showing: progress) { notification in
+            for (item, outcome) in messages.read(notification) {
+                guard case .event(let entry, _, let message) = item else { continue }
                 take(entry, message, outcome)
             }
         }
         return messages
     }
 
-    /// Reads all notifications, and passes each to `take`. Shows the line number
-    /// in `progress`, and stops on Ctrl-C. A truncated log is read as far as it goes.
+    /// Reads all notifications, and passes each to `take`. Shows the line number in `progress`, and
+    /// stops on Ctrl-C. A truncated log is read as far as it goes.
     mutating func read(
         showing progress: ProgressLine,
         _ take: (ProcessRun.Notification) -> Void = { _ in }
     ) throws(InputFailure) {
         while let line = try lines.next() {
             do {
+                // There is no value if the file was cut off within the line.
                 guard let json = try line.json else { return }
-                if let news = try reader.read(json) { take(news) }
+                if let notification = try reader.read(json) { take(notification) }
                 guard progress.update(showing: { "line \(lines.lineNumber)" }) else { return }
             } catch {
                 throw lines.failure("\(error)", advice: Self.advice)

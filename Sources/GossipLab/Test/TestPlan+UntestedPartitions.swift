@@ -3,6 +3,10 @@ import Formats
 import Harness
 import Workloads
 
+/// The hint that a run has not tested partitions, because its challenge does not require them:
+///
+///     untested     partitions, which 3b does not require. To test them too:
+///                  gossip-lab test --challenge 3b --must-pass --fault …
 extension TestPlan {
     /// A partition that lasts from the middle of a challenge's run until the clients stop.
     private static let latePartition = "partition majority at 10s"
@@ -14,11 +18,8 @@ extension TestPlan {
         let hasPartitions =
             scenario.nemesis.families.contains(.partition)
             || scenario.faults.contains { $0.fault.isCut }
-        let result = results.first { result in
-            BroadcastChallenge.named(result.name) != nil && result.overallVerdict.failures.isEmpty
-                && Challenge.named(result.name)?.requiresPartitions == false
-        }
-        guard let result, !hasPartitions, nodeNames.count > 1, !program.isEmpty else { return [] }
+        guard let result = results.first(where: Self.leavesPartitionsUntested) else { return [] }
+        guard !hasPartitions, nodeNames.count > 1, !program.isEmpty else { return [] }
 
         var words = ["gossip-lab", "test", "--challenge", result.name, "--must-pass"]
         words += ["--fault", Self.latePartition, "--bin", program]
@@ -26,5 +27,13 @@ extension TestPlan {
 
         let text = "partitions, which \(result.name) does not require. To test them too:"
         return Fact("untested", text).lines() + [Fact("", words.shellCommand).line]
+    }
+
+    /// Returns true if `result` has no failure, in a broadcast challenge without partitions.
+    private static func leavesPartitionsUntested(_ result: ChallengeResult) -> Bool {
+        guard BroadcastChallenge.named(result.name) != nil, result.overallVerdict.failures.isEmpty,
+            let challenge = Challenge.named(result.name)
+        else { return false }
+        return !challenge.requiresPartitions
     }
 }

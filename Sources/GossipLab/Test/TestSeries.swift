@@ -1,7 +1,8 @@
 import Engine
 import Harness
 
-/// The same test with many seeds, several runs at a time.
+/// The same test with many seeds, several runs at a time. With `--seed 100 --runs 50`, the seeds
+/// are 100 to 149.
 ///
 /// Runs start in groups. In real time, all runs of a group start together, because launching
 /// programs would delay running nodes. Groups grow while the machine's timers are on time, and
@@ -15,7 +16,8 @@ struct TestSeries {
 
     /// The timer lateness above which nodes are disturbed.
     static let maxTimerLateness = Duration.milliseconds(5)
-    private static let maxConcurrency = 64
+    private static let firstGroupSize = 2
+    private static let maxGroupSize = 64
 
     let plan: TestPlan
     let pool: TestPool
@@ -31,9 +33,9 @@ struct TestSeries {
     func plan(at index: Int) -> TestPlan {
         var plan = plan
         plan.scenario.seed &+= UInt64(index)
-        if plan.isStressed && index >= 2 && !index.isMultiple(of: 2) {
-            plan.usesVirtualTime = false
-        }
+
+        let isRealTimeTurn = index >= 3 && !index.isMultiple(of: 2)
+        if plan.isStressed && isRealTimeTurn { plan.usesVirtualTime = false }
         return plan
     }
 
@@ -42,27 +44,32 @@ struct TestSeries {
     mutating func run(
         count: Int, endsWithFailure: Bool, while shouldContinue: @escaping @Sendable () -> Bool
     ) {
-        var (size, next) = (2, 0)
-        while next < count, pool.obstacle == nil, shouldContinue() {
-            let group = next..<min(count, next + size)
-            let plans = group.map(plan(at:))
-            let (finished, lateness) = pool.run(plans) { [pool] in
+        var groupSize = Self.firstGroupSize
+        var nextIndex = 0
+        while nextIndex < count, pool.obstacle == nil, shouldContinue() {
+            let group = nextIndex..<min(count, nextIndex + groupSize)
+            let (finished, lateness) = pool.run(group.map(plan(at:))) { [pool] in
                 shouldContinue() && !(endsWithFailure && pool.counts.failed > 0)
             }
             outcomes += finished.compactMap(\.self)
-            next = group.upperBound
-            if !pool.usesVirtualTime(in: plan) {
-                load.concurrency = max(load.concurrency, group.count)
-            }
+            nextIndex = group.upperBound
+
+            let isVirtualTime = pool.usesVirtualTime(in: plan)
+            if !isVirtualTime { load.concurrency = max(load.concurrency, group.count) }
             load.lateness = max(load.lateness, lateness)
+
             // A program that does not start with two seeds will not start with others.
-            if outcomes.allSatisfy({ !$0.hasStarted }) { break }
+            if !outcomes.contains(where: \.hasStarted) { break }
             if endsWithFailure && outcomes.contains(where: { $0.failure != nil }) { break }
-            // In virtual time, a group's runs queue for the CPUs, so large groups waste the least.
-            let largest = pool.usesVirtualTime(in: plan) ? Self.maxConcurrency : group.count * 2
-            size =
-                lateness > Self.maxTimerLateness
-                ? max(1, size / 2) : min(Self.maxConcurrency, largest)
+
+            if lateness > Self.maxTimerLateness {
+                groupSize = max(1, groupSize / 2)
+            } else if isVirtualTime {
+                // A group's runs queue for the CPUs, so large groups waste the least.
+                groupSize = Self.maxGroupSize
+            } else {
+                groupSize = min(Self.maxGroupSize, group.count * 2)
+            }
         }
     }
 }

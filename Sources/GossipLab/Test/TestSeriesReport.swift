@@ -6,6 +6,14 @@ import Maelstrom
 import Text
 
 /// The report on many runs of one test: how often it fails, and in which ways.
+///
+///     fails in 7 of 50 runs (7 to 26 %): 6 times lost values, once a node ended by itself
+///     6 times      lost values
+///                  repeat   gossip-lab test --seed 103 --test-count 20 -w echo …
+///                  shrink   gossip-lab shrink store/3
+///
+/// A run that Maelstrom would accept may still have an *objection*, such as a missed limit or a
+/// proven mistake. It is then "valid, but not passed", and counted apart from the failures.
 struct TestSeriesReport {
     let outcomes: [TestPool.Outcome]
     let requestedCount: Int
@@ -15,7 +23,12 @@ struct TestSeriesReport {
     /// The plan that the runs share; nil if it is not known.
     var plan: TestPlan?
 
-    private typealias Kind = (name: String, runs: [TestPool.Outcome])
+    /// The runs that have the same kind of failure or objection.
+    private struct Kind {
+        let name: String
+        /// Never empty.
+        let runs: [TestPool.Outcome]
+    }
 
     private var failures: [TestPool.Outcome] { outcomes.filter { $0.failure != nil } }
 
@@ -24,181 +37,240 @@ struct TestSeriesReport {
         outcomes.filter { $0.failure == nil && $0.objection != nil }
     }
 
-    private var kinds: [Kind] { Self.kinds(of: failures) { Self.words(for: $0.failure ?? "") } }
+    private var failureKinds: [Kind] {
+        Self.kinds(of: failures) { Self.description(ofFailure: $0.failure ?? "") }
+    }
 
     private var unpassedKinds: [Kind] { Self.kinds(of: unpassed) { $0.objection?.kind ?? "" } }
 
     /// The result of all runs in the challenge that was named; nil for none.
-    private var result: ChallengeResult? {
+    private var challengeResult: ChallengeResult? {
         let results = outcomes.compactMap(\.challengeResult)
-        return results.first.map {
-            ChallengeResult(name: $0.name, limits: $0.limits, verdicts: results.flatMap(\.verdicts))
-        }
+        guard let first = results.first else { return nil }
+        return ChallengeResult(
+            name: first.name, limits: first.limits, verdicts: results.flatMap(\.verdicts))
     }
 
-    /// Returns the runs grouped by kind, the most common first.
+    /// Returns the runs grouped by kind, the most common first, and by name among equals.
     private static func kinds(
         of runs: [TestPool.Outcome], name: (TestPool.Outcome) -> String
     ) -> [Kind] {
-        Dictionary(grouping: runs, by: name)
-            .map { (name: $0.key, runs: $0.value) }
-            .sorted { ($1.runs.count, $0.name) < ($0.runs.count, $1.name) }
+        let kinds = Dictionary(grouping: runs, by: name).map { Kind(name: $0.key, runs: $0.value) }
+        return kinds.sorted { first, second in
+            if first.runs.count != second.runs.count { return first.runs.count > second.runs.count }
+            return first.name < second.name
+        }
     }
+
+    // MARK: Text
 
     /// The failure rate, a reproducing command for each kind of failure, and the machine's load.
     var text: String {
-        var lines = [sentence]
-        if let result {
-            lines.append(Fact(result).line)
-            lines += plan?.linesOnUntestedPartitions(after: [result]) ?? []
+        var lines = [headline]
+        if let challengeResult {
+            lines.append(Fact(challengeResult).line)
+            lines += plan?.linesOnUntestedPartitions(after: [challengeResult]) ?? []
         }
-        lines += kinds.flatMap { self.lines(about: $0) }
-        lines += unpassedKinds.flatMap {
-            self.lines(about: ("valid, but not passed (\($0.name))", $0.runs))
+
+        for kind in failureKinds {
+            lines += self.lines(about: kind, title: kind.name)
         }
-        if plan?.isStressed == true { lines += stress.lines() }
-        // Concurrency is measured only in real time; virtual time uses one run per CPU.
-        if load.concurrency > 0 { lines += machine.lines() }
-        let skipped = outcomes.reduce(TimeSpan.zero) { $0 + $1.skippedTime }
-        if skipped > .zero {
-            let count = outcomes.count { $0.skippedTime > .zero }
-            let mean = TimeSpan.microseconds(skipped.microseconds / Int64(count))
-            lines += Fact(
-                "idle time",
-                "\(mean.inSeconds.fixed(1)) s per run were skipped while all nodes slept; --real-time "
-                    + "turns this off"
-            ).lines()
+        for kind in unpassedKinds {
+            lines += self.lines(about: kind, title: "valid, but not passed (\(kind.name))")
         }
-        if let obstacle = outcomes.lazy.compactMap(\.virtualTimeObstacle).first {
-            lines += Fact("real time", "because \(obstacle)").lines()
+
+        for fact in [stressFact, machineFact, idleTimeFact, realTimeFact] {
+            if let fact { lines += fact.lines() }
         }
         return lines.joined(separator: "\n")
     }
 
-    /// Returns the count for a kind of failure, the finding of its first run, and the commands to
-    /// repeat and shrink that run.
-    private func lines(about kind: Kind) -> [String] {
-        let first = kind.runs.quickestFirst[0]
-        var details = [first.errorLine.map { "error    \($0)" }].compactMap(\.self)
-        if let text = first.objection?.text, !(first.errorLine.map(text.contains) ?? false) {
-            details.append("found    \(text)")
+    /// The first line, such as `all 50 runs valid: it fails in less than 7 % of all runs`.
+    /// Percentages are the bounds of a confidence interval for the failure rate.
+    private var headline: String {
+        let count = outcomes.count
+        let runsText = count.withNoun("run")
+        let shortfall = count < requestedCount ? " (\(requestedCount) were asked for)" : ""
+        guard count > 0 else { return "no run finished\(shortfall)" }
+
+        if !failures.isEmpty { return failureSummary + shortfall }
+        if !unpassed.isEmpty {
+            return "valid as in Maelstrom, but not passed in \(unpassed.count) of \(runsText): "
+                + "\(Self.list(of: unpassedKinds))\(shortfall)"
         }
-        var arguments = arguments
-        let flags = [
-            ("--must-pass", first.failure == nil), ("--real-time", first.isStressedInRealTime),
-        ]
-        for (flag, isNeeded) in flags where isNeeded && !arguments.contains(flag) {
-            arguments.insert(flag, at: min(1, arguments.count))
-        }
-        // An intermittent failure is repeated until it occurs.
-        let count = kind.runs.count < outcomes.count ? 20 : 1
-        details.append(
-            "repeat   \(Self.repeatCommand(arguments, seed: first.seed, runCount: count))")
-        if first.canBeShrunk {
-            details.append("shrink   gossip-lab shrink \(first.path.shellQuoted)")
-        }
-        return [Fact(kind.runs.count.times, kind.name).line] + details.map { Fact("", $0).line }
+        if count == 1 { return "1 run, valid\(shortfall). That proves little: try --runs 20" }
+
+        let highestRate = MeanEstimate(successCount: 0, of: count).interval?.upperBound ?? 1
+        return "all \(runsText) valid\(shortfall): it fails in less than "
+            + "\(Self.percent(highestRate)) % of all runs"
     }
 
-    private var stress: Fact {
+    /// For example, `fails in 7 of 50 runs (7 to 26 %): 7 times lost values`.
+    private var failureSummary: String {
+        let count = outcomes.count
+        let rate = MeanEstimate(successCount: failures.count, of: count).interval ?? 0...1
+        let range = "\(Self.percent(rate.lowerBound)) to \(Self.percent(rate.upperBound)) %"
+
+        var text = "fails in \(failures.count) of \(count.withNoun("run")) (\(range)): "
+        text += Self.list(of: failureKinds)
+        if !unpassed.isEmpty {
+            text +=
+                "; \(unpassed.count) more valid, but not passed: \(Self.list(of: unpassedKinds))"
+        }
+        return text
+    }
+
+    /// Returns a list such as `6 times lost values, once a node ended by itself`.
+    private static func list(of kinds: [Kind]) -> String {
+        kinds.map { "\($0.runs.count.times) \($0.name)" }.joined(separator: ", ")
+    }
+
+    private static func percent(_ share: Double) -> String { (share * 100).fixed(0) }
+
+    /// Returns the count for a kind of failure, the finding of its first run, and the commands to
+    /// repeat and shrink that run.
+    private func lines(about kind: Kind, title: String) -> [String] {
+        let example = kind.runs.quickestFirst[0]
+
+        var details: [String] = []
+        if let errorLine = example.errorLine { details.append("error    \(errorLine)") }
+        if let finding = example.objection?.text {
+            let repeatsErrorLine = example.errorLine.map(finding.contains) ?? false
+            if !repeatsErrorLine { details.append("found    \(finding)") }
+        }
+
+        // An intermittent failure is repeated until it occurs.
+        let isIntermittent = kind.runs.count < outcomes.count
+        let command = repeatCommand(for: example, testCount: isIntermittent ? 20 : 1)
+        details.append("repeat   \(command)")
+        if example.canBeShrunk {
+            details.append("shrink   gossip-lab shrink \(example.path.shellQuoted)")
+        }
+
+        return [Fact(kind.runs.count.times, title).line] + details.map { Fact("", $0).line }
+    }
+
+    // MARK: The command that repeats a run
+
+    /// Returns the command for up to `testCount` tests with the seed of `run`.
+    private func repeatCommand(for run: TestPool.Outcome, testCount: Int) -> String {
+        // New options go right after the word `test`, so they precede the program's own arguments.
+        func insert(_ options: [String], into words: inout [String]) {
+            words.insert(contentsOf: options, at: min(1, words.count))
+        }
+
+        var words = arguments
+        let hasOnlyObjection = run.failure == nil
+        if hasOnlyObjection && !words.contains("--must-pass") {
+            insert(["--must-pass"], into: &words)
+        }
+        if run.isStressedInRealTime && !words.contains("--real-time") {
+            insert(["--real-time"], into: &words)
+        }
+
+        words = Self.removingSeriesOptions(from: words)
+        var seedOptions = ["--seed", "\(run.seed)"]
+        if testCount > 1 { seedOptions += ["--test-count", "\(testCount)"] }
+        insert(seedOptions, into: &words)
+        return (["gossip-lab"] + words).shellCommand
+    }
+
+    /// Returns `arguments` without the options that choose seeds or repeat runs, such as
+    /// `--runs 50` and `--seed=100`. The program's own arguments, after `--`, all stay.
+    private static func removingSeriesOptions(from arguments: [String]) -> [String] {
+        var kept: [String] = []
+        var rest = arguments[...]
+        while let word = rest.popFirst() {
+            switch word {
+            case "--": return kept + [word] + rest
+            case "--runs", "--seed": _ = rest.popFirst()
+            case "--until-failure", "--watch": continue
+            default:
+                let isJoinedOption = word.hasPrefix("--runs=") || word.hasPrefix("--seed=")
+                if !isJoinedOption { kept.append(word) }
+            }
+        }
+        return kept
+    }
+
+    // MARK: The conditions of the runs
+
+    private var stressFact: Fact? {
+        guard let plan, plan.isStressed else { return nil }
+
         let count = outcomes.count(where: \.isStressedInRealTime)
-        guard count > 0 else { return .stress }
+        guard count > 0 else { return Fact.stress }
         return Fact(
             Fact.stress.name, "\(Fact.stress.text); \(count.withNoun("run")) took real time")
     }
 
-    private var machine: Fact {
-        let count = "up to \(load.concurrency.withNoun("run")) at a time"
+    /// For example, `machine      up to 4 runs at a time, and their timers were on time`.
+    private var machineFact: Fact? {
+        // Concurrency is measured only in real time; virtual time uses one run per CPU.
+        guard load.concurrency > 0 else { return nil }
+
+        let concurrency = "up to \(load.concurrency.withNoun("run")) at a time"
         guard load.lateness > TestSeries.maxTimerLateness else {
-            return Fact("machine", "\(count), and their timers were on time")
+            return Fact("machine", "\(concurrency), and their timers were on time")
         }
         let milliseconds = (load.lateness / .milliseconds(1)).fixed(0)
         return Fact(
             "machine",
-            "busy: \(count), and timers were up to \(milliseconds) ms late. Slow nodes may fail "
-                + "only because of that.")
+            "busy: \(concurrency), and timers were up to \(milliseconds) ms late. Slow nodes may "
+                + "fail only because of that.")
     }
 
-    private var sentence: String {
-        let count = outcomes.count
-        let partial = count < requestedCount ? " (\(requestedCount) were asked for)" : ""
-        guard count > 0 else { return "no run finished\(partial)" }
-        let list = { (kinds: [Kind]) in
-            kinds.map { "\($0.runs.count.times) \($0.name)" }.joined(separator: ", ")
-        }
-        if failures.isEmpty && !unpassed.isEmpty {
-            return "valid as in Maelstrom, but not passed in \(unpassed.count) of "
-                + "\(count.withNoun("run")): \(list(unpassedKinds))\(partial)"
-        }
-        if count == 1 && failures.isEmpty {
-            return "1 run, valid\(partial). That proves little: try --runs 20"
-        }
-        guard !failures.isEmpty else {
-            let highest = MeanEstimate(successCount: 0, of: count).interval?.upperBound ?? 1
-            return "all \(count.withNoun("run")) valid\(partial): it fails in less than "
-                + "\((highest * 100).fixed(0)) % of all runs"
-        }
-        let share = MeanEstimate(successCount: failures.count, of: count).interval ?? 0...1
-        let range = "\((share.lowerBound * 100).fixed(0)) to \((share.upperBound * 100).fixed(0)) %"
-        let others =
-            unpassed.isEmpty
-            ? "" : "; \(unpassed.count) more valid, but not passed: \(list(unpassedKinds))"
-        return "fails in \(failures.count) of \(count.withNoun("run")) (\(range)): \(list(kinds))"
-            + others + partial
+    /// The mean time that virtual time has skipped, among the runs that skipped any.
+    private var idleTimeFact: Fact? {
+        let total = outcomes.reduce(TimeSpan.zero) { $0 + $1.skippedTime }
+        guard total > .zero else { return nil }
+
+        let count = outcomes.count { $0.skippedTime > .zero }
+        let mean = TimeSpan.microseconds(total.microseconds / Int64(count))
+        return Fact(
+            "idle time",
+            "\(mean.inSeconds.fixed(1)) s per run were skipped while all nodes slept; --real-time "
+                + "turns this off")
     }
 
-    /// Returns the command for up to `count` runs with `seed`.
-    static func repeatCommand(_ arguments: [String], seed: UInt64, runCount count: Int) -> String {
-        var words: [String] = []
-        var rest = arguments[...]
-        while let word = rest.popFirst() {
-            if word == "--" {
-                words += [word] + rest
-                break
-            }
-            if ["--runs", "--seed"].contains(word) {
-                _ = rest.popFirst()
-            } else if !word.hasPrefix("--runs=") && !word.hasPrefix("--seed=")
-                && !["--until-failure", "--watch"].contains(word)
-            {
-                words.append(word)
-            }
-        }
-        // The options must precede the program's own arguments.
-        let options = ["--seed", "\(seed)"] + (count > 1 ? ["--test-count", "\(count)"] : [])
-        words.insert(contentsOf: options, at: min(1, words.count))
-        return (["gossip-lab"] + words).shellCommand
+    private var realTimeFact: Fact? {
+        let obstacle = outcomes.lazy.compactMap(\.virtualTimeObstacle).first
+        return obstacle.map { Fact("real time", "because \($0)") }
     }
+
+    // MARK: JSON
 
     var json: JSONValue {
-        let runs = outcomes.map { outcome -> JSONValue in
-            [
-                "seed": JSONValue(outcome.seed),
-                "exit-status": JSONValue(Int(outcome.exitStatus)),
-                "failure": outcome.failure.map { .string($0) } ?? .null,
-                "failures": .array(outcome.failures.map { .string($0) }),
-                "passed": .bool(
-                    outcome.isPassed),
-                "objection": Self.json(of: outcome.objection),
-                "store": .string(outcome.path),
-            ]
-        }
         let report: JSONValue = [
             "requested-count": JSONValue(requestedCount),
             "failure-count": JSONValue(failures.count),
             "failure-share": MeanEstimate(successCount: failures.count, of: outcomes.count).json,
             "valid-but-not-passed-count": JSONValue(unpassed.count),
-            "runs": .array(runs),
+            "runs": .array(outcomes.map(Self.json(ofRun:))),
         ]
-        return report.appendingMember(ChallengeResult.jsonKey, result?.json)
+        return report.appendingMember(ChallengeResult.jsonKey, challengeResult?.json)
+    }
+
+    private static func json(ofRun outcome: TestPool.Outcome) -> JSONValue {
+        [
+            "seed": JSONValue(outcome.seed),
+            "exit-status": JSONValue(Int(outcome.exitStatus)),
+            "failure": outcome.failure.map { .string($0) } ?? .null,
+            "failures": .array(outcome.failures.map { .string($0) }),
+            "passed": .bool(outcome.isPassed),
+            "objection": json(of: outcome.objection),
+            "store": .string(outcome.path),
+        ]
     }
 
     private static func json(of objection: TestPool.Objection?) -> JSONValue {
         objection.map { ["kind": .string($0.kind), "text": .string($0.text)] } ?? .null
     }
 
+    // MARK: Anomalies
+
     /// Plain descriptions of anomalies, for readers who do not know Maelstrom's names.
-    private static let faults = [
+    private static let anomalyDescriptions = [
         "G0": "transactions wrote over each other's values",
         "G1a": "a refused value was read",
         "G1b": "a value from the middle of a transaction was read",
@@ -221,13 +293,17 @@ struct TestSeriesReport {
         "nonmonotonic-send": "a later message got an earlier offset",
     ]
 
-    /// Returns the description of an anomaly with Maelstrom's name in parentheses. Other kinds of
-    /// failure are returned unchanged.
-    private static func words(for kind: String) -> String {
-        let name = ["-realtime", "-process"].reduce(kind) {
-            $0.hasSuffix($1) ? String($0.dropLast($1.count)) : $0
+    /// Returns the description of an anomaly with Maelstrom's name in parentheses, such as
+    /// `a refused value was read (G1a)`. Other kinds of failure are returned unchanged.
+    private static func description(ofFailure kind: String) -> String {
+        // A variant such as `G1c-realtime` shares the description of `G1c`.
+        var anomaly = kind
+        for suffix in ["-realtime", "-process"] where anomaly.hasSuffix(suffix) {
+            anomaly.removeLast(suffix.count)
         }
-        return faults[name].map { "\($0) (\(kind))" } ?? kind
+
+        guard let description = anomalyDescriptions[anomaly] else { return kind }
+        return "\(description) (\(kind))"
     }
 }
 

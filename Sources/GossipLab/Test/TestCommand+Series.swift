@@ -1,0 +1,75 @@
+import ArgumentParser
+import Engine
+import Files
+import Formats
+import Harness
+import Maelstrom
+
+/// The test with many seeds: `--runs 50`, or `--until-failure`.
+///
+/// `TestSeries` schedules the runs, and `TestSeriesReport` describes their outcomes.
+extension TestCommand {
+    /// The limit for `--until-failure` without `--runs`.
+    private static let maxRuns = 100_000
+
+    /// Runs the test with many seeds, and reports how often it fails.
+    func runSeries() throws -> TestResult {
+        let progress = ProgressLine()
+        let start = ContinuousClock.now
+        let requestedCount = runs
+        let pool = TestPool(storingIn: store, mustPass: mustPass)
+
+        var series = TestSeries(plan: try plan, pool: pool)
+        series.run(count: requestedCount ?? Self.maxRuns, endsWithFailure: untilFailure) {
+            progress.update { Self.progressText(of: pool, total: requestedCount, since: start) }
+        }
+        progress.clear()
+        if let obstacle = pool.obstacle {
+            StandardError.writeLine("Error: \(obstacle).")
+            return TestResult(exitStatus: Self.noVerdictStatus)
+        }
+
+        // Point `latest` at the interesting run, not at the run that happened to start last.
+        let outcomes = series.outcomes
+        let failures = outcomes.quickestFirst.filter { $0.failure != nil }
+        let firstNotPassed = outcomes.quickestFirst.first { $0.objection != nil }
+        if let interesting = failures.first ?? firstNotPassed {
+            RunStore.linkAsLatest(interesting.path, in: store)
+        }
+
+        let report = TestSeriesReport(
+            outcomes: outcomes, requestedCount: requestedCount ?? outcomes.count, load: series.load,
+            arguments: Array(CommandLine.arguments.dropFirst()), plan: series.plan)
+        let pendingReport = try writeOrWithhold(report.text, report.json)
+        return TestResult(
+            exitStatus: Self.exitStatus(after: outcomes), failures: failures, outcomes: outcomes,
+            pendingReport: pendingReport)
+    }
+
+    /// Returns the exit status of a series: that of Ctrl-C, or else that of its worst run.
+    private static func exitStatus(after outcomes: [TestPool.Outcome]) -> Int32 {
+        if ProgressLine.isInterrupted { return ExitCode.interrupted.rawValue }
+
+        let worstFirst = [noVerdictStatus, invalidStatus, unknownStatus]
+        for status in worstFirst where outcomes.contains(where: { $0.exitStatus == status }) {
+            return status
+        }
+        return 0
+    }
+
+    /// Returns the progress of a series, such as `12 of 50 runs, 1 failed, about 9 s left`. `total`
+    /// is nil for an endless series.
+    private static func progressText(
+        of pool: TestPool, total: Int?, since start: ContinuousClock.Instant
+    ) -> String {
+        let (finished, failed) = pool.counts
+        let elapsed = ContinuousClock.now - start
+        let totalText = total.map { "\($0)" } ?? "many"
+        let counts = "\(finished) of \(totalText) runs, \(failed) failed"
+        guard let total, finished > 0 else { return "\(counts), \(Int(elapsed / .seconds(1))) s" }
+
+        let timeLeft = elapsed * (Double(total - finished) / Double(finished))
+        let secondsLeft = Int(timeLeft / .seconds(1)) + 1
+        return "\(counts), about \(secondsLeft) s left"
+    }
+}

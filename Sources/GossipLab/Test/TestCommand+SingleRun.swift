@@ -1,0 +1,121 @@
+import ArgumentParser
+import Engine
+import Files
+import Formats
+import Harness
+import Maelstrom
+import Workloads
+
+/// The test with a single seed, as in `gossip-lab test -w echo --bin ./node.py`.
+///
+/// Progress and mistakes go to standard error while the nodes run, and the report follows at the
+/// end. An *attempt* is one start of the nodes; if it is inconclusive, another replaces it.
+extension TestCommand {
+    private enum Attempt {
+        case ended(TestResult)
+        /// The run has no report, because a rerun replaces it.
+        case inconclusive(Rerun)
+    }
+
+    /// Runs the test once, and again in real time if virtual time or the machine may be to blame
+    /// for a failure.
+    func runOnce() throws -> TestResult {
+        var plan = try plan
+        plan.reportsClientMessages = logNetSend
+
+        while true {
+            switch try attempt(plan) {
+            case .ended(let result): return result
+            case .inconclusive(let rerun):
+                // Only the second start shows if tracing has kept the nodes from getting ready.
+                if rerun.cause != .failedStartup {
+                    StandardError.writeLine("Note: \(rerun.announcement)")
+                }
+                plan = rerun.plan
+            }
+        }
+    }
+
+    private func attempt(_ plan: TestPlan) throws -> Attempt {
+        let run: TestRun
+        do {
+            run = try TestRun(plan, storingIn: store)
+        } catch {
+            let reason = TestRun.startFailureReason(for: error, plan, storingIn: store)
+            StandardError.writeLine("Error: \(reason).")
+            let status = error is ProgramFailure ? Self.noVerdictStatus : Self.usageError.rawValue
+            return .ended(TestResult(exitStatus: status))
+        }
+
+        let progress = ProgressLine()
+        var printer = TestRunPrinter(
+            for: self, plan: plan, folder: run.store.path, progress: progress)
+        // In virtual time, most runs end before anyone could read an early message.
+        run.reportFirstAnomaly(checkInterval: .seconds(1))
+        while run.state.isActive {
+            printer.show(run.runTurn(), mistakesOlderThan: .seconds(1))
+            guard progress.update(showing: { run.progressText }) else { break }
+        }
+        progress.clear()
+
+        let lastNotifications = run.endAndWriteResults()
+        if let rerun = run.rerun { return .inconclusive(rerun) }
+
+        // A text report includes the remaining mistakes.
+        printer.show(lastNotifications, mistakesOlderThan: format == .text ? nil : .zero)
+        if let end = run.provenInvalidAt {
+            StandardError.writeLine(
+                "The run was stopped at \(end.text), because it can no longer be valid.")
+        }
+
+        let pendingReport = try report(on: run)
+        return .ended(result(of: run, pendingReport: pendingReport))
+    }
+
+    private func result(of run: TestRun, pendingReport: JSONValue?) -> TestResult {
+        if run.record.isPartial {
+            let status = ExitCode.interrupted.rawValue
+            return TestResult(exitStatus: status, pendingReport: pendingReport)
+        }
+
+        let outcome = TestPool.Outcome(run, mustPass: mustPass)
+        let failures = outcome.exitStatus == 0 ? [] : [outcome]
+        return TestResult(
+            exitStatus: outcome.exitStatus, failures: failures, outcomes: [outcome],
+            pendingReport: pendingReport)
+    }
+
+    /// Writes the report on a run, or returns it as `writeOrWithhold` does.
+    private func report(on run: TestRun) throws -> JSONValue? {
+        if let failure = run.store.failure {
+            StandardError.writeLine("Note: the log in '\(run.store.path)' is cut off: \(failure).")
+        }
+
+        let pendingReport = try writeOrWithhold(
+            run.record.reportText(logPath: run.store.path), run.record.json)
+        if Self.isStartedAsMaelstrom && format == .text && run.record.isJudged {
+            try StandardOutput.writeRawLine("\n\(run.record.maelstromClosingText)")
+        }
+        return pendingReport
+    }
+
+    /// True if the program was started as `maelstrom`, by scripts that expect Maelstrom's last
+    /// line.
+    private static var isStartedAsMaelstrom: Bool {
+        CommandLine.arguments.first?.split(separator: "/").last == "maelstrom"
+    }
+}
+
+extension TestRun {
+    /// The progress as text, such as `12 s of 30 s`.
+    fileprivate var progressText: String {
+        guard state == .running, let limit = record.plan.scenario.workload.timeLimit else {
+            return "starting"
+        }
+
+        let elapsedSeconds = Int(now.sinceStart.inSeconds)
+        let limitSeconds = Int(limit.inSeconds)
+        if elapsedSeconds < limitSeconds { return "\(elapsedSeconds) s of \(limitSeconds) s" }
+        return record.plan.workload.hasFinalReads ? "recovering" : "waiting for the last replies"
+    }
+}
