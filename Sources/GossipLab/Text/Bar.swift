@@ -1,32 +1,48 @@
-/// A horizontal bar of characters, for charts in a text.
+/// Draws horizontal bars of characters on one scale, for the charts of a text report.
+///
+/// On a scale up to 10, with a width of 10 and a limit of 5, the value 8 is `█████│▒▒  `.
 struct Bar {
-    /// The characters of the bar, of its part beyond the limit, and of the limit itself.
-    private let (full, beyond, border): (Character, Character, Character)
+    /// The characters that a bar is drawn with.
+    private struct Glyphs {
+        static let unicode = Glyphs(withinLimit: "█", beyondLimit: "▒", limitLine: "│")
+        static let ascii = Glyphs(withinLimit: "#", beyondLimit: "+", limitLine: "|")
+
+        let withinLimit: Character
+        let beyondLimit: Character
+        let limitLine: Character
+    }
+
+    private let glyphs: Glyphs
     private let width: Int
-    /// The value of a bar as long as `width`.
+    /// The value of a bar as long as `width`. It is never zero, because it is a divisor.
     private let highest: Double
     private let limit: Double?
 
     /// Creates bars of at most `width` characters for values up to `highest`. A line marks the
     /// `limit` if there is one.
     init(upTo highest: Double, width: Int, limit: Double? = nil, isUTF8: Bool) {
-        (full, beyond, border) = isUTF8 ? ("█", "▒", "│") : ("#", "+", "|")
-        (self.width, self.highest, self.limit) = (width, max(highest, 1e-9), limit)
+        glyphs = isUTF8 ? .unicode : .ascii
+        self.width = width
+        self.highest = max(highest, 1e-9)
+        self.limit = limit
     }
 
     /// Returns the bar for `value`, padded to the full width.
     func text(_ value: Double) -> String {
-        let length = column(of: value)
-        let limit = limit.map(column)
-        return String(
-            (0..<width).map { column -> Character in
-                if column == limit { return border }
-                guard column < length else { return " " }
-                return column < limit ?? width ? full : beyond
-            })
+        let length = columnCount(for: value)
+        let limitColumn = limit.map(columnCount(for:))
+        return String((0..<width).map { glyph(at: $0, length: length, limitColumn: limitColumn) })
     }
 
-    private func column(of value: Double) -> Int {
-        Int((min(1, value / highest) * Double(width)).rounded())
+    private func glyph(at column: Int, length: Int, limitColumn: Int?) -> Character {
+        if column == limitColumn { return glyphs.limitLine }
+        if column >= length { return " " }
+        if let limitColumn, column > limitColumn { return glyphs.beyondLimit }
+        return glyphs.withinLimit
+    }
+
+    private func columnCount(for value: Double) -> Int {
+        let share = min(1, value / highest)
+        return Int((share * Double(width)).rounded())
     }
 }

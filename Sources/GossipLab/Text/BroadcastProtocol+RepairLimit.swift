@@ -1,7 +1,8 @@
 import Engine
 
 extension BroadcastProtocol {
-    /// A clause about the values that the protocol cannot recover; nil if it recovers all or none.
+    /// A clause about the values that the protocol cannot recover, such as `retries do not
+    /// recover what a crash erases`. It is nil if the protocol recovers all values or none.
     var repairLimit: String? {
         guard let repair else { return nil }
         return switch repair.scope {

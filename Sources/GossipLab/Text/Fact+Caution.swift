@@ -2,95 +2,123 @@ import Engine
 import Formats
 import Text
 
-extension Fact {
-    /// Creates the caution that the model is unreliable for one of `scenarios`; nil if it is not.
-    init?(limitOfModelIn scenarios: [Scenario]) {
-        let limits = scenarios.lazy.compactMap {
-            $0.broadcastProtocol.traits.wording.valueSizeCaveat?($0.workload.valueSize)
-        }
-        guard let limit = limits.first else { return nil }
-        self.init("caution", limit)
-    }
-
-    /// Creates the caution that batches arrive just as the receivers' timers tick in one of
-    /// `scenarios`; nil if they do in none.
-    init?(arrivalsAtTicksIn scenarios: [Scenario]) {
-        guard let (latency, interval) = scenarios.lazy.compactMap(\.timesOfArrivalsAtTicks).first
-        else { return nil }
-        self.init(
-            "caution",
-            "the latency of \(latency.spaced.nonBreaking) is a multiple of the batch interval of "
-                + "\(interval.spaced.nonBreaking), so batches arrive just as the timers tick: real "
-                + "nodes may wait up to an interval longer at each hop")
-    }
-
-    /// Creates the caution that values arrived only after the run had ended its faults; nil if none
-    /// did.
-    init?(forcedHealingIn report: RunReport) {
-        guard let (instant, count) = report.forcedHealing else { return nil }
-        let time = "at \(instant.sinceStart.inSeconds.compactText) s".nonBreaking
-        self.init(
-            "caution",
-            "\(count.groupedWithNoun("value")) reached all nodes only after the run had ended the faults, "
-                + time)
-    }
-
-    /// Creates that caution for a series of runs.
-    init?(forcedHealingIn outcomes: [RunOutcome]) {
-        let count = outcomes.count(where: \.neededForcedHealing)
-        guard count > 0 else { return nil }
-        self.init(
-            "caution",
-            "in \(count) of \(outcomes.count.groupedWithNoun("run")), values reached all nodes only after "
-                + "the run had ended the faults")
-    }
-
-    /// Creates the caution that the `metrics` of a protocol file were read after the time limit had
-    /// ended the faults; nil if they were not, or if there are none.
-    private init?(endOfFaultsIn scenario: Scenario, metrics: ProtocolMetricValues?) {
-        guard scenario.protocolFile != nil, metrics?.entries.isEmpty == false,
-            let limit = PlannedRun(scenario).forcedEndOfFaults
-        else { return nil }
-        let end = (scenario.script?.end?.sinceStart ?? limit + scenario.recovery).inSeconds
-            .compactText
-        let reading =
-            scenario.recovery == .zero
-            ? "nodes that were down until then do not count"
-            : "the recorded numbers and marks were read at \(end) s"
-        let option = "'--do end@\(end)s'".nonBreaking
-        self.init(
-            "caution",
-            "all faults had ended by the time limit of \(limit.inSeconds.compactText) s, and \(reading): "
-                + "to keep the faults, end the run with \(option) in place of a time limit")
-    }
-
-    /// Creates that caution for the first of `series` that needs it.
-    init?(endOfFaultsIn series: [RunSeries]) {
-        let cautions = series.lazy.compactMap {
-            Fact(endOfFaultsIn: $0.scenario, metrics: $0.outcomes.first?.protocolMetrics)
-        }
-        guard let caution = cautions.first else { return nil }
-        self = caution
-    }
-}
-
-extension Scenario {
-    /// The latency and the batch interval, if a fraction of a millisecond decides whether a node
-    /// forwards a value with this tick or with the next; otherwise nil.
-    fileprivate var timesOfArrivalsAtTicks: (latency: TimeSpan, interval: TimeSpan)? {
-        let spreading = broadcastProtocol
-        let forwards = !spreading.rule.sendsToAll && nodeCount > 2
-        guard forwards, spreading.batchClock == .synchronous, spreading.batching != .eager,
-            let interval = spreading.batchTimerInterval, let latency = network.constantLatency,
-            latency > .zero, latency.microseconds.isMultiple(of: interval.microseconds)
-        else { return nil }
-        return (latency, interval)
-    }
-}
-
+/// The `caution` lines of a report, which warn that a result may not mean what it seems to:
+///
+///     caution      3 values reached all nodes only after the run had ended the faults, at 20 s
+///
+/// Each initializer returns nil if its caution does not apply. The file also has the advice for a
+/// split brain.
 extension Fact {
     /// The advice for a split brain.
     static let rejoinAdvice = Fact(
         "advice",
         "memberlist never contacts a dead node again: add " + "'--rejoin-interval 30s'".nonBreaking)
+
+    // MARK: Limits of the model
+
+    /// Creates the caution that the model is unreliable for values as large as those of one of
+    /// `scenarios`.
+    init?(limitOfModelIn scenarios: [Scenario]) {
+        let caveats = scenarios.lazy.compactMap { scenario in
+            scenario.broadcastProtocol.traits.wording.valueSizeCaveat?(scenario.workload.valueSize)
+        }
+        guard let caveat = caveats.first else { return nil }
+        self.init("caution", caveat)
+    }
+
+    /// Creates the caution that batches arrive just as the receivers' timers tick in one of
+    /// `scenarios`.
+    init?(arrivalsAtTicksIn scenarios: [Scenario]) {
+        guard let timing = scenarios.lazy.compactMap(\.timingOfArrivalsAtTicks).first else {
+            return nil
+        }
+
+        let latency = timing.latency.spaced.nonBreaking
+        let interval = timing.batchInterval.spaced.nonBreaking
+        self.init(
+            "caution",
+            "the latency of \(latency) is a multiple of the batch interval of \(interval), so "
+                + "batches arrive just as the timers tick: real nodes may wait up to an interval "
+                + "longer at each hop")
+    }
+
+    // MARK: Faults that the run itself has ended
+
+    /// Creates the caution that values arrived only after the run had ended its faults.
+    init?(forcedHealingIn report: RunReport) {
+        guard let healing = report.forcedHealing else { return nil }
+
+        let values = healing.valueCount.groupedWithNoun("value")
+        let time = "at \(healing.instant.sinceStart.inSeconds.compactText) s".nonBreaking
+        self.init(
+            "caution",
+            "\(values) reached all nodes only after the run had ended the faults, \(time)")
+    }
+
+    /// Creates the caution that in some runs of a series, values arrived only after the run had
+    /// ended its faults.
+    init?(forcedHealingIn outcomes: [RunOutcome]) {
+        let healedCount = outcomes.count(where: \.neededForcedHealing)
+        guard healedCount > 0 else { return nil }
+
+        let runs = "\(healedCount) of \(outcomes.count.groupedWithNoun("run"))"
+        self.init(
+            "caution",
+            "in \(runs), values reached all nodes only after the run had ended the faults")
+    }
+
+    /// Creates the caution that the metrics of a protocol file were read after the time limit had
+    /// ended the faults. It describes the first of `allSeries` to which that applies.
+    init?(endOfFaultsIn allSeries: [RunSeries]) {
+        let cautions = allSeries.lazy.compactMap { series in
+            Fact(endOfFaultsIn: series.scenario, metrics: series.outcomes.first?.protocolMetrics)
+        }
+        guard let caution = cautions.first else { return nil }
+        self = caution
+    }
+
+    private init?(endOfFaultsIn scenario: Scenario, metrics: ProtocolMetricValues?) {
+        guard scenario.protocolFile != nil, let metrics, !metrics.entries.isEmpty else {
+            return nil
+        }
+        guard let timeLimit = PlannedRun(scenario).forcedEndOfFaults else { return nil }
+
+        let endOfRun = scenario.script?.end?.sinceStart ?? (timeLimit + scenario.recovery)
+        let endSeconds = endOfRun.inSeconds.compactText
+        let limitSeconds = timeLimit.inSeconds.compactText
+
+        let consequence =
+            scenario.recovery == .zero
+            ? "nodes that were down until then do not count"
+            : "the recorded numbers and marks were read at \(endSeconds) s"
+        let option = "'--do end@\(endSeconds)s'".nonBreaking
+        self.init(
+            "caution",
+            "all faults had ended by the time limit of \(limitSeconds) s, and \(consequence): "
+                + "to keep the faults, end the run with \(option) in place of a time limit")
+    }
+}
+
+/// The two times that decide when a batch arrives, relative to the receiver's timer.
+private struct BatchTiming {
+    let latency: TimeSpan
+    let batchInterval: TimeSpan
+}
+
+extension Scenario {
+    /// The latency and the batch interval, if batches arrive just as the timers tick; otherwise
+    /// nil. A fraction of a millisecond then decides whether a node forwards a value with this tick
+    /// or with the next.
+    fileprivate var timingOfArrivalsAtTicks: BatchTiming? {
+        let forwardsValues = !broadcastProtocol.rule.sendsToAll && nodeCount > 2
+        guard forwardsValues else { return nil }
+
+        let batchesInStep =
+            broadcastProtocol.batchClock == .synchronous && broadcastProtocol.batching != .eager
+        guard batchesInStep, let interval = broadcastProtocol.batchTimerInterval else { return nil }
+
+        guard let latency = network.constantLatency, latency > .zero else { return nil }
+        guard latency.microseconds.isMultiple(of: interval.microseconds) else { return nil }
+        return BatchTiming(latency: latency, batchInterval: interval)
+    }
 }

@@ -1,6 +1,9 @@
 import Engine
 import Formats
 
+/// The lines of a report about a challenge, which is a set of limits that a design must meet:
+///
+///     challenge 3e not passed: 23.51 msgs/op, limit 20
 extension Fact {
     /// Creates the line with a challenge's verdict.
     init(_ result: ChallengeResult) {
@@ -10,34 +13,44 @@ extension Fact {
     /// Creates the command that tests the nodes of `scenario` both with and without partitions; nil
     /// unless `result` lacks one of those runs.
     init?(testCommandCompleting result: ChallengeResult?, of scenario: Scenario, preset: String?) {
-        guard let result, result.proviso != nil || result.overallVerdict.gaps == [.faults] else {
-            return nil
-        }
+        guard let result else { return nil }
+        let lacksRun = result.proviso != nil || result.overallVerdict.gaps == [.faults]
+        guard lacksRun else { return nil }
 
+        // The nodes' options describe only the design: the protocol and the topology.
         let preset = preset ?? NamedScenario.maelstromGrid.name
         var design = NamedScenario.named(preset) ?? Scenario()
         design.broadcastProtocol = scenario.broadcastProtocol
         design.overlay = scenario.overlay
         guard let arguments = design.shortestArguments(preset: preset) else { return nil }
 
-        // With '--protocol', the tester finds our node by itself.
-        let choice = ["--protocol", design.protocolName]
-        let test = ["gossip-lab", "test", "--challenge", result.name, "--must-pass"]
-        let nodeOptions = design.usualSpelling(of: arguments).replacing(choice, with: [String]())
-        self.init("whole test", Array([test, choice, ["--"], nodeOptions].joined()).shellCommand)
+        // With '--protocol', the tester finds our node by itself, so that option goes before '--'.
+        let protocolOption = ["--protocol", design.protocolName]
+        let nodeOptions = design.usualSpelling(of: arguments)
+            .replacing(protocolOption, with: [String]())
+
+        var words = ["gossip-lab", "test", "--challenge", result.name, "--must-pass"]
+        words += protocolOption
+        words.append("--")
+        words += nodeOptions
+        self.init("whole test", words.shellCommand)
     }
 
-    /// Returns a line for each result of several designs, grouped by challenge.
+    /// Returns a line for each result of several designs, grouped by challenge. Only the first line
+    /// of a group names the challenge.
     static func challengeVerdicts(comparing designs: [(name: String, results: [ChallengeResult])])
         -> [Fact]
     {
-        BroadcastChallenge.all.flatMap { challenge in
-            let texts = designs.flatMap { name, results in
-                results.filter { $0.name == challenge.name }.map {
-                    "\(name): \($0.verdictTextWithRunCount)"
+        var facts: [Fact] = []
+        for challenge in BroadcastChallenge.all {
+            var verdicts: [String] = []
+            for design in designs {
+                for result in design.results where result.name == challenge.name {
+                    verdicts.append("\(design.name): \(result.verdictTextWithRunCount)")
                 }
             }
-            return texts.enumerated().map { Fact($0 == 0 ? "challenge \(challenge.name)" : "", $1) }
+            facts += group("challenge \(challenge.name)", texts: verdicts)
         }
+        return facts
     }
 }

@@ -1,10 +1,10 @@
 import Engine
 import Text
 
-/// The traffic by kind of message: `push 29,400 (3.76 GB), graft 7,812 (703 kB)`.
+/// The line of a report that divides the traffic by kind of message, in messages and bytes:
+///
+///     by kind      push 29,400 (3.76 GB), graft 7,812 (703 kB)
 extension Fact {
-    private typealias Kind = (name: String, messages: Double, bytes: Double)
-
     /// Creates the fact for a run; nil if nothing was sent.
     init?(kindsOf traffic: TrafficCounts, in scenario: Scenario) {
         self.init("by kind", kindsOfRuns: [traffic.byKind], in: scenario)
@@ -16,17 +16,34 @@ extension Fact {
     }
 
     private init?(_ name: String, kindsOfRuns runs: [[KindCounts.Entry]], in scenario: Scenario) {
-        let all = runs.joined().map { $0.displayed(under: scenario.broadcastProtocol.rule) }
-        let kinds = all.grouped(by: \.kind).map { name, entries -> Kind in
-            let mean = { (counts: [Int]) in Double(counts.reduce(0, +)) / Double(runs.count) }
-            return (name, mean(entries.map(\.messageCount)), mean(entries.map(\.byteCount)))
+        let entries = runs.joined().map { $0.displayed(under: scenario.broadcastProtocol.rule) }
+        let kinds = entries.grouped(by: \.kind).map { kind, entriesOfKind in
+            MeanTraffic(kind: kind, entries: entriesOfKind, runCount: runs.count)
         }
         guard !kinds.isEmpty else { return nil }
 
-        let rank = { (kind: Kind) in kind.name == KindCounts.push ? "" : kind.name }
-        let texts = kinds.sorted { rank($0) < rank($1) }.map { kind in
-            "\(kind.name) \(kind.messages.fixedOrBound(0)) (\(kind.bytes.byteText))".nonBreaking
-        }
+        let texts = kinds.sorted { $0.sortKey < $1.sortKey }.map(\.text)
         self.init(name, texts.joined(separator: ", ") + Self.meanRemark(runCount: runs.count))
+    }
+}
+
+/// The traffic of one kind of message, as a mean over runs.
+private struct MeanTraffic {
+    let kind: String
+    let messageCount: Double
+    let byteCount: Double
+
+    init(kind: String, entries: [KindCounts.Entry], runCount: Int) {
+        self.kind = kind
+        messageCount = Double(entries.map(\.messageCount).reduce(0, +)) / Double(runCount)
+        byteCount = Double(entries.map(\.byteCount).reduce(0, +)) / Double(runCount)
+    }
+
+    /// A key that puts `push` first, and the other kinds in alphabetical order.
+    var sortKey: String { kind == KindCounts.push ? "" : kind }
+
+    /// The kind and its traffic: `graft 7,812 (703 kB)`.
+    var text: String {
+        "\(kind) \(messageCount.fixedOrBound(0)) (\(byteCount.byteText))".nonBreaking
     }
 }

@@ -6,7 +6,8 @@ import Text
 /// The runs of one scenario, which differ only in their seeds.
 typealias RunSeries = (scenario: Scenario, outcomes: [RunOutcome])
 
-/// The notices that qualify a verdict, which every report has in the same words.
+/// The notices that qualify a verdict, such as `caution` and `PARTIAL`. The reports on runs, races
+/// and sweeps all have them in the same words.
 extension Fact {
     /// Returns the lines that warn of earlier models, and of the limits of today's. `command`
     /// returns the shell command for a scenario.
@@ -18,34 +19,44 @@ extension Fact {
             Fact(endOfFaultsIn: series), Fact(limitOfModelIn: scenarios),
             Fact(arrivalsAtTicksIn: scenarios),
         ]
-        return LegacyNotice(on: scenarios, command: command).lines(columns: columns)
-            + cautions.flatMap { $0?.lines(columns: columns) ?? [] }
+
+        var lines = LegacyNotice(on: scenarios, command: command).lines(columns: columns)
+        for caution in cautions.compactMap(\.self) { lines += caution.lines(columns: columns) }
+        return lines
     }
 
     /// Creates the verdict on the runs that their commands have ended early; nil if there are none.
+    ///
+    ///     PARTIAL      2 of 5 runs ended after 3.000 simulated seconds, before the final
+    ///                  reads: such a run is neither valid nor invalid
     init?(earlyEndsIn series: [RunSeries]) {
-        let early = series.filter { $0.outcomes.contains(where: \.endsEarly) }
-        guard let first = early.first?.scenario, let end = first.script?.end else { return nil }
+        let earlySeries = series.filter { $0.outcomes.contains(where: \.endsEarly) }
+        guard let scenario = earlySeries.first?.scenario, let end = scenario.script?.end else {
+            return nil
+        }
+
+        let hasOneEnd = earlySeries.allSatisfy { $0.scenario.script?.end == end }
+        let ending = scenario.earlyEndText(after: hasOneEnd ? end.sinceStart : nil)
 
         let outcomes = series.flatMap(\.outcomes)
-        let count = outcomes.count(where: \.endsEarly)
-        let hasOneEnd = early.allSatisfy { $0.scenario.script?.end == end }
+        let earlyCount = outcomes.count(where: \.endsEarly)
+        let runs = "\(earlyCount) of \(outcomes.count.groupedWithNoun("run"))"
+        var text = "\(runs) \(ending): such a run is neither valid nor invalid"
+
         let stoppedCount = outcomes.count(where: \.hasStoppedValues)
-        self.init(
-            "PARTIAL",
-            "\(count) of \(outcomes.count.groupedWithNoun("run")) "
-                + first.earlyEndText(after: hasOneEnd ? end.sinceStart : nil)
-                + ": such a run is neither valid nor invalid"
-                + (stoppedCount > 0
-                    ? ", but in \(stoppedCount), a value had stopped spreading" : ""))
+        if stoppedCount > 0 { text += ", but in \(stoppedCount), a value had stopped spreading" }
+        self.init("PARTIAL", text)
     }
 }
 
+/// The notices about the timed commands of a run, which the user gives with `--do`.
 extension Scenario {
-    /// Returns the predicate for a run that its commands have ended early, after `duration`.
+    /// Returns the words for a run that its commands have ended early, such as `ended after 3.000
+    /// simulated seconds, before convergence`. Without a `duration`, they name no time.
     func earlyEndText(after duration: TimeSpan?) -> String {
-        let time = duration.map { " after \($0.inSeconds.fixed(3)) simulated seconds," }
-        return "ended\(time ?? "") before \(endsAtConvergence ? "convergence" : "the final reads")"
+        let regularEnd = endsAtConvergence ? "convergence" : "the final reads"
+        guard let duration else { return "ended before \(regularEnd)" }
+        return "ended after \(duration.inSeconds.fixed(3)) simulated seconds, before \(regularEnd)"
     }
 
     /// The fact with the commands of the run; nil if there are none, or no text for them.
@@ -56,10 +67,11 @@ extension Scenario {
 
     /// Prints a warning for each command that had no effect in any of the `outcomes`.
     static func warnAboutUnusedCommands(in outcomes: [RunOutcome]) {
-        warnAboutUnusedCommands(
-            listedIn: outcomes.first?.unusedCommands.filter { command in
-                outcomes.allSatisfy { $0.unusedCommands.contains(command) }
-            } ?? [])
+        guard let first = outcomes.first else { return }
+        let neverUsed = first.unusedCommands.filter { command in
+            outcomes.allSatisfy { $0.unusedCommands.contains(command) }
+        }
+        warnAboutUnusedCommands(listedIn: neverUsed)
     }
 
     /// Prints a warning for each of the `commands`, whose messages were never sent.

@@ -1,43 +1,61 @@
 import Engine
 import Text
 
-/// The traffic by outcome: `12.50 useful + 16.66 redundant msgs/op`.
+/// The line of a report that divides the traffic by what became of each message, its
+/// `MessageOutcome`:
+///
+///     by outcome   12.50 useful + 16.66 redundant msgs/op
 extension Fact {
     static let outcomesName = "by outcome"
 
     /// Creates the fact for a run; nil if nothing was sent. Without `messagesPerOperation`, it
     /// shows numbers of messages.
     init?(_ counts: OutcomeCounts, messagesPerOperation: Double?) {
-        self.init(Self.outcomesName, outcomesOfRuns: [(counts, messagesPerOperation)])
+        let traffic = RunTraffic(counts: counts, messagesPerOperation: messagesPerOperation)
+        self.init(Self.outcomesName, trafficOfRuns: [traffic])
     }
 
     /// Creates the fact with the means over several runs; nil if nothing was sent.
     init?(_ name: String, outcomesOf runs: [RunOutcome], in scenario: Scenario) {
-        let costs = runs.map {
-            scenario.endsAtConvergence ? nil : Metric.messagesPerOperation.value(in: $0)
+        let traffic = runs.map { run in
+            let cost = scenario.endsAtConvergence ? nil : Metric.messagesPerOperation.value(in: run)
+            return RunTraffic(counts: run.messageOutcomes, messagesPerOperation: cost)
         }
-        self.init(name, outcomesOfRuns: Array(zip(runs.map(\.messageOutcomes), costs)))
+        self.init(name, trafficOfRuns: traffic)
     }
 
-    private init?(
-        _ name: String, outcomesOfRuns runs: [(counts: OutcomeCounts, perOperation: Double?)]
-    ) {
-        let isPerOperation = runs.contains { $0.perOperation != nil }
-        let runs = runs.filter { $0.perOperation != nil || !isPerOperation }
+    private init?(_ name: String, trafficOfRuns allRuns: [RunTraffic]) {
+        // A mean needs one unit, so if any run has a cost per operation, only such runs count.
+        let runsWithCost = allRuns.filter { $0.messagesPerOperation != nil }
+        let isPerOperation = !runsWithCost.isEmpty
+        let runs = isPerOperation ? runsWithCost : allRuns
 
-        let parts = MessageOutcome.allCases.compactMap { outcome -> String? in
-            let sum = runs.reduce(0.0) { sum, run in
-                let weight = run.perOperation.map { $0 / Double(max(1, run.counts.total)) } ?? 1
-                return sum + Double(run.counts[outcome]) * weight
-            }
-            guard sum > 0 else { return nil }
+        var terms: [String] = []
+        for outcome in MessageOutcome.allCases {
+            let sum = runs.map { $0.amount(of: outcome) }.reduce(0, +)
+            guard sum > 0 else { continue }
             let mean = (sum / Double(runs.count)).fixedOrBound(isPerOperation ? 2 : 0)
-            return "\(mean) \(outcome.rawValue)".nonBreaking
+            terms.append("\(mean) \(outcome.rawValue)".nonBreaking)
         }
-        guard !parts.isEmpty else { return nil }
+        guard !terms.isEmpty else { return nil }
 
         let unit = Self.nonBreakingSpace + (isPerOperation ? "msgs/op" : "messages")
         let remark = Self.meanRemark(runCount: runs.count)
-        self.init(name, parts.joined(separator: " + ") + unit + remark)
+        self.init(name, terms.joined(separator: " + ") + unit + remark)
+    }
+}
+
+/// The messages of one run, by outcome.
+private struct RunTraffic {
+    let counts: OutcomeCounts
+    let messagesPerOperation: Double?
+
+    /// Returns the part of `messagesPerOperation` that has `outcome`. If that cost is nil, returns
+    /// the number of such messages.
+    func amount(of outcome: MessageOutcome) -> Double {
+        let messageCount = Double(counts[outcome])
+        guard let messagesPerOperation else { return messageCount }
+        let costPerMessage = messagesPerOperation / Double(max(1, counts.total))
+        return messageCount * costPerMessage
     }
 }

@@ -3,6 +3,12 @@ import Files
 import Text
 
 /// One fact of a report: a name in a column of its own, and the text beside it.
+///
+///     challenge 3e passed
+///     digest       bbc3f19cfe9eca01
+///
+/// A long text continues on further lines, with an empty name. Words that must stay together, such
+/// as a number and its unit, are joined by `nonBreakingSpace`, which `lines` prints as a space.
 struct Fact {
     /// A space at which lines are not broken.
     static let nonBreakingSpace = "\u{A0}"
@@ -17,9 +23,15 @@ struct Fact {
         self.text = text
     }
 
-    /// Returns the end of a text whose numbers are means, with a leading space; empty for one run.
+    /// Returns a fact for each of `texts`. Only the first has the `name`, so that they read as one.
+    static func group(_ name: String, texts: [String]) -> [Fact] {
+        texts.enumerated().map { index, text in Fact(index == 0 ? name : "", text) }
+    }
+
+    /// Returns ` (mean of 5 runs)`, to end a text whose numbers are means; empty for one run.
     static func meanRemark(runCount: Int) -> String {
-        runCount > 1 ? " " + "(mean of \(runCount.groupedWithNoun("run")))".nonBreaking : ""
+        guard runCount > 1 else { return "" }
+        return " " + "(mean of \(runCount.groupedWithNoun("run")))".nonBreaking
     }
 
     /// Returns the fact with `names` in place of `n0`, `n1` ….
@@ -33,30 +45,34 @@ struct Fact {
 
     /// Returns the lines of a fact whose `paragraphs` each begin a line; none without paragraphs.
     static func lines(_ name: String, paragraphs: [String]) -> [String] {
-        paragraphs.enumerated().flatMap { Fact($0 == 0 ? name : "", $1).lines() }
+        group(name, texts: paragraphs).flatMap { $0.lines() }
     }
 
-    /// Returns a fact for each of those lines.
+    /// Breaks the text to fit into `columns`, and returns a fact for each line.
     func wrapped(to columns: Int = 80) -> [Fact] {
-        // Two spaces separate the figures of a list, and stay.
-        let lines = text.replacing("  ", with: Self.nonBreakingSpace + " ").wrapped(
-            to: columns - Self.nameWidth - 1)
-        return (lines.isEmpty ? [""] : lines).enumerated().map { index, line in
-            Fact(
-                index == 0 ? name : "",
-                line.replacing(Self.nonBreakingSpace, with: " ").trimmingTrailingBlanks)
+        // Two spaces separate the figures of a list, and must survive the wrapping.
+        let protectedText = text.replacing("  ", with: Self.nonBreakingSpace + " ")
+        let lines = protectedText.wrapped(to: columns - Self.nameWidth - 1)
+        guard !lines.isEmpty else { return [Fact(name, "")] }
+
+        let printableLines = lines.map {
+            $0.replacing(Self.nonBreakingSpace, with: " ").trimmingTrailingBlanks
         }
+        return Self.group(name, texts: printableLines)
     }
 }
+
+// MARK: Building the text of a fact
 
 extension String {
     /// The text with spaces at which the lines of a `Fact` are not broken.
     var nonBreaking: String { replacing(" ", with: Fact.nonBreakingSpace) }
 
-    /// The text with unbroken parts between its commas, unless they are long.
+    /// The text, changed so that a `Fact` breaks it only after commas, and within long parts.
     var brokenAtCommas: String {
-        split(separator: ", ").map { $0.count < 60 ? String($0).nonBreaking : String($0) }.joined(
-            separator: ", ")
+        let longPartLength = 60
+        let parts = split(separator: ", ").map(String.init)
+        return parts.map { $0.count < longPartLength ? $0.nonBreaking : $0 }.joined(separator: ", ")
     }
 }
 
@@ -69,10 +85,15 @@ extension Array {
     /// Groups the elements by key, in the order of each key's first element.
     func grouped(by key: (Element) -> String) -> [(key: String, elements: [Element])] {
         let keys = map(key)
-        var groups = Dictionary(grouping: indices) { keys[$0] }
-        return keys.compactMap { key in
-            groups.removeValue(forKey: key).map { (key, $0.map { self[$0] }) }
+        var indicesByKey = Dictionary(grouping: indices) { keys[$0] }
+
+        // A dictionary has no order, so each group is taken out where its key first occurs.
+        var groups: [(key: String, elements: [Element])] = []
+        for key in keys {
+            guard let members = indicesByKey.removeValue(forKey: key) else { continue }
+            groups.append((key, members.map { self[$0] }))
         }
+        return groups
     }
 }
 
@@ -84,9 +105,10 @@ extension MeanEstimate {
 extension TimeSpan {
     /// The span as text, in a suitable unit: `7.6 ms`, `31 ms`, `4312 ms`, `12.3 s`.
     var adaptiveUnitText: String {
-        if microseconds >= 10_000_000 { return inSeconds.fixed(1) + Fact.nonBreakingSpace + "s" }
-        let hasDigit = microseconds < 10_000 && microseconds % 1_000 > 0
-        return inMilliseconds.fixed(hasDigit ? 1 : 0) + Fact.nonBreakingSpace + "ms"
+        if self >= .seconds(10) { return inSeconds.fixed(1) + Fact.nonBreakingSpace + "s" }
+
+        let needsDecimal = self < .milliseconds(10) && microseconds % 1_000 > 0
+        return inMilliseconds.fixed(needsDecimal ? 1 : 0) + Fact.nonBreakingSpace + "ms"
     }
 
     /// The span in seconds with one decimal: `0.3 s`.
@@ -95,10 +117,14 @@ extension TimeSpan {
     /// Returns the range up to `last`: `251 to 259 ms`, `100 ms to 12.3 s`, or one span if both
     /// look the same.
     func rangeText(to last: TimeSpan) -> String {
-        let (first, last) = (adaptiveUnitText, last.adaptiveUnitText)
-        if first == last { return last }
-        let unit = last.drop { $0.isNumber || $0 == "." }
-        return (first.hasSuffix(unit) ? String(first.dropLast(unit.count)) : first) + " to " + last
+        let firstText = adaptiveUnitText
+        let lastText = last.adaptiveUnitText
+        if firstText == lastText { return lastText }
+
+        // A unit that both ends share is written once.
+        let unit = lastText.drop { $0.isNumber || $0 == "." }
+        let start = firstText.hasSuffix(unit) ? String(firstText.dropLast(unit.count)) : firstText
+        return "\(start) to \(lastText)"
     }
 }
 

@@ -1,8 +1,12 @@
 import Engine
 import Formats
 
-/// The warning that runs have flawed earlier models, with the way to today's. It is empty if no run
-/// has such a model.
+/// The warning that runs use a flawed `LegacyModel`, the behaviour of an earlier release:
+///
+///     old model    memberlist as in 0.6.0: values reach nodes that were declared dead
+///     for today's  gossip-lab run …
+///
+/// The notice is empty if no run uses such a model.
 struct LegacyNotice {
     private let warnings: [Fact]
     /// The command that makes the first such run with today's models; nil if there is none.
@@ -10,20 +14,29 @@ struct LegacyNotice {
 
     /// Creates the notice on `scenarios`. `command` returns the shell command for a scenario.
     init(on scenarios: [Scenario], command: (Scenario) -> String = \.command) {
-        let used = scenarios.map { PlannedRun($0).flawedLegacyModels }
-        warnings = LegacyModel.all.filter(used.joined().contains).map {
-            Fact("old model", "\($0.title): \($0.flaw ?? "")")
+        let modelsByScenario = scenarios.map { PlannedRun($0).flawedLegacyModels }
+        let usedModels = LegacyModel.all.filter(modelsByScenario.joined().contains)
+        warnings = usedModels.map { Fact("old model", "\($0.title): \($0.flaw ?? "")") }
+
+        let firstAffected = modelsByScenario.firstIndex { !$0.isEmpty }
+        if let firstAffected, let corrected = scenarios[firstAffected].withoutLegacyModels {
+            remedy = Fact("for today's", command(corrected))
+        } else {
+            remedy = nil
         }
-        let first = zip(scenarios, used).first { !$1.isEmpty }?.0
-        remedy = first?.withoutLegacyModels.map { Fact("for today's", command($0)) }
     }
 
     /// The warnings and the command.
-    var facts: [Fact] { warnings + [remedy].compactMap(\.self) }
+    var facts: [Fact] {
+        guard let remedy else { return warnings }
+        return warnings + [remedy]
+    }
 
     /// Returns the lines for a report. The command stays in one line, so that it can be copied.
     func lines(columns: Int = 80) -> [String] {
-        warnings.flatMap { $0.lines(columns: columns) } + [remedy?.line].compactMap(\.self)
+        var lines = warnings.flatMap { $0.lines(columns: columns) }
+        if let remedy { lines.append(remedy.line) }
+        return lines
     }
 
     /// Prints the notice on standard error, for output that is no report.

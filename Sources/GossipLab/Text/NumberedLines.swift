@@ -1,7 +1,14 @@
 import Files
 import Formats
 
-/// The lines of a file that is replayed, and errors about them.
+/// Reads a stored trace or report line by line, and compares it with what a new run would write.
+///
+/// Each error names the file, the line, a cause and some advice. For a difference, it also shows
+/// both versions of the line:
+///
+///     'run.json', line 7: it was edited or belongs to another scenario: write the report again …
+///       in the file: …
+///       in the run:  …
 struct NumberedLines: ~Copyable {
     /// The advice for files that cannot be replayed.
     static let wrongFileAdvice =
@@ -37,21 +44,23 @@ struct NumberedLines: ~Copyable {
     /// Returns the next line; nil at the end. Throws if it is too long for any of our formats.
     mutating func next() throws(InputFailure) -> LineReader.Line? {
         let line = try next(maxLength: LineReader.maxLineLength)
-        guard line?.end != .tooLong else {
-            throw failure(
-                "it has more than \(LineReader.maxLineLength >> 20) MiB",
-                advice: Self.wrongFileAdvice)
+        if line?.end == .tooLong {
+            let mebibytes = LineReader.maxLineLength >> 20
+            throw failure("it has more than \(mebibytes) MiB", advice: Self.wrongFileAdvice)
         }
         return line
     }
 
-    /// Returns the first line, or the whole file if that line is only `{`.
+    /// Returns the first line. If that line is only `{`, the file is one indented JSON object, and
+    /// all of it is returned as a single `Line`.
     mutating func readFirstEntry() throws(InputFailure) -> LineReader.Line {
         guard let line = try next() else {
             throw InputFailure("'\(path)' is empty: \(Self.wrongFileAdvice).")
         }
         guard line.bytes == [UInt8(ascii: "{")] else { return line }
-        var (bytes, end) = (line.bytes, line.end)
+
+        var bytes = line.bytes
+        var end = line.end
         while bytes.count < LineReader.maxLineLength, let more = try next() {
             bytes.append(UInt8(ascii: "\n"))
             bytes += more.bytes
@@ -77,49 +86,64 @@ struct NumberedLines: ~Copyable {
         _ line: LineReader.Line, is expected: [UInt8], cause: String? = nil, advice: String
     ) throws(InputFailure) {
         let isPrefix = expected.starts(with: line.bytes)
-        if isPrefix && line.end != .tooLong && line.bytes.count + 1 == expected.count { return }
-        if isPrefix && line.end == .endOfFile {
-            throw failure("it is cut off", advice: advice)
-        }
-        throw difference(
-            line.bytes[...], expected.dropLast(), line: lineNumber, cause: cause, advice: advice)
+        let lacksOnlyLineBreak = line.bytes.count + 1 == expected.count
+        if isPrefix && lacksOnlyLineBreak && line.end != .tooLong { return }
+
+        if isPrefix && line.end == .endOfFile { throw failure("it is cut off", advice: advice) }
+        throw differenceFailure(
+            found: line.bytes[...], expected: expected.dropLast(), line: lineNumber, cause: cause,
+            advice: advice)
     }
 
     /// Compares `text`, which begins in line `start` of the file, with `expected`. Throws an error
-    /// about the first line that differs. A nil `cause` means that the file is wrong.
+    /// about the first line that differs. A nil `cause` blames the file.
     func check(
         _ text: String, from start: Int, is expected: String, cause: String? = nil, advice: String
     ) throws(InputFailure) {
-        let lines = [text, expected].map {
-            Array($0.utf8).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-        }
-        guard lines[0] != lines[1] else { return }
-        let index = zip(lines[0], lines[1]).prefix { $0 == $1 }.count
-        let (found, wanted) = (lines[0].dropFirst(index).first, lines[1].dropFirst(index).first)
-        throw difference(
-            found ?? [], wanted ?? [], line: start + index, cause: cause, advice: advice)
+        let foundLines = Self.lines(of: text)
+        let expectedLines = Self.lines(of: expected)
+        if foundLines == expectedLines { return }
+
+        // If one text ends before the other, its missing line is shown as empty.
+        let equalCount = zip(foundLines, expectedLines).prefix { $0 == $1 }.count
+        throw differenceFailure(
+            found: foundLines.dropFirst(equalCount).first ?? [],
+            expected: expectedLines.dropFirst(equalCount).first ?? [],
+            line: start + equalCount, cause: cause, advice: advice)
+    }
+
+    private static func lines(of text: String) -> [ArraySlice<UInt8>] {
+        Array(text.utf8).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
     }
 
     /// Returns the error with both versions of a line, shortened to the part around their first
     /// difference.
-    private func difference(
-        _ found: ArraySlice<UInt8>, _ expected: ArraySlice<UInt8>, line: Int, cause: String?,
+    private func differenceFailure(
+        found: ArraySlice<UInt8>, expected: ArraySlice<UInt8>, line: Int, cause: String?,
         advice: String
     ) -> InputFailure {
         let cause = cause ?? "it was edited or belongs to another scenario"
-        let index = zip(found, expected).prefix { $0 == $1 }.count
+        let firstDifference = zip(found, expected).prefix { $0 == $1 }.count
         return InputFailure(
             "'\(path)', line \(line): \(cause): \(advice).\n"
-                + "  in the file: \(Self.excerpt(of: found, around: index))\n"
-                + "  in the run:  \(Self.excerpt(of: expected, around: index))")
+                + "  in the file: \(Self.excerpt(of: found, around: firstDifference))\n"
+                + "  in the run:  \(Self.excerpt(of: expected, around: firstDifference))")
     }
 
-    private static func excerpt(of line: ArraySlice<UInt8>, around index: Int) -> String {
-        let reach = 60
-        let start = index <= 2 * reach ? 0 : index - reach
-        let end = min(line.count, index + reach)
+    /// Returns the bytes on both sides of `offset` as text, with `…` where the line is cut.
+    private static func excerpt(of line: ArraySlice<UInt8>, around offset: Int) -> String {
+        let contextLength = 60
+        let isNearStart = offset <= 2 * contextLength
+        let start = isNearStart ? 0 : offset - contextLength
+        let end = min(line.count, offset + contextLength)
+
         // A character that is cut in two becomes U+FFFD.
         let text = String(decoding: line.prefix(end).dropFirst(start), as: UTF8.self)
         return (start > 0 ? "… " : "") + text + (end < line.count ? " …" : "")
     }
+}
+
+extension LineReader.Line {
+    /// True for the indented JSON object that `NumberedLines.readFirstEntry` joins from its lines.
+    var spansSeveralLines: Bool { bytes.contains(UInt8(ascii: "\n")) }
 }

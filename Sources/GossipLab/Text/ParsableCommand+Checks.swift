@@ -2,6 +2,14 @@ import ArgumentParser
 import Files
 import Formats
 
+/// A file of the command line, with the words for it in an error message.
+private struct NamedFile {
+    /// The words: `'run.json'`, `'--output run.json'` or `standard output`.
+    let name: String
+    let identity: FileIdentity
+}
+
+/// The checks of arguments that several subcommands share.
 extension ParsableCommand {
     /// Throws a `ValidationError` if the command would write to a file that the command line also
     /// names elsewhere, even by a different path. Standard output counts as such a file.
@@ -10,16 +18,28 @@ extension ParsableCommand {
     func checkFilesDiffer(
         outputs: KeyValuePairs<String, String?> = [:], inputs: [String] = []
     ) throws {
-        var known = inputs.filter { $0 != "-" }.map { ("'\($0)'", FileIdentity(path: $0)) }
-        var written = outputs.compactMap { option, path in
-            path.map { ("'\(option) \($0)'", FileIdentity(path: $0)) }
+        var earlierFiles: [NamedFile] = []
+        for path in inputs where path != "-" {
+            earlierFiles.append(NamedFile(name: "'\(path)'", identity: FileIdentity(path: path)))
         }
-        if let file = FileIdentity.standardOutput { written.append(("standard output", file)) }
-        for (name, file) in written {
-            if let (other, _) = known.first(where: { $0.1 == file }) {
-                throw ValidationError("\(other) and \(name) are the same file: name another.")
+
+        var writtenFiles: [NamedFile] = []
+        for (option, path) in outputs {
+            guard let path else { continue }
+            writtenFiles.append(
+                NamedFile(name: "'\(option) \(path)'", identity: FileIdentity(path: path)))
+        }
+        if let identity = FileIdentity.standardOutput {
+            writtenFiles.append(NamedFile(name: "standard output", identity: identity))
+        }
+
+        // Two inputs may be the same file, but an output must differ from all other files.
+        for file in writtenFiles {
+            if let other = earlierFiles.first(where: { $0.identity == file.identity }) {
+                throw ValidationError(
+                    "\(other.name) and \(file.name) are the same file: name another.")
             }
-            known.append((name, file))
+            earlierFiles.append(file)
         }
     }
 }

@@ -51,35 +51,48 @@ extension RunPool.Progress {
 
     /// Returns the progress as text, such as `[#######-------] 240 of 660 runs, 36 %, 1.4 s left`.
     ///
-    /// `countBefore` of the `count` runs were made by an earlier command. The bar is left out if it
-    /// does not fit into `columns`.
+    /// `storedCount` of the `totalCount` runs were made by an earlier command. The bar is left out
+    /// if it does not fit into `columns`.
     func text(
-        totalCount count: Int, storedCount countBefore: Int = 0,
+        totalCount: Int, storedCount: Int = 0,
         columns: Int = (StandardError.columns ?? 80) - 1,
         isUTF8: Bool = CharacterEncoding.isUTF8
     ) -> String {
-        let runCount = shares.values.reduce(Double(finishedCount), +)
-        let share = count == 0 ? 1 : (Double(countBefore) + runCount) / Double(count)
-        var words = "\(countBefore + finishedCount) of \(count) runs, \(Int(share * 100)) %"
-        if runCount > 0 {
-            let timeLeft = elapsed * ((Double(count - countBefore) - runCount) / runCount)
+        // A run in progress counts with the share of it that is done.
+        let runsDone = shares.values.reduce(Double(finishedCount), +)
+        let share = totalCount == 0 ? 1 : (Double(storedCount) + runsDone) / Double(totalCount)
+
+        var words = "\(storedCount + finishedCount) of \(totalCount) runs, \(Int(share * 100)) %"
+        if runsDone > 0 {
+            let runsLeft = Double(totalCount - storedCount) - runsDone
+            let timeLeft = elapsed * (runsLeft / runsDone)
             words += ", \(Self.text(of: timeLeft)) left"
         }
-        let room = min(Self.widestBar, columns - words.count - "[] ".count)
-        guard room >= Self.narrowestBar else { return words }
-        let (full, empty): (Character, Character) = isUTF8 ? ("█", "░") : ("#", "-")
-        let done = String(repeating: full, count: Int(share * Double(room)))
-        return "[\(done.padded(to: room, with: empty))] \(words)"
+
+        let barWidth = min(Self.widestBar, columns - words.count - "[] ".count)
+        guard barWidth >= Self.narrowestBar else { return words }
+        return "[\(Self.bar(filledTo: share, width: barWidth, isUTF8: isUTF8))] \(words)"
+    }
+
+    private static func bar(filledTo share: Double, width: Int, isUTF8: Bool) -> String {
+        let full: Character = isUTF8 ? "█" : "#"
+        let empty: Character = isUTF8 ? "░" : "-"
+        let filledPart = String(repeating: full, count: Int(share * Double(width)))
+        return filledPart.padded(to: width, with: empty)
     }
 
     /// Returns the rounded duration: `1.4 s`, `35 s`, `2 min 5 s`, `3 h 20 min`.
     private static func text(of duration: Duration) -> String {
         let seconds = max(0, duration / .seconds(1))
-        guard seconds >= 9.95 else { return "\(seconds.fixed(1)) s" }
-        let whole = Int(min(seconds, 1e9).rounded())
-        let (minutes, hours) = (whole / 60, whole / 3_600)
-        if minutes == 0 { return "\(whole) s" }
-        if hours == 0 { return "\(minutes) min \(whole % 60) s" }
+        let roundsToTenOrMore = seconds >= 9.95
+        guard roundsToTenOrMore else { return "\(seconds.fixed(1)) s" }
+
+        // The cap keeps the conversion to `Int` from overflowing.
+        let wholeSeconds = Int(min(seconds, 1e9).rounded())
+        let minutes = wholeSeconds / 60
+        let hours = minutes / 60
+        if minutes == 0 { return "\(wholeSeconds) s" }
+        if hours == 0 { return "\(minutes) min \(wholeSeconds % 60) s" }
         return "\(hours) h \(minutes % 60) min"
     }
 }

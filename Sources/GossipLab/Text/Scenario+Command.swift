@@ -1,6 +1,8 @@
 import Engine
 import Formats
 
+/// The shell command that repeats a run, such as `gossip-lab run --node-count 25 … --seed 7`.
+/// Reports and error messages print it for the user to copy.
 extension Scenario {
     /// The shell command that runs the scenario once.
     var command: String { command(extraOptions: []) }
@@ -13,22 +15,29 @@ extension Scenario {
     ) -> String {
         let run = PlannedRun(self)
         let isEndless = script != nil && workload.timeLimit == nil
-        let short =
-            preset != nil || challenge != nil || isEndless
-            ? run.scenarioWithoutScript.shortestArguments(preset: preset, challenge: challenge)
-            : nil
-        var words = usualSpelling(of: short ?? arguments(in: challenge))
+
+        // The short form has only the differences from a preset or from the defaults.
+        var shortArguments: [String]?
+        if preset != nil || challenge != nil || isEndless {
+            shortArguments = run.scenarioWithoutScript.shortestArguments(
+                preset: preset, challenge: challenge)
+        }
+        let isShort = shortArguments != nil
+
+        var words = usualSpelling(of: shortArguments ?? arguments(in: challenge))
         if !words.contains("--seed") { words += ["--seed", "\(seed)"] }
 
         if let script {
             // Without a preset, '--do' would begin with the dashboard's defaults.
-            if short == nil, challenge == nil {
+            if !isShort, challenge == nil {
                 words += ["--preset", NamedScenario.maelstromGrid.name]
             }
-            let start = run.linePrefixWords(
-                hasEnd: script.end != nil, isEndless: isEndless && short == nil)
-            words += ["--do", (start + script.lines).joined(separator: " ")]
+
+            let prefix = run.linePrefixWords(
+                hasEnd: script.end != nil, isEndless: isEndless && !isShort)
+            words += ["--do", (prefix + script.lines).joined(separator: " ")]
         }
+
         return (["gossip-lab", name] + options + words).shellCommand
     }
 }

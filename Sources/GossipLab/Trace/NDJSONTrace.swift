@@ -17,12 +17,20 @@ protocol TraceEncoder {
 
 /// A trace as lines of JSON: a head with the scenario, the events, and an end, which shows that the
 /// trace is complete. `docs/reference/traces.md` describes them.
+///
+///     {"trace":1,"version":"0.14.0","engine":4,"scenario":{…}}
+///     {"at-us":6701,"event":"sent","message":2,"from":"n19","to":"n24",…}
+///     {"at-us":…,"event":"end","event-count":…,"digest":"bbc3f19cfe9eca01"}
 struct NDJSONTrace: TraceEncoder {
     /// The number of the format, which increases when a member changes its meaning.
     static let formatVersion = 1
-    /// The traces of all versions. The log of real nodes, which cannot be made again, is none.
-    static let kinds = RunLine.linePrefixPatterns.map {
-        FileKind(prefix: #"{"trace":%,"# + $0.dropFirst())
+
+    /// The starts by which the traces of all versions are recognized, so that they may be
+    /// overwritten. The log of real nodes is left out, because it cannot be made again.
+    static let kinds = RunLine.linePrefixPatterns.map { runPrefix in
+        // A trace begins like a stored run, with `trace` as an additional first member.
+        let membersOfRun = runPrefix.dropFirst()
+        return FileKind(prefix: #"{"trace":%,"# + membersOfRun)
     }
 
     private let scenario: Scenario
@@ -35,11 +43,13 @@ struct NDJSONTrace: TraceEncoder {
     }
 
     var header: String {
-        let head = [("trace", JSONValue(Self.formatVersion))] + Provenance.current.jsonMembers
-        let names = scenario.overlay.nodeNames.list.map(JSONValue.string)
-        let line = JSONValue.report(by: head, ["scenario": scenario.json]).appendingMember(
-            "python", python.map(JSONValue.string))
-        return "\(names.isEmpty ? line : line.appendingMember("node-names", .array(names)))\n"
+        let versions = [("trace", JSONValue(Self.formatVersion))] + Provenance.current.jsonMembers
+        var head = JSONValue.report(by: versions, ["scenario": scenario.json])
+            .appendingMember("python", python.map(JSONValue.string))
+
+        let nodeNames = scenario.overlay.nodeNames.list.map(JSONValue.string)
+        if !nodeNames.isEmpty { head = head.appendingMember("node-names", .array(nodeNames)) }
+        return "\(head)\n"
     }
 
     func append(_ entry: TimedEvent, to bytes: inout [UInt8]) {

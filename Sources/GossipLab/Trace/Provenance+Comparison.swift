@@ -4,29 +4,42 @@ import Formats
 import Maelstrom
 import Text
 
-/// Comparison of stored runs with new runs, across versions whose JSON members differ.
+/// A likely reason why a stored run differs from its replay, in the words of an error message.
+struct MismatchCause {
+    /// The reason, such as `it is from engine 5, and engine 4 gives another result`.
+    let reason: String
+    /// The way out, such as `version 0.14.0 repeats it exactly`.
+    let advice: String
+}
+
+/// Comparison of a stored run with its replay. The `Provenance` is the version and the engine that
+/// wrote the stored run.
+///
+/// A replay compares text, but another version may write other JSON members. So the new JSON is
+/// first reshaped to the stored members: if the file has `{"a":1}` and the replay gives
+/// `{"a":2,"b":3}`, the file is compared with `{"a":2}`.
 extension Provenance {
     /// Returns `new` reshaped to the members of `stored`, a JSON object of this origin. The result
     /// equals `stored` if the runs agree in everything that can be compared.
     func comparableJSON(from new: JSONValue, like stored: String) -> JSONValue {
         // Builds that name the same version have written reports without these members.
         let laterKeys = ["duplicates-per-node", "until-95-percent-of-nodes", "by-outcome"]
-        let isComplete = self == .current && laterKeys.allSatisfy { stored.contains("\"\($0)\":") }
-        guard !isComplete, let stored = try? JSONValue(parsing: Array(stored.utf8)[...]) else {
-            return new
-        }
-        let recounted = ReportCorrection.keys(in: stored, differingFrom: new)
-        return stored.updated(with: new, except: ignoredKeys.union(recounted))
+        let hasCurrentShape =
+            self == .current && laterKeys.allSatisfy { stored.contains("\"\($0)\":") }
+        if hasCurrentShape { return new }
+
+        guard let storedJSON = try? JSONValue(parsing: Array(stored.utf8)[...]) else { return new }
+        let correctedKeys = ReportCorrection.keys(in: storedJSON, differingFrom: new)
+        return storedJSON.updated(with: new, except: ignoredKeys.union(correctedKeys))
     }
 
     /// Returns the trace line `new`, with its line break, reshaped to the members of `stored`.
     func comparableLine(
         from new: [UInt8], like stored: LineReader.Line, except exceptions: Set<String>
-    )
-        -> [UInt8]
-    {
-        guard self != .current, !new.dropLast().elementsEqual(stored.bytes),
-            let storedJSON = try? JSONValue(parsing: stored.bytes[...]),
+    ) -> [UInt8] {
+        if self == .current || new.dropLast().elementsEqual(stored.bytes) { return new }
+
+        guard let storedJSON = try? JSONValue(parsing: stored.bytes[...]),
             let newJSON = try? JSONValue(parsing: new[...])
         else { return new }
         return Array("\(storedJSON.updated(with: newJSON, except: exceptions))\n".utf8)
@@ -41,39 +54,46 @@ extension Provenance {
         return ["version", "engine", "do", "digest", "events"]
     }
 
-    /// Like `difference`, but a protocol may also have been corrected, and a protocol file may
-    /// depend on its Python and math library. `commands` are those of a session.
-    func mismatchCause(
-        in scenario: Scenario, commands: [LiveCommand] = []
-    ) -> (cause: String, advice: String)? {
+    /// Returns the cause to report if the replay of `scenario` differs, by the first rule that
+    /// applies; nil if none does. `commands` are those of a session.
+    ///
+    /// 1. The file is from an engine that gives other events.
+    /// 2. The protocol, or the effect of the commands, was corrected after the file's version.
+    /// 3. The run uses a protocol file, which may depend on its Python and math library.
+    func mismatchCause(in scenario: Scenario, commands: [LiveCommand] = []) -> MismatchCause? {
         if let engineMismatchCause { return engineMismatchCause }
-        if let cause = release.correctionNotice(for: PlannedRun(scenario, commands: commands)) {
-            return (cause, "version \(version) repeats it exactly")
+
+        if let notice = release.correctionNotice(for: PlannedRun(scenario, commands: commands)) {
+            return MismatchCause(reason: notice, advice: originalVersionAdvice)
         }
 
-        guard scenario.protocolFile != nil else { return nil }
-        guard self == .current else {
-            return (
-                "version \(version) may have run this protocol file differently, or the run "
-                    + "depends on the version of Python or on the system's math library, or cannot "
-                    + "be repeated",
-                "store the run again, or replay it with gossip-lab \(version) and its Python"
-            )
-        }
-        return (
-            "it was edited, or the protocol depends on the version of Python, on the order of a "
-                + "set or on the system's math library",
-            "replay it with gossip-lab \(version), and the Python and the system that made it"
-        )
+        return scenario.protocolFile == nil ? nil : protocolFileMismatchCause
     }
 
-    /// The cause of a difference from the new run, with advice; nil if the engine is not the cause.
-    var engineMismatchCause: (cause: String, advice: String)? {
+    /// The engine as the cause of a difference; nil if it gives the same events as today's.
+    var engineMismatchCause: MismatchCause? {
         guard !engine.hasSameEvents(as: .current) else { return nil }
-        return (
-            "it is from engine \(engine.number), and engine \(EngineVersion.current.number) gives "
-                + "another result", "version \(version) repeats it exactly"
-        )
+        return MismatchCause(
+            reason: "it is from engine \(engine.number), and engine "
+                + "\(EngineVersion.current.number) gives another result",
+            advice: originalVersionAdvice)
+    }
+
+    private var originalVersionAdvice: String { "version \(version) repeats it exactly" }
+
+    private var protocolFileMismatchCause: MismatchCause {
+        if self == .current {
+            return MismatchCause(
+                reason: "it was edited, or the protocol depends on the version of Python, on the "
+                    + "order of a set or on the system's math library",
+                advice: "replay it with gossip-lab \(version), and the Python and the system that "
+                    + "made it")
+        }
+        return MismatchCause(
+            reason: "version \(version) may have run this protocol file differently, or the run "
+                + "depends on the version of Python or on the system's math library, or cannot "
+                + "be repeated",
+            advice: "store the run again, or replay it with gossip-lab \(version) and its Python")
     }
 }
 
@@ -81,10 +101,9 @@ extension EngineVersion {
     /// Returns the digest of a verified run from this engine, or the reason why digests could not
     /// be compared.
     func text(ofDigest digest: UInt64) -> String {
-        hasSameDigests(as: .current)
-            ? digest.digestText
-            : "not compared: the file is from engine \(number), and this is engine "
-                + "\(Self.current.number)"
+        if hasSameDigests(as: .current) { return digest.digestText }
+        return "not compared: the file is from engine \(number), and this is engine "
+            + "\(Self.current.number)"
     }
 }
 
@@ -94,12 +113,11 @@ extension JSONValue {
     func updated(with other: JSONValue, except exceptions: Set<String> = []) -> JSONValue {
         switch (self, other) {
         case (.object(let own), .object(let others)):
-            let members = own.members.map { member in
-                let new = exceptions.contains(member.key) ? nil : others[member.key]
-                return (
-                    member.key,
-                    new.map { member.value.updated(with: $0, except: exceptions) } ?? member.value
-                )
+            let members = own.members.map { member -> (String, JSONValue) in
+                guard !exceptions.contains(member.key), let new = others[member.key] else {
+                    return (member.key, member.value)
+                }
+                return (member.key, member.value.updated(with: new, except: exceptions))
             }
             return JSONValue(members: members)
         case (.array(let own), .array(let others)) where own.count == others.count:

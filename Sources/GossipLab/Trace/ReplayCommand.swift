@@ -6,6 +6,11 @@ import Maelstrom
 import Text
 
 /// `gossip-lab replay`: runs the scenarios of a file again, and compares every line.
+///
+/// The start of the file shows whether it is a trace, an exported session of the dashboard, or
+/// reports on runs. The first difference is an error; otherwise the command prints a summary:
+///
+///     runs         12, all as in the file
 struct ReplayCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
@@ -47,28 +52,36 @@ struct ReplayCommand: ParsableCommand {
 
     /// Runs everything in the file again, and returns the result.
     func replay() throws -> [Fact] {
-        let code = try protocols.map { try ProtocolFile.typed($0) }
+        let protocolFiles = try protocols.map { try ProtocolFile.typed($0) }
         var lines = try NumberedLines(path: file)
         let first = try lines.readFirstEntry()
         let json = try? JSONValue(parsing: first.bytes[...])
+
         if let json, json.isTraceHead {
-            return try replay(TraceFile(first, followedBy: lines), code)
+            return try replay(TraceFile(first, followedBy: lines), protocolFiles: protocolFiles)
         }
-        // A session on one line is a run among others.
-        if let json, json.value(at: "commands") != nil, first.bytes.contains(UInt8(ascii: "\n")) {
-            return try replay(Session(json, replaying: first, of: lines, protocolFiles: code))
+
+        // Only an indented session is an export. A session on one line is a run among others.
+        if let json, json.value(at: "commands") != nil, first.spansSeveralLines {
+            let session = try Session(
+                json, replaying: first, of: lines, protocolFiles: protocolFiles)
+            return facts(about: session)
         }
-        return try replay(RunFile(first, followedBy: lines, protocolFiles: code))
+
+        return try replay(RunFile(first, followedBy: lines, protocolFiles: protocolFiles))
     }
 
-    private func replay(_ file: consuming TraceFile, _ code: [ProtocolFile]) throws -> [Fact] {
-        let line = ProgressLine()
-        defer { line.clear() }
+    private func replay(_ file: consuming TraceFile, protocolFiles: [ProtocolFile]) throws -> [Fact]
+    {
+        let progressLine = ProgressLine()
+        defer { progressLine.clear() }
+
         do {
-            let verified = try file.verify(protocolFiles: code) { progress in
-                line.update { progress.text }
+            let verified = try file.verify(protocolFiles: protocolFiles) { progress in
+                progressLine.update { progress.text }
             }
             guard let verified else { throw ExitCode.interrupted }
+
             return [
                 Fact("scenario", file.scenario.summary),
                 Fact("events", "\(verified.eventCount), all as in the file"),
@@ -82,31 +95,42 @@ struct ReplayCommand: ParsableCommand {
     }
 
     private func replay(_ file: consuming RunFile) throws -> [Fact] {
-        let line = ProgressLine()
-        defer { line.clear() }
+        let progressLine = ProgressLine()
+        defer { progressLine.clear() }
+
         let verified = try file.verify { count, share in
-            line.update { "\(count) runs, the next at \(Int(share * 100)) %" }
+            progressLine.update { "\(count) runs, the next at \(Int(share * 100)) %" }
         }
-        guard let (runCount, last) = verified else { throw ExitCode.interrupted }
-        let digest = Fact(
-            "digest",
-            (file.incomparableOrigin?.engine ?? .current).text(ofDigest: last.outcome.digest))
-        let notice = LegacyNotice(on: file.scenariosWithOldModels).facts
+        guard let (runCount, lastRun) = verified else { throw ExitCode.interrupted }
+
+        let engine = file.incomparableOrigin?.engine ?? .current
+        let digest = Fact("digest", engine.text(ofDigest: lastRun.outcome.digest))
+
+        var facts: [Fact]
         if runCount > 1 {
-            return [Fact("runs", "\(runCount), all as in the file")]
-                + (file.incomparableOrigin == nil ? [] : [digest]) + notice
+            facts = [Fact("runs", "\(runCount), all as in the file")]
+            // For several runs, the line appears only to say that digests were not compared.
+            if file.incomparableOrigin != nil { facts.append(digest) }
+        } else {
+            facts = [
+                Fact("scenario", lastRun.scenario.summary), Fact("runs", "1, as in the file"),
+                digest,
+            ]
         }
-        return [
-            Fact("scenario", last.scenario.summary), Fact("runs", "1, as in the file"), digest,
-        ] + notice
+        return facts + LegacyNotice(on: file.scenariosWithOldModels).facts
     }
 
-    private func replay(_ session: Session) -> [Fact] {
-        [
+    /// Returns the summary of a session that has been verified.
+    private func facts(about session: Session) -> [Fact] {
+        var facts = [
             Fact("scenario", session.scenario.summary),
             Fact("session", "\(session.entries.count.withNoun("command")), as in the file"),
             Fact("digest", session.digest.map(session.engine.text) ?? "not known"),
-        ] + LegacyNotice(on: [try? session.replayScenario()].compactMap(\.self)).facts
+        ]
+        if let scenario = try? session.replayScenario() {
+            facts += LegacyNotice(on: [scenario]).facts
+        }
+        return facts
     }
 }
 
@@ -117,38 +141,45 @@ extension Session {
     /// export.
     init(
         _ json: JSONValue, replaying text: LineReader.Line, of file: borrowing NumberedLines,
-        protocolFiles code: [ProtocolFile] = []
+        protocolFiles: [ProtocolFile] = []
     ) throws(InputFailure) {
         let advice = "export the session again with gossip-tui"
         let origin: Provenance
         do {
             origin = try Provenance(of: json)
-            try self.init(json) { try $0.withProtocolCode(from: code) }
+            try self.init(json) { try $0.withProtocolCode(from: protocolFiles) }
         } catch let failure as InputFailure {
             throw failure
         } catch {
             throw InputFailure("'\(file.path)': \(error): \(advice).")
         }
+
+        let expected = origin.comparableJSON(from: newExport(like: json), like: text.text)
+        let cause = origin.mismatchCause(in: scenario, commands: entries.map(\.liveCommand))
+        try file.check(
+            text.text, from: 1, is: expected.prettyDescription, cause: cause?.reason,
+            advice: cause?.advice ?? advice)
+    }
+
+    /// Runs the session again, and returns its export, with the optional details that `stored` has.
+    private func newExport(like stored: JSONValue) -> JSONValue {
         // Other commands run a session as a `Script`. Using `RunHistory` here checks one runner
         // against the other.
         let run = history.run
-        var again = Session(
+
+        // The end and the digest come from the new run, and the rest from the stored session.
+        var replayed = Session(
             scenario: scenario, entries: entries, end: run.moment, digest: run.digest)
-        again.scriptAsTyped = scriptAsTyped
-        again.hasPermanentFaults = hasPermanentFaults
-        again.comparisonFacts = comparisonFacts
+        replayed.scriptAsTyped = scriptAsTyped
+        replayed.hasPermanentFaults = hasPermanentFaults
+        replayed.comparisonFacts = comparisonFacts
+
         var results = RunResults(run.finalReport)
-        if let replayed = try? replayScenario() {
+        if let scriptedScenario = try? replayScenario() {
             results.addDetails(
-                of: replayed, includesGroups: json.value(at: "groups") != nil,
-                includesMembership: json.value(at: "membership") != nil)
+                of: scriptedScenario, includesGroups: stored.value(at: "groups") != nil,
+                includesMembership: stored.value(at: "membership") != nil)
         }
-        let report = origin.comparableJSON(
-            from: results.json(in: challenge, as: again), like: text.text)
-        let difference = origin.mismatchCause(in: scenario, commands: entries.map(\.liveCommand))
-        try file.check(
-            text.text, from: 1, is: report.prettyDescription,
-            cause: difference?.cause,
-            advice: difference?.advice ?? advice)
+        return results.json(in: challenge, as: replayed)
     }
 }

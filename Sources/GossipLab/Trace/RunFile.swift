@@ -5,17 +5,28 @@ import Maelstrom
 import Search
 import Synchronization
 
-/// The reports on runs in a file, compared with new runs of their scenarios. There is one report
-/// per line, or a single one over several lines.
+/// Verifies a file of JSON reports by running their scenarios again.
+///
+/// The file has one report per line, as from `gossip-lab run --format ndjson` or a sweep, or a
+/// single indented report, as from `--format json`. The reports are read in batches, so the file
+/// may have any length. The scenarios of a batch run in parallel, and are then compared in order.
 struct RunFile: ~Copyable {
+    /// A report of the file.
     private struct Entry {
         let run: RunLine
         /// The scenario of `run`, with the code of its protocol file.
         let scenario: Scenario
         /// The number of the report's first line.
-        let line: Int
+        let lineNumber: Int
         /// True if the report is spread over several lines.
         let isPretty: Bool
+    }
+
+    /// Consecutive reports of the file.
+    private struct Batch {
+        var entries: [Entry] = []
+        /// The error about the report after `entries`; nil if reading did not fail.
+        var readFailure: InputFailure?
     }
 
     /// The number of reports that are read at a time, before their scenarios are run.
@@ -23,10 +34,10 @@ struct RunFile: ~Copyable {
 
     private var lines: NumberedLines
     /// The first line; nil once its report has been read.
-    private var first: LineReader.Line?
-    private let scenarios = ScenarioReader()
+    private var firstLine: LineReader.Line?
+    private let scenarioReader = ScenarioReader()
     /// The protocol files that the user has given.
-    private let code: [ProtocolFile]
+    private let protocolFiles: [ProtocolFile]
     /// The origin of the first run whose digests cannot be compared; nil if there is none.
     private(set) var incomparableOrigin: Provenance?
     /// The scenarios with flawed earlier models so far, one for each set of models.
@@ -35,10 +46,10 @@ struct RunFile: ~Copyable {
     /// Creates the reports of a file that begins with the line `first`.
     init(
         _ first: LineReader.Line, followedBy lines: consuming NumberedLines,
-        protocolFiles code: [ProtocolFile] = []
+        protocolFiles: [ProtocolFile] = []
     ) {
-        self.code = code
-        self.first = first
+        self.protocolFiles = protocolFiles
+        firstLine = first
         self.lines = lines
     }
 
@@ -51,107 +62,151 @@ struct RunFile: ~Copyable {
     mutating func verify(
         while shouldContinue: @escaping @Sendable (_ runCount: Int, _ share: Double) -> Bool
     ) throws(InputFailure) -> (runCount: Int, last: RunLine)? {
-        var count = 0
-        var last: RunLine?
+        var runCount = 0
+        var lastRun: RunLine?
         while true {
-            let (entries, flaw) = readBatch()
-            guard let texts = Self.texts(of: entries, after: count, while: shouldContinue) else {
-                return nil
+            let batch = readBatch()
+            let entries = batch.entries
+            guard let newReports = Self.replay(entries, after: runCount, while: shouldContinue)
+            else { return nil }
+
+            // The reports before an unreadable line come first, so that the first error is named.
+            for (entry, newReport) in zip(entries, newReports) {
+                noteLegacyFeatures(of: entry)
+                try check(entry, is: newReport)
             }
-            for (entry, text) in zip(entries, texts) {
-                let format = entry.isPretty ? "json" : "ndjson"
-                let command = entry.run.scenario.command(extraOptions: ["--format", format])
-                let origin = entry.run.origin
-                let difference = origin.mismatchCause(in: entry.scenario)
-                if !origin.engine.hasSameDigests(as: .current) {
-                    incomparableOrigin = incomparableOrigin ?? origin
-                }
-                noteModels(of: entry.scenario)
-                try lines.check(
-                    entry.run.text, from: entry.line, is: text, cause: difference?.cause,
-                    advice: difference?.advice ?? "write the report again with '\(command)'")
-            }
-            if let flaw { throw flaw }
-            count += entries.count
-            last = entries.last?.run ?? last
+            if let failure = batch.readFailure { throw failure }
+
+            runCount += entries.count
+            lastRun = entries.last?.run ?? lastRun
             if entries.count < Self.batchLength { break }
         }
-        return last.map { (count, $0) }
+
+        guard let lastRun else { return nil }
+        return (runCount, lastRun)
     }
 
-    private mutating func noteModels(of scenario: Scenario) {
-        let models = PlannedRun(scenario).flawedLegacyModels
+    /// Throws unless the stored text of `entry` is `newReport`.
+    private func check(_ entry: Entry, is newReport: String) throws(InputFailure) {
+        let format = entry.isPretty ? "json" : "ndjson"
+        let command = entry.run.scenario.command(extraOptions: ["--format", format])
+        let cause = entry.run.origin.mismatchCause(in: entry.scenario)
+        try lines.check(
+            entry.run.text, from: entry.lineNumber, is: newReport, cause: cause?.reason,
+            advice: cause?.advice ?? "write the report again with '\(command)'")
+    }
+
+    /// Updates `incomparableOrigin` and `scenariosWithOldModels`.
+    private mutating func noteLegacyFeatures(of entry: Entry) {
+        let origin = entry.run.origin
+        if incomparableOrigin == nil, !origin.engine.hasSameDigests(as: .current) {
+            incomparableOrigin = origin
+        }
+
+        let models = PlannedRun(entry.scenario).flawedLegacyModels
         let isKnown = scenariosWithOldModels.contains {
             PlannedRun($0).flawedLegacyModels == models
         }
-        if !models.isEmpty, !isKnown { scenariosWithOldModels.append(scenario) }
+        if !models.isEmpty, !isKnown { scenariosWithOldModels.append(entry.scenario) }
     }
 
-    /// Reads the next reports. `flaw` is the error that ended the batch; nil if there was none.
-    private mutating func readBatch() -> (entries: [Entry], flaw: InputFailure?) {
-        var entries: [Entry] = []
+    // MARK: Reading
+
+    private mutating func readBatch() -> Batch {
+        var batch = Batch()
         do {
-            while entries.count < Self.batchLength, let entry = try next() { entries.append(entry) }
+            while batch.entries.count < Self.batchLength, let entry = try readEntry() {
+                batch.entries.append(entry)
+            }
         } catch {
-            return (entries, error)
+            batch.readFailure = error
         }
-        return (entries, nil)
+        return batch
     }
 
-    private mutating func next() throws(InputFailure) -> Entry? {
-        guard let line = try first == nil ? lines.next() : first.take() else { return nil }
+    /// Reads a report, such as `{"version":"0.14.0","engine":4,"scenario":{…},…}`; nil at the end.
+    private mutating func readEntry() throws(InputFailure) -> Entry? {
+        guard let line = try readLine() else { return nil }
         let text = line.text
-        let isPretty = line.bytes.contains(UInt8(ascii: "\n"))
-        let number = isPretty ? 1 : lines.lineNumber
+        let isPretty = line.spansSeveralLines
+        let lineNumber = isPretty ? 1 : lines.lineNumber
+
         let run: RunLine
         do {
-            run = try RunLine(parsing: text, with: scenarios)
+            run = try RunLine(parsing: text, with: scenarioReader)
         } catch {
-            if line.end == .endOfFile || text == "{" {
+            let isCutOff = line.end == .endOfFile || text == "{"
+            if isCutOff {
                 throw lines.failure("it is cut off", advice: NumberedLines.wrongFileAdvice)
             }
-            let file = lines.path == "-" ? "FILE" : lines.path.shellQuoted
-            let option = code.first.map { " --protocol \($0.path.shellQuoted)" } ?? ""
-            let advice =
-                switch error {
-                case .partial: "give a file with whole runs"
-                case .series(let count):
-                    "repeat them with 'gossip-lab run --scenario \(file)\(option) --runs \(count) "
-                        + "--format json', and compare the digests"
-                default: NumberedLines.wrongFileAdvice
-                }
-            throw lines.failure("\(error)", line: number, advice: advice)
+            throw lines.failure("\(error)", line: lineNumber, advice: advice(for: error))
         }
-        var scenario = try run.scenario.withProtocolCode(from: code)
-        if run.session?.hasPermanentFaults == false { scenario.script?.faultsPermanentAfter = nil }
-        return Entry(run: run, scenario: scenario, line: number, isPretty: isPretty)
+
+        var scenario = try run.scenario.withProtocolCode(from: protocolFiles)
+
+        // The dashboard keeps waiting for a fault to be healed, and its replay must do the same.
+        if let session = run.session, !session.hasPermanentFaults {
+            scenario.script?.faultsPermanentAfter = nil
+        }
+        return Entry(run: run, scenario: scenario, lineNumber: lineNumber, isPretty: isPretty)
     }
 
-    /// Returns the text that `gossip-lab run` prints for each of `entries`, without the last line
-    /// break and in the form of its version, or nil if `shouldContinue` returns false.
-    private static func texts(
-        of entries: [Entry], after countBefore: Int,
+    private mutating func readLine() throws(InputFailure) -> LineReader.Line? {
+        if let line = firstLine.take() { return line }
+        return try lines.next()
+    }
+
+    /// Returns the advice for a line that is not the report on one whole run.
+    private func advice(for failure: RunLine.Failure) -> String {
+        switch failure {
+        case .partial:
+            return "give a file with whole runs"
+        case .series(let count):
+            let file = lines.path == "-" ? "FILE" : lines.path.shellQuoted
+            let option = protocolFiles.first.map { " --protocol \($0.path.shellQuoted)" } ?? ""
+            return "repeat them with 'gossip-lab run --scenario \(file)\(option) --runs \(count) "
+                + "--format json', and compare the digests"
+        default:
+            return NumberedLines.wrongFileAdvice
+        }
+    }
+
+    // MARK: Running again
+
+    /// Runs the scenarios of `entries`, which follow `countBefore` verified runs. Returns their new
+    /// reports, or nil if `shouldContinue` returns false.
+    private static func replay(
+        _ entries: [Entry], after countBefore: Int,
         while shouldContinue: @escaping @Sendable (_ runCount: Int, _ share: Double) -> Bool
     ) -> [String]? {
-        let texts = Mutex<[String]>([])
-        RunPool(scenarios: entries.map(\.scenario)).run { progress in
-            let progress = progress()
-            return shouldContinue(
-                countBefore + progress.finishedCount, progress.shares.values.max() ?? 0)
-        } onResults: { index, new in
-            let run = entries[index].run
-            let report = new.report
-            var results = RunResults(report)
-            results.addDetails(
-                of: report.scenario, includesGroups: run.hasGroups,
-                includesMembership: run.hasMembership)
-            let ofSweep = try? run.job?.line(measuring: report) { true }
-            let whole =
-                ofSweep ?? results.json(in: run.challenge, as: run.session?.recorded(by: report))
-            let json = run.origin.comparableJSON(from: whole, like: run.text)
-            let text = entries[index].isPretty ? json.prettyDescription : json.description
-            texts.withLock { $0.append(text) }
+        let newReports = Mutex<[String]>([])
+        RunPool(scenarios: entries.map(\.scenario)).run { currentProgress in
+            let progress = currentProgress()
+            let leadingShare = progress.shares.values.max() ?? 0
+            return shouldContinue(countBefore + progress.finishedCount, leadingShare)
+        } onResults: { index, results in
+            let text = Self.text(of: results.report, like: entries[index])
+            newReports.withLock { $0.append(text) }
         }
-        return texts.withLock { $0.count < entries.count ? nil : $0 }
+        return newReports.withLock { $0.count < entries.count ? nil : $0 }
+    }
+
+    /// Returns `report` as `gossip-lab` prints it, without the last line break, and in the form of
+    /// the version that wrote `entry`.
+    private static func text(of report: RunReport, like entry: Entry) -> String {
+        let stored = entry.run
+        var results = RunResults(report)
+        results.addDetails(
+            of: report.scenario, includesGroups: stored.hasGroups,
+            includesMembership: stored.hasMembership)
+
+        // A line of a sweep has further measurements, which its job makes.
+        let sweepLine = try? stored.job?.line(measuring: report, while: { true })
+        let newJSON =
+            sweepLine
+            ?? results.json(in: stored.challenge, as: stored.session?.recorded(by: report))
+
+        let comparable = stored.origin.comparableJSON(from: newJSON, like: stored.text)
+        return entry.isPretty ? comparable.prettyDescription : comparable.description
     }
 }

@@ -29,6 +29,9 @@ struct TraceCommand: ParsableCommand {
         case shiviz
     }
 
+    /// The number of bytes that are collected before they are written.
+    private static var blockLength: Int { 1 << 16 }
+
     @Option(
         help: ArgumentHelp(
             "Write to this file; it appears when the trace is complete. (default: stdout)",
@@ -48,6 +51,7 @@ struct TraceCommand: ParsableCommand {
     private var request = RunRequest()
     private var scenario: Scenario { request.scenario }
 
+    /// The properties that the argument parser decodes: all but `request`.
     private enum CodingKeys: CodingKey {
         case output, format, options, repetition
     }
@@ -59,25 +63,24 @@ struct TraceCommand: ParsableCommand {
                 "'--format shiviz' is for at most \(ShiVizLog.maxNodes) nodes: give a smaller "
                     + "'--node-count'.")
         }
+
         if output == "" { throw ValidationError("'--output' needs the name of a file.") }
-        try checkFilesDiffer(
-            outputs: ["--output": output],
-            inputs: [scenario.network.latencyMap?.name, scenario.overlay.givenGraph?.name]
-                .compactMap(\.self))
+        let inputs = [scenario.network.latencyMap?.name, scenario.overlay.givenGraph?.name]
+        try checkFilesDiffer(outputs: ["--output": output], inputs: inputs.compactMap(\.self))
     }
 
     func run() throws {
         request.printWarnings()
         LegacyNotice(on: [scenario]).printWarnings()
         switch format {
-        case .ndjson: try write(scenario, as: NDJSONTrace(scenario))
-        case .shiviz: try write(scenario, as: ShiVizLog(scenario))
+        case .ndjson: try writeTrace(as: NDJSONTrace(scenario))
+        case .shiviz: try writeTrace(as: ShiVizLog(scenario))
         }
     }
 
     /// Writes the trace to standard output, or atomically to a file. The only kind of file that it
     /// overwrites is another trace.
-    private func write(_ scenario: Scenario, as encoder: some TraceEncoder) throws {
+    private func writeTrace(as encoder: some TraceEncoder) throws {
         var file: AtomicFile?
         do {
             if let output {
@@ -87,9 +90,14 @@ struct TraceCommand: ParsableCommand {
         } catch {
             throw InputFailure("'--output \(output ?? "")' cannot be made: \(error).")
         }
+
         do {
-            try trace(scenario, as: encoder) { block in
-                if file == nil { try StandardOutput.write(block) } else { try file?.write(block) }
+            try runScenario(encodingWith: encoder) { block in
+                if file == nil {
+                    try StandardOutput.write(block)
+                } else {
+                    try file?.write(block)
+                }
             }
             try file.take()?.finish()
         } catch let failure as SystemFailure {
@@ -101,31 +109,39 @@ struct TraceCommand: ParsableCommand {
         }
     }
 
-    /// Runs `scenario`, and passes its trace to `write` in blocks of whole lines.
-    private func trace(
-        _ scenario: Scenario, as encoder: some TraceEncoder, _ write: ([UInt8]) throws -> Void
+    /// Runs the scenario, and passes its trace to `write` in blocks of whole lines.
+    private func runScenario(
+        encodingWith encoder: some TraceEncoder, _ write: ([UInt8]) throws -> Void
     ) throws {
-        var (encoder, run) = (encoder, TracedRun(scenario))
-        let line = ProgressLine(isVisible: output != nil || !StandardOutput.isTerminal)
-        defer { line.clear() }
-        // Only for a terminal, because `replay` compares the bytes of a file.
-        let isShown = output == nil && StandardOutput.isTerminal
-        var block = Array((isShown ? encoder.header.withUnicodeEscapes : encoder.header).utf8)
+        var encoder = encoder
+        var run = TracedRun(scenario)
+
+        let writesToTerminal = output == nil && StandardOutput.isTerminal
+        let progressLine = ProgressLine(isVisible: !writesToTerminal)
+        defer { progressLine.clear() }
+
+        // The header is escaped only for a terminal, because `replay` compares the bytes of a file.
+        let header = writesToTerminal ? encoder.header.withUnicodeEscapes : encoder.header
+        var block = Array(header.utf8)
+
         while let entries = run.nextPiece() {
             for entry in entries {
                 encoder.append(entry, to: &block)
-                guard block.count >= 1 << 16 else { continue }
-                try write(block)
-                block.removeAll(keepingCapacity: true)
+                if block.count >= Self.blockLength {
+                    try write(block)
+                    block.removeAll(keepingCapacity: true)
+                }
             }
-            guard line.update(showing: { run.progress.text }) else {
+
+            let shouldContinue = progressLine.update { run.progress.text }
+            guard shouldContinue else {
                 try write(block)
                 throw ExitCode.interrupted
             }
         }
         try write(block + encoder.footer(of: run).utf8)
 
-        line.clear()
+        progressLine.clear()
         request.printResultWarnings(run.scriptResult, digest: run.digest)
         if run.scriptResult.endsEarly {
             Scenario.printWarnings(["the run \(scenario.earlyEndText(after: run.now.sinceStart))"])

@@ -4,15 +4,24 @@ import Formats
 import Harness
 import Maelstrom
 
-/// A trace in a file, compared with a new run of its scenario.
+/// A file that `gossip-lab trace` wrote: a head with the scenario, a line for each event, and an
+/// end. There are two ways to get its events:
 ///
-/// Because `explain` simulates the scenario again, it never trusts an edited line, and does not
-/// have to rebuild the nodes' state from text. Only a trace that cannot be repeated is taken as it
-/// is, such as a trace from a protocol file or from another engine.
+/// - `verify` runs the scenario again, and compares every line. `explain` prefers this, because it
+///   then trusts no edited line, and does not have to rebuild the nodes' state from text.
+/// - `read` takes the lines as they are. It is for a trace that cannot be repeated, such as a trace
+///   from a protocol file or from another engine.
 ///
 /// The file is read during the run, so it may be a pipe and have any length.
 struct TraceFile: ~Copyable {
-    private static let advice = "give the file as 'gossip-lab trace' wrote it"
+    /// The content of the first line.
+    private struct Head {
+        let scenario: Scenario
+        let origin: Provenance
+        let python: String?
+    }
+
+    private static let malformedFileAdvice = "give the file as 'gossip-lab trace' wrote it"
 
     let scenario: Scenario
     /// The program that wrote the trace.
@@ -23,18 +32,21 @@ struct TraceFile: ~Copyable {
     /// The version of Python that ran the protocol file; nil if the trace names none.
     private let python: String?
     /// The likely cause of a difference from the new run, with advice; nil if none is known.
-    private var difference: (cause: String, advice: String)?
+    private var mismatchCause: MismatchCause?
 
     /// False if a new run could differ from what the file says, or would need a protocol file.
     ///
-    /// A correction leaves most runs of its protocol unchanged. Such a trace is therefore verified
-    /// in a pass of its own, unless it comes from a pipe.
+    /// If the protocol was corrected after the trace was written, most of its runs are still
+    /// unchanged. Such a trace is therefore verified in a pass of its own, unless it is in a pipe.
     var canBeRepeated: Bool {
         guard origin.engineMismatchCause == nil, scenario.protocolFile == nil else { return false }
-        guard origin.release.correctionNotice(for: PlannedRun(scenario)) != nil else { return true }
+
+        let wasCorrected = origin.release.correctionNotice(for: PlannedRun(scenario)) != nil
+        guard wasCorrected else { return true }
 
         let path = lines.path
-        guard path != "-", !TextFile.mayBlock(path: path) else { return false }
+        let canBeReadTwice = path != "-" && !TextFile.mayBlock(path: path)
+        guard canBeReadTwice else { return false }
         return (try? Self.verifyFile(at: path)) ?? false
     }
 
@@ -46,62 +58,70 @@ struct TraceFile: ~Copyable {
         return try file.verify(while: { _ in !ProgressLine.isInterrupted }) != nil
     }
 
+    // MARK: The head
+
     /// Reads the head of a trace, `first`; the other lines are read by `verify` or `read`.
     init(
         _ first: LineReader.Line, followedBy lines: consuming NumberedLines
     ) throws(InputFailure) {
-        let (scenario, origin, python) = try Self.content(of: first, in: lines)
-        let command = scenario.command(
-            "trace", extraOptions: lines.path == "-" ? [] : ["--output", lines.path])
+        let head = try Self.parseHead(first, in: lines)
+        let origin = head.origin
+
+        let outputOption = lines.path == "-" ? [] : ["--output", lines.path]
+        let command = head.scenario.command("trace", extraOptions: outputOption)
         let advice = "write the trace again with '\(command)'"
-        let start = Array(NDJSONTrace(scenario, python: python).header.utf8)
-        try lines.check(
-            first, is: origin.comparableLine(from: start, like: first, except: origin.ignoredKeys),
-            advice: advice)
-        self.init(lines, of: scenario, origin: origin, python: python, advice: advice)
+
+        let newHead = Array(NDJSONTrace(head.scenario, python: head.python).header.utf8)
+        let expected = origin.comparableLine(from: newHead, like: first, except: origin.ignoredKeys)
+        try lines.check(first, is: expected, advice: advice)
+
+        self.init(lines, head: head, advice: advice)
     }
 
-    private init(
-        _ lines: consuming NumberedLines, of scenario: Scenario, origin: Provenance,
-        python: String?,
-        advice: String
-    ) {
-        self.scenario = scenario
-        self.origin = origin
-        self.advice = origin.engineMismatchCause?.advice ?? advice
+    private init(_ lines: consuming NumberedLines, head: Head, advice: String) {
+        scenario = head.scenario
+        origin = head.origin
+        self.advice = head.origin.engineMismatchCause?.advice ?? advice
         self.lines = lines
-        self.python = python
-        difference = origin.mismatchCause(in: scenario)
+        python = head.python
+        mismatchCause = head.origin.mismatchCause(in: head.scenario)
     }
 
-    private static func content(
-        of head: LineReader.Line, in lines: borrowing NumberedLines
-    ) throws(InputFailure) -> (Scenario, Provenance, python: String?) {
-        guard let head = try? JSONValue(parsing: head.bytes[...]), head.isTraceHead else {
+    /// Parses `{"trace":1,"version":"0.14.0","engine":4,"scenario":{…}}`.
+    private static func parseHead(
+        _ line: LineReader.Line, in lines: borrowing NumberedLines
+    ) throws(InputFailure) -> Head {
+        guard let json = try? JSONValue(parsing: line.bytes[...]), json.isTraceHead else {
             throw lines.failure(
                 "it is not the first line of a trace",
                 advice: "give a file that 'gossip-lab trace' wrote")
         }
-        guard !TestRecord.Reader.canRead(head) else {
+        guard !TestRecord.Reader.canRead(json) else {
             throw lines.failure(
                 "it is the log of real nodes, which never run twice in the same way",
                 advice: "'gossip-lab report \(lines.path.shellQuoted)' shows its results")
         }
-        let format = head.value(at: "trace")
+
+        let format = json.value(at: "trace")
         guard format == JSONValue(NDJSONTrace.formatVersion) else {
             throw lines.failure(
                 "it is of trace format \(format?.description ?? "null"), and gossip-lab "
                     + "\(Release.version) knows format \(NDJSONTrace.formatVersion)",
                 advice: "replay it with the gossip-lab that wrote it")
         }
-        let python: String? =
-            if case .string(let version)? = head.value(at: "python") { version } else { nil }
+
+        var python: String?
+        if case .string(let version)? = json.value(at: "python") { python = version }
         do {
-            return (try Scenario(storedIn: head), try Provenance(of: head), python)
+            return Head(
+                scenario: try Scenario(storedIn: json), origin: try Provenance(of: json),
+                python: python)
         } catch {
-            throw lines.failure("\(error)", advice: Self.advice)
+            throw lines.failure("\(error)", advice: Self.malformedFileAdvice)
         }
     }
+
+    // MARK: Verifying
 
     /// Runs the scenario again, compares each event with its line, and then passes it to `take`.
     ///
@@ -110,27 +130,14 @@ struct TraceFile: ~Copyable {
     /// `gossip-lab trace` writes it, or if the file ends early. In a file of another version, only
     /// the members that both versions have are compared.
     mutating func verify(
-        protocolFiles code: [ProtocolFile] = [],
+        protocolFiles: [ProtocolFile] = [],
         while shouldContinue: (RunProgress) -> Bool = { _ in true },
         _ take: (TimedEvent) -> Void = { _ in }
     ) throws(InputFailure) -> (eventCount: Int, digest: UInt64)? {
-        let loaded = try scenario.withProtocolCode(from: code)
-        if let python, let present = loaded.protocolFile?.declarations?.pythonVersion {
-            if python != present {
-                difference = (
-                    "it was made with Python \(python), and Python \(present) gives another run, "
-                        + "for example in the order of a set of strings, or in sum() of floats",
-                    "replay it with Python \(python); sorted() and math.fsum() avoid both"
-                )
-            } else if origin == .current {
-                difference = (
-                    "it was edited, or the protocol depends on the system's math library: the last "
-                        + "bit of gauss(), log() or exp() differs between systems and processors",
-                    "replay it on the machine that made it; round() such numbers in the protocol"
-                )
-            }
-        }
-        var run = TracedRun(loaded)
+        let runnable = try scenario.withProtocolCode(from: protocolFiles)
+        if let cause = pythonMismatchCause(running: runnable) { mismatchCause = cause }
+
+        var run = TracedRun(runnable)
         let encoder = NDJSONTrace(scenario)
         var line: [UInt8] = []
         while let entries = run.nextPiece() {
@@ -142,6 +149,7 @@ struct TraceFile: ~Copyable {
             }
             guard shouldContinue(run.progress) else { return nil }
         }
+
         try checkNext(is: Array(encoder.footer(of: run).utf8), except: origin.ignoredKeys)
         if try lines.next(maxLength: 0) != nil {
             throw lines.failure(
@@ -151,19 +159,44 @@ struct TraceFile: ~Copyable {
         return (run.eventCount, run.digest)
     }
 
+    /// Returns a more exact cause of a difference, from the Python in the file and the Python that
+    /// now runs the protocol file of `runnable`; nil if these versions suggest none.
+    private func pythonMismatchCause(running runnable: Scenario) -> MismatchCause? {
+        guard let python, let currentPython = runnable.protocolFile?.declarations?.pythonVersion
+        else { return nil }
+
+        if python != currentPython {
+            return MismatchCause(
+                reason: "it was made with Python \(python), and Python \(currentPython) gives "
+                    + "another run, for example in the order of a set of strings, or in sum() of "
+                    + "floats",
+                advice: "replay it with Python \(python); sorted() and math.fsum() avoid both")
+        }
+
+        // With the same Python and the same gossip-lab, the system is the remaining suspect.
+        guard origin == .current else { return nil }
+        return MismatchCause(
+            reason: "it was edited, or the protocol depends on the system's math library: the last "
+                + "bit of gauss(), log() or exp() differs between systems and processors",
+            advice: "replay it on the machine that made it; round() such numbers in the protocol")
+    }
+
     /// Checks the next line. If another version wrote it, the members in `exceptions` are ignored.
     private mutating func checkNext(
-        is expected: [UInt8], except exceptions: Set<String> = []
+        is newLine: [UInt8], except exceptions: Set<String> = []
     ) throws(InputFailure) {
-        let isOurs = origin == .current
-        guard let line = try isOurs ? lines.next(maxLength: expected.count) : lines.next() else {
+        // A line of this version must match byte for byte, so no more than that is read.
+        let isCurrent = origin == .current
+        guard let line = try isCurrent ? lines.next(maxLength: newLine.count) : lines.next() else {
             throw missingEnd(advice)
         }
-        let form =
-            isOurs
-            ? expected : origin.comparableLine(from: expected, like: line, except: exceptions)
+
+        let expected =
+            isCurrent
+            ? newLine : origin.comparableLine(from: newLine, like: line, except: exceptions)
         try lines.check(
-            line, is: form, cause: difference?.cause, advice: difference?.advice ?? advice)
+            line, is: expected, cause: mismatchCause?.reason,
+            advice: mismatchCause?.advice ?? advice)
     }
 
     private func missingEnd(_ advice: String) -> InputFailure {
@@ -171,6 +204,8 @@ struct TraceFile: ~Copyable {
             "'\(lines.path)' ends after line \(lines.lineNumber), and its trace does not: \(advice)."
         )
     }
+
+    // MARK: Reading without a run
 
     /// Passes the events to `take` as they are in the file, without a new run.
     ///
@@ -182,13 +217,13 @@ struct TraceFile: ~Copyable {
         var reader = TraceReader(
             nodeNames: (0..<scenario.nodeCount).map { "\(NodeID($0))" }, scenario: scenario)
         while shouldContinue(lines.lineNumber) {
-            guard let line = try lines.next() else { throw missingEnd(Self.advice) }
+            guard let line = try lines.next() else { throw missingEnd(Self.malformedFileAdvice) }
             do {
                 let json = try JSONValue(parsing: line.bytes[...])
                 if json.value(at: "event") == "end" { return }
                 if let entry = try reader.readEvent(json) { take(entry) }
             } catch {
-                throw lines.failure("\(error)", advice: Self.advice)
+                throw lines.failure("\(error)", advice: Self.malformedFileAdvice)
             }
         }
     }
