@@ -3,19 +3,28 @@ import SystemPackage
 
 /// A file that appears under its name only when it is complete.
 ///
-/// It replaces only an empty file or a file of the same kind. Until `finish` renames it, the text
-/// is in a `.part` file in the same directory. If the program is killed, that file remains, and the
-/// next write of the same path overwrites it.
+///     var file = try AtomicFile(path: "a.svg", mayReplaceKinds: [chartKind])
+///     try file.write(svg)  // Appends to a.svg.part.
+///     try file.finish()    // Renames a.svg.part to a.svg.
+///
+/// It replaces only an empty file, a file of a given `FileKind`, or a file that the caller wrote.
+/// If the program is killed, the `.part` file remains, and the next write of the same path
+/// overwrites it.
 ///
 /// The `.part` file is locked while it is written. `O_TMPFILE` would leave nothing behind, but
 /// needs support from Linux and the file system, and still needs a name to replace a file.
 package struct AtomicFile: ~Copyable {
+    /// The permission bits that let the owner, the group and others write.
+    private static var writePermissions: CInterop.Mode { 0o222 }
+
+    /// The final path, without symbolic links.
     private let path: String
-    private let kinds: [FileKind]
+    private let replaceableKinds: [FileKind]
+    /// The files that the caller has written, which may be replaced whatever their kind.
     private let ownFiles: Set<FileVersion>
-    private var file: LockedFile
+    private var partFile: LockedFile
     /// True if the `.part` file must be deleted on deinitialization.
-    private var isTemporary = true
+    private var deletesPartFile = true
 
     /// Creates a file that will be at `path`, or at the target of a symbolic link there.
     ///
@@ -24,39 +33,46 @@ package struct AtomicFile: ~Copyable {
     package init(
         path: String, mayReplaceKinds kinds: [FileKind], orFiles ownFiles: Set<FileVersion> = []
     ) throws(SystemFailure) {
-        try Self.checkReplaceable(path, for: kinds, or: ownFiles)
-        let path = FileIdentity.resolved(path)
-        let temporaryPath = path + ".part"
+        try Self.checkReplaceable(path, kinds: kinds, ownFiles: ownFiles)
+
+        let finalPath = FileIdentity.resolved(path)
+        let partPath = finalPath + ".part"
         do {
-            try Self.checkReplaceable(temporaryPath, for: kinds, isUnfinished: true)
+            try Self.checkReplaceable(partPath, kinds: kinds, isUnfinished: true)
         } catch {
-            throw SystemFailure("'\(temporaryPath)' is in the way: \(error)")
+            throw SystemFailure("'\(partPath)' is in the way: \(error)")
         }
-        var file = try LockedFile(
-            path: temporaryPath, .writeOnly, options: [.create, .append, .noFollow])
-        try file.truncate(to: 0)
-        self.path = path
-        self.kinds = kinds
+
+        // Truncate only with the lock held: until then, another program may be writing the file.
+        var partFile = try LockedFile(
+            path: partPath, .writeOnly, options: [.create, .append, .noFollow])
+        try partFile.truncate(to: 0)
+
+        self.path = finalPath
+        self.replaceableKinds = kinds
         self.ownFiles = ownFiles
-        self.file = file
+        self.partFile = partFile
     }
 
-    /// Throws unless `path` is free, or has a file that may be replaced.
+    /// Throws unless `path` is free, or has a file that may be replaced. An unfinished file may end
+    /// anywhere, even within the prefix of its kind.
     private static func checkReplaceable(
-        _ path: String, for kinds: [FileKind], or ownFiles: Set<FileVersion> = [],
+        _ path: String, kinds: [FileKind], ownFiles: Set<FileVersion> = [],
         isUnfinished: Bool = false
     ) throws(SystemFailure) {
         guard let status = Stat(path: path) else { return }
         try status.checkIsRegular()
         if status.size == 0 { return }
-        guard
-            FileVersion(path: path).map(ownFiles.contains) == true
-                || kinds.contains(where: { $0.matches(fileAt: path, isUnfinished: isUnfinished) })
-        else {
+
+        let isOwnFile = FileVersion(path: path).map(ownFiles.contains) ?? false
+        let isReplaceable =
+            isOwnFile || kinds.contains { $0.matches(fileAt: path, isUnfinished: isUnfinished) }
+        guard isReplaceable else {
             throw SystemFailure("a file of another kind exists: delete it, or choose another name")
         }
+
         // Renaming ignores the permissions of the file that it replaces.
-        guard status.permissions.rawValue & 0o222 != 0 else {
+        guard status.permissions.rawValue & writePermissions != 0 else {
             throw SystemFailure("the file is read-only: delete it, or choose another name")
         }
     }
@@ -68,7 +84,7 @@ package struct AtomicFile: ~Copyable {
 
     /// Appends `bytes`, or nothing if it throws.
     package mutating func write(_ bytes: [UInt8]) throws(SystemFailure) {
-        try file.append(bytes)
+        try partFile.append(bytes)
     }
 
     /// Renames the file into place, replacing any earlier file.
@@ -76,19 +92,21 @@ package struct AtomicFile: ~Copyable {
     /// If a file of another kind has appeared meanwhile, both files remain, and the error contains
     /// the new file's path.
     package consuming func finish() throws(SystemFailure) {
-        try file.synchronize()
+        try partFile.synchronize()
+
         do {
-            try Self.checkReplaceable(path, for: kinds, or: ownFiles)
+            try Self.checkReplaceable(path, kinds: replaceableKinds, ownFiles: ownFiles)
         } catch {
-            isTemporary = false
-            throw SystemFailure("\(error); what was written is in '\(file.path)'")
+            deletesPartFile = false
+            throw SystemFailure("\(error); what was written is in '\(partFile.path)'")
         }
-        guard unsafe rename(file.path, path) == 0 else { throw SystemFailure.fromErrno }
-        isTemporary = false
+
+        guard unsafe rename(partFile.path, path) == 0 else { throw SystemFailure.fromErrno }
+        deletesPartFile = false
     }
 
     deinit {
         // By now, the name may belong to another program's file.
-        if isTemporary, file.isStillAtPath { unsafe unlink(file.path) }
+        if deletesPartFile, partFile.isStillAtPath { unsafe unlink(partFile.path) }
     }
 }

@@ -14,12 +14,14 @@ extension FileDescriptor {
         try Self.checked(unsafe Self.write(bytes, start..<bytes.count, to: rawValue))
     }
 
+    /// Calls `write(2)` on a part of a buffer. An array passed as `bytes` becomes a pointer.
     private static func write(
         _ bytes: UnsafeRawPointer, _ range: Range<Int>, to descriptor: Int32
     ) -> Int {
         unsafe systemWrite(descriptor, bytes + range.lowerBound, range.count)
     }
 
+    /// Returns the `count` that a system call returned, or throws `errno` if it is negative.
     private static func checked(_ count: Int) throws(Errno) -> Int {
         guard count >= 0 else { throw Errno(rawValue: errno) }
         return count

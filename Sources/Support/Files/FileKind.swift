@@ -2,57 +2,74 @@ import SystemPackage
 
 /// A kind of file that our programs write, and may therefore replace.
 ///
-/// The start must be one that only our programs write. The first bytes of a format, such as
+/// A kind is recognized by a *prefix*, in which `%` stands for a number or a version. For example,
+/// `{"version":"%",` matches a file that begins with `{"version":"0.7.0",`.
+///
+/// The prefix must be one that only our programs write. The first bytes of a format, such as
 /// `<svg `, are also those of the user's own files.
 package struct FileKind: Sendable {
     /// Every file, whatever it contains.
     package static let anything = FileKind(prefix: "")
 
-    /// The number of bytes in which the start is looked for, and the number that `isIntact` gets.
-    private static let (startLength, checkedLength) = (1 << 12, 16 << 20)
+    /// The number of bytes that are read to look for the prefix.
+    private static var prefixSearchLength: Int { 4 << 10 }
+    /// The number of bytes that are read for `matchesText`.
+    private static var textSearchLength: Int { 16 << 20 }
+    private static var numberPlaceholder: UInt8 { UInt8(ascii: "%") }
 
-    private let start: [UInt8]
-    private let isIntact: (@Sendable (_ text: String) -> Bool)?
+    private let prefix: [UInt8]
+    private let matchesText: (@Sendable (_ text: String) -> Bool)?
 
-    /// Creates the kind of the files that begin with `start`, in which `%` stands for a number or a
-    /// version. If that does not tell them from other files, `isIntact` decides by their text.
-    package init(
-        prefix start: String, matchesText isIntact: (@Sendable (_ text: String) -> Bool)? = nil
-    ) {
-        (self.start, self.isIntact) = (Array(start.utf8), isIntact)
+    /// Creates the kind of the files that begin with `prefix`. If that does not tell them from
+    /// other files, `matchesText` decides by their text.
+    package init(prefix: String, matchesText: (@Sendable (_ text: String) -> Bool)? = nil) {
+        self.prefix = Array(prefix.utf8)
+        self.matchesText = matchesText
     }
 
     /// Returns true if `bytes` begin like a file of this kind. If `isUnfinished` is true, they may
     /// end anywhere.
     package func matchesPrefix(_ bytes: [UInt8], isUnfinished: Bool = false) -> Bool {
         var rest = bytes[...]
-        for expected in start {
-            guard let first = rest.first else { return isUnfinished }
-            let length =
-                expected == UInt8(ascii: "%")
-                ? rest.prefix(while: "0123456789.".utf8.contains).count : first == expected ? 1 : 0
-            if length == 0 { return false }
-            rest.removeFirst(length)
+        for expected in prefix {
+            guard let actual = rest.first else { return isUnfinished }
+
+            if expected == Self.numberPlaceholder {
+                guard Self.isDigitOrPoint(actual) else { return false }
+                rest = rest.drop(while: Self.isDigitOrPoint)
+            } else {
+                guard actual == expected else { return false }
+                rest.removeFirst()
+            }
         }
         return true
     }
 
-    /// Returns true if the regular file at `path` is of this kind.
+    private static func isDigitOrPoint(_ byte: UInt8) -> Bool { "0123456789.".utf8.contains(byte) }
+
+    /// Returns true if the regular file at `path` is of this kind. An unfinished file is judged by
+    /// its prefix alone.
     ///
     /// The bytes are not decoded: a file with a byte-order mark was saved by another program.
     func matches(fileAt path: String, isUnfinished: Bool) -> Bool {
         guard let file = try? FileDescriptor.openFile(path, .readOnly) else { return false }
         defer { try? file.close() }
+
         var bytes: [UInt8] = []
-        func read(upTo length: Int) {
-            while bytes.count < length, let block = try? file.readBlock(), !block.isEmpty {
-                bytes += block
-            }
-        }
-        read(upTo: Self.startLength)
+        Self.fill(&bytes, toAtLeast: Self.prefixSearchLength, from: file)
         guard matchesPrefix(bytes, isUnfinished: isUnfinished) else { return false }
-        guard let isIntact, !isUnfinished else { return true }
-        read(upTo: Self.checkedLength)
-        return isIntact(String(decoding: bytes, as: UTF8.self))
+        guard let matchesText, !isUnfinished else { return true }
+
+        Self.fill(&bytes, toAtLeast: Self.textSearchLength, from: file)
+        return matchesText(String(decoding: bytes, as: UTF8.self))
+    }
+
+    /// Appends blocks of `file` until there are `length` bytes, the file ends, or a read fails.
+    private static func fill(
+        _ bytes: inout [UInt8], toAtLeast length: Int, from file: FileDescriptor
+    ) {
+        while bytes.count < length, let block = try? file.readBlock(), !block.isEmpty {
+            bytes += block
+        }
     }
 }

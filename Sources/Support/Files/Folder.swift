@@ -7,18 +7,23 @@ package enum Folder {
     /// Returns true if `path` is a folder, or a symbolic link to a folder.
     package static func exists(_ path: String) -> Bool { Stat(path: path)?.type == .directory }
 
-    /// Returns the names in a folder in ascending order; none if it cannot be read. Symbolic links
-    /// do not count as folders.
+    /// Returns the names in a folder in ascending order, including `.` and `..`; none if it cannot
+    /// be read.
+    ///
+    /// `mayBeFolder` is true for a folder, and if the file system does not report the type.
+    /// Symbolic links do not count as folders.
     package static func entries(of path: String) -> [(name: String, mayBeFolder: Bool)] {
         guard let folder = unsafe opendir(path) else { return [] }
         defer { unsafe closedir(folder) }
+
         var entries: [(name: String, mayBeFolder: Bool)] = []
         while let entry = unsafe readdir(folder) {
-            guard let start = unsafe entry.pointer(to: \.d_name) else { continue }
+            guard let nameStart = unsafe entry.pointer(to: \.d_name) else { continue }
             let name = unsafe String(
-                cString: UnsafeRawPointer(start).assumingMemoryBound(to: CChar.self))
+                cString: UnsafeRawPointer(nameStart).assumingMemoryBound(to: CChar.self))
             let type = Int(unsafe entry.pointee.d_type)
-            entries.append((name, type == Int(DT_DIR) || type == Int(DT_UNKNOWN)))
+            let mayBeFolder = type == Int(DT_DIR) || type == Int(DT_UNKNOWN)
+            entries.append((name, mayBeFolder))
         }
         return entries.sorted { $0.name < $1.name }
     }
@@ -26,20 +31,15 @@ package enum Folder {
     /// Creates the folder at `path` and any missing parents.
     package static func create(_ path: String) throws(SystemFailure) {
         if exists(path) { return }
-        let parent = String(path.pathParts.folder.unicodeScalars.dropLast())
+
+        let parentWithSlash = path.pathParts.folder
+        let parent = String(parentWithSlash.unicodeScalars.dropLast())
         if !parent.isEmpty { try create(parent) }
+
         // Another program may just have created it.
         guard try createNew(path) || exists(path) else {
             throw SystemFailure("a file with that name exists")
         }
-    }
-
-    /// Flushes the entries of the folder at `path` to disk (fsync). Does nothing if the file system
-    /// cannot do that.
-    package static func synchronize(_ path: String) {
-        guard let folder = try? FileDescriptor.openFile(path, .readOnly) else { return }
-        _ = fsync(folder.rawValue)
-        try? folder.close()
     }
 
     /// Creates the folder at `path`, whose parent must exist. Returns false if something is there
@@ -50,18 +50,31 @@ package enum Folder {
         return false
     }
 
+    /// Flushes the entries of the folder at `path` to disk (fsync). Does nothing if the file system
+    /// cannot do that.
+    package static func synchronize(_ path: String) {
+        guard let folder = try? FileDescriptor.openFile(path, .readOnly) else { return }
+        _ = fsync(folder.rawValue)
+        try? folder.close()
+    }
+
     /// Points the symbolic link at `path` to `target`, atomically replacing an earlier link whose
     /// target `isOwn`. Does nothing if anything else is there, or if that is impossible.
     package static func updateSymbolicLink(
         _ path: String, to target: String, replacing isOwn: (String) -> Bool
     ) {
-        let new = "\(path).new"
-        let isFree = [path, new].allSatisfy {
-            FileIdentity.linkTarget($0).map(isOwn) ?? (Stat(path: $0) == nil)
-        }
-        guard isFree else { return }
-        unsafe unlink(new)
-        guard unsafe symlink(target, new) == 0 else { return }
-        if unsafe rename(new, path) != 0 { unsafe unlink(new) }
+        // `symlink` cannot replace a link, so the new link gets another name, and is then renamed.
+        let temporaryPath = "\(path).new"
+        guard isFreeOrOwnLink(path, isOwn: isOwn), isFreeOrOwnLink(temporaryPath, isOwn: isOwn)
+        else { return }
+
+        unsafe unlink(temporaryPath)
+        guard unsafe symlink(target, temporaryPath) == 0 else { return }
+        if unsafe rename(temporaryPath, path) != 0 { unsafe unlink(temporaryPath) }
+    }
+
+    private static func isFreeOrOwnLink(_ path: String, isOwn: (_ target: String) -> Bool) -> Bool {
+        if let target = FileIdentity.linkTarget(path) { return isOwn(target) }
+        return Stat(path: path) == nil
     }
 }

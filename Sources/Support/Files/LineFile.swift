@@ -2,6 +2,9 @@ import SystemPackage
 
 /// A file of whole lines, to which only one program at a time can append.
 ///
+/// For example, a sweep stores one run in each line. To resume, it reads all lines with `next`,
+/// removes a last line that a crash left unfinished, and appends the missing runs.
+///
 /// Unless it is only observed, the file has an advisory lock until the value goes out of scope.
 package struct LineFile: ~Copyable, Sendable {
     /// A purpose for which a file is opened.
@@ -25,21 +28,26 @@ package struct LineFile: ~Copyable, Sendable {
     /// Opens the file at `path`; `-` is standard input. Throws if that is impossible or another
     /// program is using it.
     package init(path: String, for use: Use) throws(SystemFailure) {
-        reader = try Self.reader(of: path, for: use)
+        reader = try Self.openReader(of: path, for: use)
         isStream = TextFile.mayBlock(path: path)
         // If a machine crashes, the blocks that it had not written yet may be read as zeros.
         reader.transcoder.allowsZeros = true
     }
 
-    private static func reader(of path: String, for use: Use) throws(SystemFailure) -> LineReader {
+    /// Opens the file with the lock that `use` needs. Standard input is never locked.
+    private static func openReader(
+        of path: String, for use: Use
+    ) throws(SystemFailure) -> LineReader {
         guard path != "-", use != .observing else { return try LineReader(path: path) }
+
+        // A pipe or a device may be read, but not appended to. A directory is always refused.
         if let status = Stat(path: path), use == .appending || status.type == .directory {
             try status.checkIsRegular()
         }
-        return LineReader(
-            use == .reading
-                ? try LockedFile(path: path, .readOnly) : try LockedFile(appendingTo: path),
-            preservesBytes: use == .appending)
+
+        if use == .reading { return LineReader(try LockedFile(path: path, .readOnly)) }
+        // `remove(unfinished:)` needs the length that a line has in the file.
+        return LineReader(try LockedFile(appendingTo: path), preservesBytes: true)
     }
 
     /// Returns true if there is a file of any kind at `path`.
@@ -47,7 +55,10 @@ package struct LineFile: ~Copyable, Sendable {
         Stat(path: path) != nil
     }
 
-    /// Returns the next line that is not blank; nil at the end. Many zeros come in several parts.
+    /// Returns the next line that is not blank; nil at the end.
+    ///
+    /// Throws if a line is too long, unless it ends in the zeros that a crash may leave. Such a
+    /// line comes in several parts.
     package mutating func next() throws(SystemFailure) -> LineReader.Line? {
         let line = try reader.next()
         guard let line, line.end == .tooLong else { return line }
@@ -55,6 +66,7 @@ package struct LineFile: ~Copyable, Sendable {
         guard line.bytes.last == 0 else {
             throw SystemFailure("it has a line of more than \(LineReader.maxLineLength >> 20) MiB")
         }
+        // The zeros of a stream such as `/dev/zero` may never end.
         guard !isStream else { throw SystemFailure("it is not text") }
         return line
     }
@@ -70,7 +82,8 @@ package struct LineFile: ~Copyable, Sendable {
     ///
     /// If it throws, the file's length is unchanged. Also throws the errors of `checkUnmodified`.
     package mutating func append(_ line: String) throws(SystemFailure) {
-        try reader.file.append(Array("\(reader.lastEnd == .endOfFile ? "\n" : "")\(line)\n".utf8))
+        let missingLineBreak = reader.lastEnd == .endOfFile ? "\n" : ""
+        try reader.file.append(Array("\(missingLineBreak)\(line)\n".utf8))
         reader.lastEnd = .lineBreak
     }
 

@@ -1,6 +1,9 @@
 import SystemPackage
 
 /// Reads the lines of a file or a pipe one at a time, except for blank ones.
+///
+/// For `a\n\nb\r\nc`, `next` returns `a`, `b` and `c`, with the line numbers 1, 3 and 4. The bytes
+/// come from the file in blocks, which a `UTF8Transcoder` converts to UTF-8.
 package struct LineReader: ~Copyable, Sendable {
     /// A line, or a part of a very long line.
     package struct Line: Hashable, Sendable {
@@ -15,10 +18,8 @@ package struct LineReader: ~Copyable, Sendable {
 
         /// The line without its line break.
         package let bytes: [UInt8]
-        /// The reason why it ends.
         package let end: End
 
-        /// Creates a line.
         package init(bytes: [UInt8], end: End) {
             self.bytes = bytes
             self.end = end
@@ -29,7 +30,8 @@ package struct LineReader: ~Copyable, Sendable {
 
         /// The line without the zeros that a crash of the machine may have left at its end.
         package var withoutTrailingZeros: [UInt8] {
-            bytes.lastIndex { $0 != 0 }.map { Array(bytes[...$0]) } ?? []
+            guard let lastNonzero = bytes.lastIndex(where: { $0 != 0 }) else { return [] }
+            return Array(bytes[...lastNonzero])
         }
 
         /// True if there are only spaces and tabs.
@@ -52,6 +54,7 @@ package struct LineReader: ~Copyable, Sendable {
     var lastEnd = Line.End.lineBreak
     var file: LockedFile
     var transcoder: UTF8Transcoder
+    /// The bytes that the transcoder returned last.
     private var block: [UInt8] = []
     /// The index in `block` at which the next line begins.
     private var position = 0
@@ -64,27 +67,32 @@ package struct LineReader: ~Copyable, Sendable {
         self.init(LockedFile(path: path, descriptor: try FileDescriptor.openInput(path)))
     }
 
-    /// Creates the reader of an open file. For `isExact`, see `UTF8Transcoder`.
-    init(_ file: consuming LockedFile, preservesBytes isExact: Bool = false) {
+    /// Creates the reader of an open file. With `preservesBytes`, the lines are not transcoded.
+    init(_ file: consuming LockedFile, preservesBytes: Bool = false) {
         self.file = file
-        transcoder = UTF8Transcoder(preservesBytes: isExact)
+        transcoder = UTF8Transcoder(preservesBytes: preservesBytes)
     }
 
-    /// Returns the next line that is not blank; nil at the end. If the line has more than `longest`
-    /// bytes, returns only its start, which is longer than `longest` as well.
+    /// Returns the next line that is not blank; nil at the end.
+    ///
+    /// A line of more than `maxLength` bytes may come in parts. Each part but the last ends with
+    /// `.tooLong`, and is itself longer than `maxLength`.
     package mutating func next(
-        maxLength longest: Int = Self.maxLineLength
+        maxLength: Int = Self.maxLineLength
     ) throws(SystemFailure) -> Line? {
-        while let line = try nextIncludingBlank(longest: longest) {
-            let isPart = lastEnd == .tooLong || line.end == .tooLong
-            if lastEnd != .tooLong { lineNumber += 1 }
+        while let line = try nextIncludingBlank(maxLength: maxLength) {
+            let continuesLine = lastEnd == .tooLong
+            if !continuesLine { lineNumber += 1 }
             lastEnd = line.end
+
+            // A part may be blank although its line is not.
+            let isPart = continuesLine || line.end == .tooLong
             if isPart || !line.isBlank { return line }
         }
         return nil
     }
 
-    private mutating func nextIncludingBlank(longest: Int) throws(SystemFailure) -> Line? {
+    private mutating func nextIncludingBlank(maxLength: Int) throws(SystemFailure) -> Line? {
         var bytes: [UInt8] = []
         while true {
             if let end = block[position...].firstIndex(of: Self.lineBreak) {
@@ -93,10 +101,14 @@ package struct LineReader: ~Copyable, Sendable {
                 if bytes.last == UInt8(ascii: "\r") { bytes.removeLast() }
                 return Line(bytes: bytes, end: .lineBreak)
             }
+
+            // The line goes on beyond this block.
             bytes += block[position...]
             position = block.count
-            if bytes.count > longest { return Line(bytes: bytes, end: .tooLong) }
-            (block, position) = (try transcoder.next(from: file.descriptor), 0)
+            if bytes.count > maxLength { return Line(bytes: bytes, end: .tooLong) }
+
+            block = try transcoder.next(from: file.descriptor)
+            position = 0
             guard !block.isEmpty else {
                 return bytes.isEmpty ? nil : Line(bytes: bytes, end: .endOfFile)
             }

@@ -3,8 +3,9 @@ import SystemPackage
 
 /// An open file with an advisory lock (`flock`), held until the value goes out of scope.
 ///
-/// On a file system without locks, two writers still notice each other: the next writer finds that
-/// the file has changed.
+/// Readers share the lock, and a writer has it alone. On a file system without locks, two writers
+/// still notice each other: before each `append`, a writer checks that the file has the length that
+/// it left.
 package struct LockedFile: ~Copyable, Sendable {
     /// The path with which the file was opened.
     let path: String
@@ -21,22 +22,12 @@ package struct LockedFile: ~Copyable, Sendable {
     ) throws(SystemFailure) {
         let isShared = mode == .readOnly
         while true {
-            let descriptor: FileDescriptor
-            do {
-                descriptor = try FileDescriptor.openFile(path, mode, options: options)
-            } catch {
-                throw error.isMissing && options.contains(.create)
-                    ? SystemFailure(
-                        "its directory does not exist: create it, or choose another path") : error
-            }
+            let descriptor = try Self.openDescriptor(path, mode, options: options)
             let file = LockedFile(path: path, descriptor: descriptor)
-            if flock(descriptor.rawValue, (isShared ? LOCK_SH : LOCK_EX) | LOCK_NB) != 0,
-                errno == EWOULDBLOCK
-            {
-                throw SystemFailure(
-                    "a program is using it: wait until it exits, or choose another file")
-            }
-            // The program that had the lock before may have renamed or deleted the file.
+            try file.lock(isShared: isShared)
+
+            // The program that had the lock before may have renamed or deleted the file. In that
+            // case, a writer opens the path again.
             if isShared || file.isStillAtPath {
                 self = file
                 return
@@ -62,6 +53,29 @@ package struct LockedFile: ~Copyable, Sendable {
         try? descriptor.close()
     }
 
+    private static func openDescriptor(
+        _ path: String, _ mode: FileDescriptor.AccessMode, options: FileDescriptor.OpenOptions
+    ) throws(SystemFailure) -> FileDescriptor {
+        do {
+            return try FileDescriptor.openFile(path, mode, options: options)
+        } catch {
+            // With `.create`, the file itself need not exist.
+            let isDirectoryMissing = error.isMissing && options.contains(.create)
+            guard isDirectoryMissing else { throw error }
+            throw SystemFailure("its directory does not exist: create it, or choose another path")
+        }
+    }
+
+    /// Takes the lock without waiting, and throws if another program has it. Other errors are
+    /// ignored, because not every file system has locks.
+    private func lock(isShared: Bool) throws(SystemFailure) {
+        let operation = (isShared ? LOCK_SH : LOCK_EX) | LOCK_NB
+        if flock(descriptor.rawValue, operation) != 0, errno == EWOULDBLOCK {
+            throw SystemFailure(
+                "a program is using it: wait until it exits, or choose another file")
+        }
+    }
+
     /// True if `path` still leads to the file.
     var isStillAtPath: Bool {
         (try? descriptor.stat().identity) == FileIdentity(path: path)
@@ -73,9 +87,10 @@ package struct LockedFile: ~Copyable, Sendable {
         do {
             status = try SystemFailure.wrappingErrors { [path] in try Stat(FilePath(path)) }
         } catch {
-            throw error.isMissing
-                ? SystemFailure(externalChange: "\(path) was deleted or moved") : error
+            guard error.isMissing else { throw error }
+            throw SystemFailure(externalChange: "\(path) was deleted or moved")
         }
+
         guard isStillAtPath else {
             throw SystemFailure(externalChange: "another file replaced \(path)")
         }
@@ -87,8 +102,11 @@ package struct LockedFile: ~Copyable, Sendable {
     /// Returns the bytes that have not been read yet.
     package func readRest() throws(SystemFailure) -> [UInt8] {
         var bytes: [UInt8] = []
-        while case let block = try descriptor.readBlock(), !block.isEmpty { bytes += block }
-        return bytes
+        while true {
+            let block = try descriptor.readBlock()
+            if block.isEmpty { return bytes }
+            bytes += block
+        }
     }
 
     /// Appends `bytes`, or nothing if it throws. The file must have been opened for appending.
@@ -97,7 +115,7 @@ package struct LockedFile: ~Copyable, Sendable {
         do {
             try descriptor.writeAll(bytes)
         } catch {
-            // Truncation works even on a full disk.
+            // Remove whatever was written. Truncation works even on a full disk.
             try? descriptor.resize(to: length)
             throw SystemFailure(error)
         }
@@ -117,7 +135,7 @@ package struct LockedFile: ~Copyable, Sendable {
             // F_FULLFSYNC.
             let status = fcntl(descriptor.rawValue, F_FULLFSYNC)
             guard status != -1 || fsync(descriptor.rawValue) == 0 else {
-                throw SystemFailure.latest
+                throw SystemFailure.fromErrno
             }
         #else
             guard fdatasync(descriptor.rawValue) == 0 else { throw SystemFailure.fromErrno }

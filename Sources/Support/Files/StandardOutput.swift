@@ -3,6 +3,10 @@ import SystemPackage
 import Text
 
 /// The stream for the program's result.
+///
+/// A result may quote untrusted text, so control characters must not reach the terminal. The
+/// methods differ in how they escape them: ESC is `\u{1b}` in `writeLine`, and `\u001b` in
+/// `writeJSON`. The other two methods escape nothing.
 package enum StandardOutput {
     /// Writes `text`, which is human-readable, and a line break.
     package static func writeLine(_ text: String) throws(InputFailure) {
@@ -35,7 +39,7 @@ package enum StandardOutput {
     package static var columns: Int? { terminalColumns(of: STDOUT_FILENO) }
 }
 
-/// The stream for everything that is not the program's result.
+/// The stream for everything that is not the program's result, such as errors and progress.
 package enum StandardError {
     /// True if standard error is a terminal.
     package static var isTerminal: Bool { isatty(STDERR_FILENO) == 1 }
@@ -59,18 +63,4 @@ private func terminalColumns(of descriptor: Int32) -> Int? {
         return nil
     }
     return Int(size.ws_col)
-}
-
-/// The character encoding of the user's terminal, according to the locale.
-package enum CharacterEncoding {
-    /// True if the terminal can show all of Unicode.
-    package static var isUTF8: Bool { isUTF8(in: Environment.value) }
-
-    /// Returns true if the environment asks for UTF-8. `value` returns the value of a variable; the
-    /// first one that is set and not empty decides.
-    static func isUTF8(in value: (String) -> String?) -> Bool {
-        let locale = ["LC_ALL", "LC_CTYPE", "LANG"].lazy.compactMap(value).first { !$0.isEmpty }
-        let name = locale?.lowercased() ?? ""
-        return name.contains("utf-8") || name.contains("utf8")
-    }
 }

@@ -1,32 +1,41 @@
 import Text
 
-/// A progress line on standard error.
+/// A progress line on standard error, which each update overwrites in place.
 ///
 /// It is hidden for the first half second, and if standard error is not a terminal.
 package struct StatusLine: Sendable {
+    private static var initialDelay: Duration { .milliseconds(500) }
+    private static var updateInterval: Duration { .milliseconds(200) }
+
     private let isVisible: Bool
-    private var next = ContinuousClock.now + .milliseconds(500)
-    private var width = 0
+    /// The earliest time at which `show` writes.
+    private var nextUpdate = ContinuousClock.now + StatusLine.initialDelay
+    /// The width of the text on the screen, which the next text must cover.
+    private var shownWidth = 0
 
     /// Creates the line, which is empty.
     package init(isVisible: Bool = true) {
         self.isVisible = isVisible && StandardError.isTerminal
     }
 
-    /// Shows `text`, unless the last update was less than 0.2 seconds ago.
-    package mutating func show(_ text: () -> String) {
-        guard isVisible, case let now = ContinuousClock.now, now >= next else { return }
-        next = now + .milliseconds(200)
-        let text = text().onOneLine.terminalEscaped
-        StandardError.write("\r" + text.padded(to: width))
-        width = text.displayWidth
+    /// Shows the result of `makeText`, unless the last update was less than 0.2 seconds ago.
+    package mutating func show(_ makeText: () -> String) {
+        guard isVisible else { return }
+        let now = ContinuousClock.now
+        guard now >= nextUpdate else { return }
+        nextUpdate = now + Self.updateInterval
+
+        let text = makeText().onOneLine.terminalEscaped
+        StandardError.write("\r" + text.padded(to: shownWidth))
+        shownWidth = text.displayWidth
     }
 
     /// Removes the line from the screen.
     package mutating func clear() {
-        guard width > 0 else { return }
+        guard shownWidth > 0 else { return }
         // Two more columns, for the `^C` that the terminal may have shown.
-        StandardError.write("\r" + "".padded(to: width + 2) + "\r")
-        width = 0
+        let blanks = String(repeating: " ", count: shownWidth + 2)
+        StandardError.write("\r" + blanks + "\r")
+        shownWidth = 0
     }
 }

@@ -2,6 +2,8 @@ import SystemPackage
 
 /// The contents of an open file, transcoded to UTF-8 block by block.
 ///
+///     file ─▶ decompression, if needed ─▶ `pending` ─▶ whole characters in UTF-8
+///
 /// Everything that the programs read passes through here. A byte-order mark is dropped. UTF-16
 /// without a mark is recognized by its first character, which is always ASCII. Invalid UTF-8 is
 /// decoded as Windows-1252, which spreadsheets write. Compressed files are decompressed.
@@ -12,140 +14,168 @@ struct UTF8Transcoder: ~Copyable {
         case utf16LittleEndian
     }
 
+    private static let byteOrderMarks: [(bytes: [UInt8], encoding: Encoding)] = [
+        ([0xEF, 0xBB, 0xBF], .utf8),
+        ([0xFE, 0xFF], .utf16BigEndian),
+        ([0xFF, 0xFE], .utf16LittleEndian),
+    ]
+    /// The start of a zip archive, `PK\u{3}`. An Excel workbook is such an archive.
+    private static let zipMagicNumber: [UInt8] = [0x50, 0x4B, 0x03]
+    /// The number of bytes needed to recognize every magic number and byte-order mark.
+    private static var detectionLength: Int { 4 }
+
     /// True if the bytes must not be transcoded, because the file will be modified.
-    private let isExact: Bool
+    private let preservesBytes: Bool
     /// True if a file that begins with zeros counts as UTF-8, and is not refused.
     var allowsZeros = false
-    /// The encoding; nil before the first block.
+    /// The encoding; nil until the start of the text has been read.
     private var encoding: Encoding?
-    /// The start of a character, whose end is in the next block.
-    private var rest: [UInt8] = []
+    /// The bytes that were read but not yet returned. Between calls of `next`, they are the start
+    /// of a character whose end is in the next block.
+    private var pending: [UInt8] = []
+    /// The source of the bytes if the file is compressed.
     private var decompression: Decompression?
 
-    init(preservesBytes isExact: Bool = false) {
-        self.isExact = isExact
+    init(preservesBytes: Bool = false) {
+        self.preservesBytes = preservesBytes
     }
 
     /// Returns the next bytes; empty at the end.
     mutating func next(from descriptor: FileDescriptor) throws(SystemFailure) -> [UInt8] {
         while true {
-            let block =
-                if let block = try decompression?.next() { block } else {
-                    try descriptor.readBlock()
+            let block = try readBlock(from: descriptor)
+            let isAtEnd = block.isEmpty
+            pending += block
+
+            if encoding == nil {
+                // A pipe may hand over single bytes.
+                if pending.count < Self.detectionLength && !isAtEnd { continue }
+
+                if decompression == nil, let program = Decompression.program(for: pending) {
+                    try startDecompressing(descriptor, by: program)
+                    continue
                 }
-            rest += block
-            // A pipe may hand over single bytes.
-            if encoding == nil && rest.count < 4 && !block.isEmpty { continue }
-            if encoding == nil && decompression == nil,
-                let program = Decompression.program(for: rest)
-            {
-                try decompress(descriptor, by: program)
-                continue
+                encoding = removeByteOrderMark()
+                if encoding == nil { encoding = try guessEncoding() }
             }
-            if encoding == nil { encoding = try removeByteOrderMark() }
-            guard encoding == .utf8 || !isExact else {
-                throw SystemFailure("it is UTF-16, and new lines would be UTF-8: save it as UTF-8")
-            }
-            let text =
-                encoding == .utf8
-                ? removeWholeUTF8(isAtEnd: block.isEmpty) : removeWholeUTF16(isAtEnd: block.isEmpty)
-            if !text.isEmpty || block.isEmpty { return text }
+
+            // An empty result would mean the end, so read on until a character is complete.
+            let text = try removeWholeCharacters(isAtEnd: isAtEnd)
+            if !text.isEmpty || isAtEnd { return text }
         }
     }
 
-    private mutating func decompress(
+    private mutating func readBlock(
+        from descriptor: FileDescriptor
+    ) throws(SystemFailure) -> [UInt8] {
+        if let block = try decompression?.next() { return block }
+        return try descriptor.readBlock()
+    }
+
+    // MARK: The start of the file
+
+    /// Hands the file to `program`, which reads the pending bytes again.
+    private mutating func startDecompressing(
         _ descriptor: FileDescriptor, by program: String
     ) throws(SystemFailure) {
-        guard !isExact else {
+        guard !preservesBytes else {
             throw SystemFailure("it is compressed, and new lines would not be: decompress it")
         }
-        decompression = try Decompression(of: descriptor, by: program, after: rest.count)
-        rest = []
+        decompression = try Decompression(of: descriptor, by: program, after: pending.count)
+        pending = []
     }
 
-    /// Removes the byte-order mark from the start of the file, and returns the encoding. Throws if
-    /// the file is not text.
-    private mutating func removeByteOrderMark() throws(SystemFailure) -> Encoding {
-        let marks: [([UInt8], Encoding)] = [
-            ([0xEF, 0xBB, 0xBF], .utf8), ([0xFE, 0xFF], .utf16BigEndian),
-            ([0xFF, 0xFE], .utf16LittleEndian),
-        ]
-        if let (mark, encoding) = marks.first(where: { rest.starts(with: $0.0) }) {
-            rest.removeFirst(mark.count)
-            return encoding
+    /// Removes the byte-order mark, and returns its encoding; nil if there is no mark.
+    private mutating func removeByteOrderMark() -> Encoding? {
+        for mark in Self.byteOrderMarks where pending.starts(with: mark.bytes) {
+            pending.removeFirst(mark.bytes.count)
+            return mark.encoding
         }
-        guard !rest.starts(with: [0x50, 0x4B, 0x03]) else {
+        return nil
+    }
+
+    /// Returns the encoding of a file without a byte-order mark. Throws if the file is not text.
+    ///
+    /// The text `n0` begins with the bytes `6E 30` in UTF-8, `00 6E` in big-endian UTF-16, and
+    /// `6E 00` in little-endian UTF-16.
+    private func guessEncoding() throws(SystemFailure) -> Encoding {
+        guard !pending.starts(with: Self.zipMagicNumber) else {
             throw SystemFailure(
                 "it is a workbook or a zip archive: save the sheet as CSV, or unpack it")
         }
-        guard rest.count > 1, rest[..<2].contains(0) else { return .utf8 }
-        if allowsZeros, rest.starts(with: [0, 0]) { return .utf8 }
-        // The other byte is a letter or a blank.
-        guard max(rest[0], rest[1]) >= UInt8(ascii: "\t") else {
+
+        guard pending.count >= 2 else { return .utf8 }
+        let first = pending[0]
+        let second = pending[1]
+        if first != 0 && second != 0 { return .utf8 }
+        if allowsZeros && first == 0 && second == 0 { return .utf8 }
+
+        // One byte is zero. In UTF-16, the other is a letter or a blank, of which tab is the least.
+        guard max(first, second) >= UInt8(ascii: "\t") else {
             throw SystemFailure("it is not text")
         }
-        return rest[0] == 0 ? .utf16BigEndian : .utf16LittleEndian
+        return first == 0 ? .utf16BigEndian : .utf16LittleEndian
     }
 
     // MARK: Characters
 
-    /// Removes and returns the complete UTF-8 characters, or everything at the end of the file.
+    /// Removes the complete characters from `pending`, or everything at the end of the file, and
+    /// returns them as UTF-8.
+    private mutating func removeWholeCharacters(isAtEnd: Bool) throws(SystemFailure) -> [UInt8] {
+        if encoding == .utf8 { return removeWholeUTF8(isAtEnd: isAtEnd) }
+
+        guard !preservesBytes else {
+            throw SystemFailure("it is UTF-16, and new lines would be UTF-8: save it as UTF-8")
+        }
+        return removeWholeUTF16(isAtEnd: isAtEnd)
+    }
+
+    /// Does the work of `removeWholeCharacters` for UTF-8.
     ///
     /// Invalid bytes are decoded as Windows-1252, because Excel writes that encoding, and people
     /// concatenate files. In other encodings, at least the numbers and line breaks survive.
     private mutating func removeWholeUTF8(isAtEnd: Bool) -> [UInt8] {
-        let count = isAtEnd || isExact ? 0 : rest.countOfUnfinishedCharacter
-        var text = Array(rest.suffix(count))
-        rest.removeLast(count)
-        swap(&rest, &text)
-        return isExact || String(validating: text, as: UTF8.self) != nil
-            ? text : text.decodedFromWindows1252
+        let unfinishedCount = (isAtEnd || preservesBytes) ? 0 : pending.countOfUnfinishedCharacter
+        let unfinished = Array(pending.suffix(unfinishedCount))
+        pending.removeLast(unfinishedCount)
+        let text = pending
+        pending = unfinished
+
+        if preservesBytes { return text }
+        let isValid = String(validating: text, as: UTF8.self) != nil
+        return isValid ? text : text.decodedFromWindows1252
     }
 
-    /// Removes the complete UTF-16 characters, or everything at the end of the file, and returns
-    /// them as UTF-8.
+    /// Does the work of `removeWholeCharacters` for UTF-16, whose code units have two bytes.
     private mutating func removeWholeUTF16(isAtEnd: Bool) -> [UInt8] {
-        let high = encoding == .utf16BigEndian ? 0 : 1
-        var units = stride(from: 0, to: rest.count - 1, by: 2).map {
-            UInt16(rest[$0 + high]) << 8 | UInt16(rest[$0 + 1 - high])
+        let highOffset = encoding == .utf16BigEndian ? 0 : 1
+        let lowOffset = 1 - highOffset
+        var units = stride(from: 0, to: pending.count - 1, by: 2).map { start in
+            UInt16(pending[start + highOffset]) << 8 | UInt16(pending[start + lowOffset])
         }
+
+        // The other half of a surrogate pair is in the next block.
         if !isAtEnd, let last = units.last, UTF16.isLeadSurrogate(last) { units.removeLast() }
-        rest.removeFirst(isAtEnd ? rest.count : 2 * units.count)
+
+        pending.removeFirst(isAtEnd ? pending.count : 2 * units.count)
         return Array(String(decoding: units, as: UTF16.self).utf8)
     }
 }
 
 extension [UInt8] {
-    /// The number of bytes at the end that may be the start of a longer character in UTF-8.
+    /// The number of bytes at the end that may be the start of a longer character in UTF-8: 2 for
+    /// `61 E2 82`, which lacks the last byte of `€`.
     fileprivate var countOfUnfinishedCharacter: Int {
-        guard let start = suffix(3).lastIndex(where: { $0 >= 0xC0 }) else { return 0 }
-        let count = self[start] < 0xE0 ? 2 : self[start] < 0xF0 ? 3 : 4
-        return count > self.count - start ? self.count - start : 0
-    }
-
-    /// The text as UTF-8, with every invalid byte decoded as Windows-1252.
-    package var decodedFromWindows1252: [UInt8] {
-        var text: [UInt8] = []
-        var (bytes, offset) = (makeIterator(), 0)
-        var parser = Unicode.UTF8.ForwardParser()
-        while true {
-            switch parser.parseScalar(from: &bytes) {
-            case .valid(let character):
-                text += character
-                offset += character.count
-            case .error(let length):
-                for byte in self[offset..<offset + length] {
-                    text += Self.windows1252[Int(byte)].utf8
-                }
-                offset += length
-            case .emptyInput: return text
+        // A multi-byte character begins with a lead byte (0xC0 or more), which tells its length.
+        guard let leadIndex = suffix(3).lastIndex(where: { $0 >= 0xC0 }) else { return 0 }
+        let fullLength =
+            switch self[leadIndex] {
+            case ..<0xE0: 2
+            case ..<0xF0: 3
+            default: 4
             }
-        }
-    }
 
-    /// The characters of Windows-1252, by byte. From 0xA0 on, they match Unicode's code points.
-    private static let windows1252: [String] =
-        (0..<0x80).map { String(Unicode.Scalar(UInt8($0))) }
-        + "€\u{FFFD}‚ƒ„…†‡ˆ‰Š‹Œ\u{FFFD}Ž\u{FFFD}\u{FFFD}‘’“”•–—˜™š›œ\u{FFFD}žŸ".map(String.init)
-        + (0xA0...0xFF).map { String(Unicode.Scalar(UInt8($0))) }
+        let presentLength = count - leadIndex
+        return presentLength < fullLength ? presentLength : 0
+    }
 }

@@ -21,14 +21,24 @@ extension DispatchQueue {
 /// Calls `work` with an alternate signal stack, unless the thread has one already.
 private func withSignalStack(_ work: () -> Void) {
     var stack = unsafe stack_t()
-    guard unsafe sigaltstack(nil, &stack) == 0, unsafe stack.ss_flags & Int32(SS_DISABLE) != 0
-    else { return work() }
+    let isStackKnown = unsafe sigaltstack(nil, &stack) == 0
+    let isStackDisabled = unsafe stack.ss_flags & Int32(SS_DISABLE) != 0
+    guard isStackKnown && isStackDisabled else {
+        work()
+        return
+    }
+
     // The minimum that macOS recommends. Pages that are never touched cost nothing.
     let size = 128 * 1_024
     let memory = UnsafeMutableRawPointer.allocate(byteCount: size, alignment: 16)
-    unsafe (stack.ss_sp, stack.ss_size, stack.ss_flags) = (memory, numericCast(size), 0)
+    unsafe stack.ss_sp = memory
+    unsafe stack.ss_size = numericCast(size)
+    unsafe stack.ss_flags = 0
     unsafe sigaltstack(&stack, nil)
+
     work()
+
+    // The thread outlives `work`, and must not keep a stack whose memory is freed.
     unsafe stack.ss_flags = Int32(SS_DISABLE)
     unsafe sigaltstack(&stack, nil)
     unsafe memory.deallocate()

@@ -1,22 +1,27 @@
+/// Counts as text for people, such as `1,240 values`.
 extension Int {
     /// The number with commas between thousands: `1,240`.
     package var grouped: String {
         let digits = String(magnitude)
         var text = self < 0 ? "-" : ""
         for (index, digit) in digits.enumerated() {
-            if index > 0 && (digits.count - index) % 3 == 0 { text += "," }
+            let startsGroup = index > 0 && (digits.count - index) % 3 == 0
+            if startsGroup { text += "," }
             text.append(digit)
         }
         return text
     }
 
     /// Returns the number with a noun: `1 value`, `3 values`.
-    package func withNoun(_ noun: String) -> String { "\(self) \(noun)\(self == 1 ? "" : "s")" }
+    package func withNoun(_ noun: String) -> String {
+        self == 1 ? "1 \(noun)" : "\(self) \(noun)s"
+    }
 
     /// Returns the number with thousands separators and a noun: `1,240 values`. `plural` is for
     /// words that need more than an `s`: `1 node lacks`, `2 nodes lack`.
     package func groupedWithNoun(_ noun: String, plural: String? = nil) -> String {
-        "\(grouped) \(self == 1 ? noun : plural ?? noun + "s")"
+        if self == 1 { return "1 \(noun)" }
+        return "\(grouped) \(plural ?? noun + "s")"
     }
 
     /// The number of times that something happened: `once`, `3 times`.

@@ -1,4 +1,6 @@
-/// Text in lines and columns.
+/// Padding, shortening and wrapping text for a terminal.
+///
+/// Widths are in columns of the terminal (`displayWidth`), not in characters: `東京` takes four.
 extension String {
     /// Returns the text, padded at its end with `character` to at least `width`.
     package func padded(to width: Int, with character: Character = " ") -> String {
@@ -12,11 +14,13 @@ extension String {
 
     /// The width of the longest run without spaces that counts as a word. Longer runs, such as JSON
     /// or a path, may be cut anywhere.
-    private static let longestWord = 24
+    private static let maxWordWidth = 24
 
     /// Returns the text cut to `columns`; it ends in an ellipsis if it was longer.
+    ///
+    /// In 15 columns, `messages per value` becomes `messages per …`.
     package func shortened(to columns: Int) -> String {
-        guard self.displayWidth > columns else { return self }
+        guard displayWidth > columns else { return self }
         guard columns > 0 else { return "" }
         return wordPrefix(fittingColumns: columns - 1) + "…"
     }
@@ -26,36 +30,49 @@ extension String {
     package func wordPrefix(fittingColumns columns: Int) -> String {
         let scalars = terminalEscaped.unicodeScalars
         var width = 0
-        let start = scalars.prefix { scalar in
+        let fitting = scalars.prefix { scalar in
             width += scalar.displayWidth
             return width <= columns
         }
-        guard start.endIndex < scalars.endIndex else { return String(start) }
-        let wordStart = start.lastIndex(of: " ").map(start.index(after:)) ?? start.startIndex
+        guard fitting.endIndex < scalars.endIndex else { return String(fitting) }
+
+        // Find the word in which the cut falls.
+        let lastSpace = fitting.lastIndex(of: " ")
+        let wordStart = lastSpace.map(fitting.index(after:)) ?? fitting.startIndex
         let word = String(scalars[wordStart...].prefix { $0 != " " })
-        let isOnlyWord = scalars[..<wordStart].allSatisfy { $0 == " " }
-        return String(
-            isOnlyWord || word.displayWidth > Self.longestWord ? start : scalars[..<wordStart])
+        let beforeWord = scalars[..<wordStart]
+
+        let isFirstWord = beforeWord.allSatisfy { $0 == " " }
+        let mayCutWord = isFirstWord || word.displayWidth > Self.maxWordWidth
+        return String(mayCutWord ? fitting : beforeWord)
     }
 
     /// The text without spaces at its end.
     package var trimmingTrailingBlanks: String {
-        String(prefix(upTo: lastIndex { $0 != " " }.map(index(after:)) ?? startIndex))
+        guard let lastNonblank = lastIndex(where: { $0 != " " }) else { return "" }
+        return String(self[...lastNonblank])
     }
 
-    /// Returns the text in lines of at most `width` characters, broken only at `separator`; a
-    /// longer piece has a line to itself. An empty text has no lines.
+    /// Returns the text in lines of at most `width` columns, broken only at `separator`; a longer
+    /// piece has a line to itself. An empty text has no lines.
+    ///
+    /// In 7 columns, `one two three` becomes `one two` and `three`.
     package func wrapped(to width: Int = 80, separator: String = " ") -> [String] {
-        var (lines, used) = ([String](), 0)
         // Searching for a character is several times faster than searching for a string.
         let pieces = separator == " " ? split { $0 == " " } : split(separator: separator)
+
+        var lines: [String] = []
+        var lastLineWidth = 0
         for piece in pieces.map({ String($0) }) {
-            if !lines.isEmpty, used + separator.count + piece.displayWidth <= width {
+            let pieceWidth = piece.displayWidth
+            let fitsLastLine =
+                !lines.isEmpty && lastLineWidth + separator.count + pieceWidth <= width
+            if fitsLastLine {
                 lines[lines.count - 1] += separator + piece
-                used += separator.displayWidth + piece.displayWidth
+                lastLineWidth += separator.displayWidth + pieceWidth
             } else {
                 lines.append(piece)
-                used = piece.displayWidth
+                lastLineWidth = pieceWidth
             }
         }
         return lines

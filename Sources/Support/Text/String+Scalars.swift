@@ -1,4 +1,4 @@
-/// Text as other programs see it.
+/// Searching and splitting text by bytes or Unicode scalars, as other programs do.
 ///
 /// `String` compares `Character`s, and so misses a quote or a slash that is followed by a combining
 /// mark, and the line feed in CR LF. Shells, file systems and parsers do not.
@@ -6,8 +6,8 @@ extension String {
     /// Returns the text with `new` in place of each occurrence of the bytes of `old`.
     package func replacingBytes(of old: String, with new: String) -> String {
         guard let first = old.utf8.first, utf8.contains(first) else { return self }
-        return String(
-            decoding: Array(utf8).replacing(Array(old.utf8), with: Array(new.utf8)), as: UTF8.self)
+        let bytes = Array(utf8).replacing(Array(old.utf8), with: Array(new.utf8))
+        return String(decoding: bytes, as: UTF8.self)
     }
 
     /// Returns the text with each scalar replaced by its `escape`, unless that is nil.
@@ -28,10 +28,12 @@ extension String {
         replacingBytes(of: "\r\n", with: " ").replacingBytes(of: "\n", with: " ")
     }
 
-    /// The path up to and including its last slash, which is empty if it has none, and the rest.
+    /// The path, split after its last slash: `a/b/c.svg` has the folder `a/b/` and the name
+    /// `c.svg`. Without a slash, the folder is empty.
     package var pathParts: (folder: String, name: String) {
-        let name = utf8.lastIndex(of: UInt8(ascii: "/")).map(utf8.index(after:)) ?? startIndex
-        return (String(unicodeScalars[..<name]), String(unicodeScalars[name...]))
+        let lastSlash = utf8.lastIndex(of: UInt8(ascii: "/"))
+        let nameStart = lastSlash.map(utf8.index(after:)) ?? startIndex
+        return (String(unicodeScalars[..<nameStart]), String(unicodeScalars[nameStart...]))
     }
 
     /// True if the path begins with a slash.

@@ -1,4 +1,7 @@
 /// Escaping and measuring text for a terminal.
+///
+/// A terminal obeys some characters instead of showing them: ESC followed by `[2J` clears the
+/// screen. Once escaped, that text is shown as `\u{1b}[2J`.
 extension String {
     /// The text with escapes for the characters that a terminal would interpret: control characters
     /// other than tabs and line breaks, and bidirectional overrides.
@@ -8,30 +11,35 @@ extension String {
         escapingControls { "\\u{\(String($0.value, radix: 16))}" }
     }
 
-    /// The same as `visible` for the text of JSON or EDN, whose meaning stays the same.
+    /// Like `terminalEscaped`, but with escapes such as `\u001b`, so that the text of JSON or EDN
+    /// keeps its meaning.
     package var withUnicodeEscapes: String { escapingControls(\.unicodeEscape) }
 
     private func escapingControls(_ escape: (Unicode.Scalar) -> String) -> String {
-        guard !isPrintableASCII && unicodeScalars.contains(where: \.isTerminalControl) else {
-            return self
-        }
+        let hasControls = !isPrintableASCII && unicodeScalars.contains(where: \.isTerminalControl)
+        guard hasControls else { return self }
         return escaping { $0.isTerminalControl ? escape($0) : nil }
     }
 
-    /// The width in cells of a terminal, after `visible`.
+    /// The width of `terminalEscaped` in cells of a terminal.
     package var displayWidth: Int {
-        isPrintableASCII
-            ? utf8.count : terminalEscaped.unicodeScalars.reduce(0) { $0 + $1.displayWidth }
+        if isPrintableASCII { return utf8.count }
+        return terminalEscaped.unicodeScalars.reduce(0) { $0 + $1.displayWidth }
     }
 
-    /// True if the text is all printable ASCII.
+    /// True if all characters are between the space and `~`, so that each byte takes one cell.
     private var isPrintableASCII: Bool { utf8.allSatisfy { (0x20..<0x7F).contains($0) } }
 }
 
 extension Unicode.Scalar {
     /// The escape of JSON and EDN, such as `\u009b`.
     package var unicodeEscape: String {
-        utf16.map { "\\u\(String(0x1_0000 + Int($0), radix: 16).dropFirst())" }.joined()
+        let escapes = utf16.map { codeUnit in
+            // Adding 0x1_0000 keeps the leading zeros: 0x9B becomes `1009b`, and then `009b`.
+            let fourDigits = String(0x1_0000 + Int(codeUnit), radix: 16).dropFirst()
+            return "\\u\(fourDigits)"
+        }
+        return escapes.joined()
     }
 
     /// True if terminals interpret the character instead of showing it. Tabs and line feeds do not
@@ -39,12 +47,16 @@ extension Unicode.Scalar {
     package var isTerminalControl: Bool {
         // A fast path for ASCII and symbols, which make up most of the screen.
         if (0x20..<0x7F).contains(value) || (0x2190..<0xFE00).contains(value) { return false }
-        return switch properties.generalCategory {
-        case .control: self != "\n" && self != "\t"
-        // Joiners shape their neighbours, and tags form regional flags.
-        case .format: !(0x200C...0x200D).contains(value) && value < 0xE0000
-        case .lineSeparator, .paragraphSeparator: true
-        default: false
+
+        switch properties.generalCategory {
+        case .control: return self != "\n" && self != "\t"
+        case .format:
+            // Joiners shape their neighbours, and tags form regional flags.
+            let isJoiner = (0x200C...0x200D).contains(value)
+            let isTag = value >= 0xE0000
+            return !isJoiner && !isTag
+        case .lineSeparator, .paragraphSeparator: return true
+        default: return false
         }
     }
 
@@ -58,6 +70,7 @@ extension Unicode.Scalar {
         case 0x1160..<0x1200: return 0
         default: break
         }
+
         return switch properties.generalCategory {
         case .nonspacingMark, .enclosingMark, .format: 0
         default: isWide ? 2 : 1
@@ -70,11 +83,14 @@ extension Unicode.Scalar {
         case ..<0x1100: false
         // A flag is two regional indicators of one cell each.
         case 0x1F1E6...0x1F1FF: false
-        case 0x1100...0x115F, 0x2E80...0x303E, 0x3041...0x4DBF, 0x4E00...0xA4CF, 0xA960...0xA97C,
-            0xAC00...0xD7A3, 0xF900...0xFAFF, 0xFE10...0xFE19, 0xFE30...0xFE6B, 0xFF01...0xFF60,
-            0xFFE0...0xFFE6, 0x16FE0...0x18DFF, 0x1AFF0...0x1B2FB, 0x1F200...0x1F265,
-            0x20000...0x3FFFD:
-            true
+        // Hangul: initial consonants, and whole syllables.
+        case 0x1100...0x115F, 0xA960...0xA97C, 0xAC00...0xD7A3: true
+        // CJK ideographs, radicals and punctuation, kana, and Yi.
+        case 0x2E80...0x303E, 0x3041...0x4DBF, 0x4E00...0xA4CF, 0xF900...0xFAFF: true
+        // Vertical, small and full-width forms.
+        case 0xFE10...0xFE19, 0xFE30...0xFE6B, 0xFF01...0xFF60, 0xFFE0...0xFFE6: true
+        // Historic East Asian scripts, and enclosed and rare ideographs.
+        case 0x16FE0...0x18DFF, 0x1AFF0...0x1B2FB, 0x1F200...0x1F265, 0x20000...0x3FFFD: true
         default: properties.isEmojiPresentation
         }
     }

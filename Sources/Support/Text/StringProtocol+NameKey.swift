@@ -1,9 +1,14 @@
+/// Looking up a name however the user spelled it.
 extension StringProtocol {
     /// The name in lower case, and without hyphens, underscores and spaces between its parts, so
     /// that `3Dtorus` and `3d-torus` compare equal.
+    ///
+    /// A name that begins or ends with such a separator, like `-torus`, stays as it is.
     package var normalizedName: String {
-        let isJoint = { (character: Character) in "-_ ".contains(character) }
-        guard first.map(isJoint) == false, last.map(isJoint) == false else { return String(self) }
-        return lowercased().filter { !isJoint($0) }
+        let isSeparator = { (character: Character) in "-_ ".contains(character) }
+        guard let first, let last, !isSeparator(first), !isSeparator(last) else {
+            return String(self)
+        }
+        return lowercased().filter { !isSeparator($0) }
     }
 }

@@ -1,0 +1,34 @@
+import SystemPackage
+
+/// Opening files and reading them block by block, with errors as `SystemFailure`s.
+extension FileDescriptor {
+    /// The maximum number of bytes that `readBlock` returns.
+    private static var blockSize: Int { 64 << 10 }
+
+    /// Opens a file like `FileDescriptor.open`. Child processes do not inherit the descriptor, and
+    /// a new file may be read and written by all whom the umask allows.
+    static func openFile(
+        _ path: String, _ mode: AccessMode, options: OpenOptions = []
+    ) throws(SystemFailure) -> FileDescriptor {
+        try SystemFailure.wrappingErrors {
+            try open(
+                FilePath(path), mode, options: options.union(.closeOnExec),
+                permissions: [.ownerReadWrite, .groupReadWrite, .otherReadWrite])
+        }
+    }
+
+    /// Opens a file for reading. `-` is a duplicate of standard input, so the caller may close it.
+    static func openInput(_ path: String) throws(SystemFailure) -> FileDescriptor {
+        guard path == "-" else { return try openFile(path, .readOnly) }
+        return try SystemFailure.wrappingErrors { try standardInput.duplicate() }
+    }
+
+    /// Returns the next bytes, at most 64 KiB; empty at the end.
+    func readBlock() throws(SystemFailure) -> [UInt8] {
+        try SystemFailure.wrappingErrors {
+            try unsafe [UInt8](unsafeUninitializedCapacity: Self.blockSize) { buffer, count in
+                count = try unsafe read(into: UnsafeMutableRawBufferPointer(buffer))
+            }
+        }
+    }
+}

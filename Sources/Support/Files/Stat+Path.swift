@@ -1,0 +1,22 @@
+import Platform
+import SystemPackage
+
+/// The status of a file (`stat(2)`), looked up by a path that is a `String`.
+extension Stat {
+    /// Creates the status of the file at `path`, following symbolic links; nil if there is none.
+    init?(path: String) {
+        guard let status = try? Stat(FilePath(path)) else { return nil }
+        self = status
+    }
+
+    /// Throws unless the file is a regular file.
+    func checkIsRegular() throws(SystemFailure) {
+        if type == .directory { throw SystemFailure("it is a directory: give the name of a file") }
+        if type != .regular { throw SystemFailure("it is not a regular file") }
+    }
+
+    var identity: FileIdentity {
+        .existing(
+            device: UInt64(truncatingIfNeeded: deviceID.rawValue), number: UInt64(inode.rawValue))
+    }
+}
