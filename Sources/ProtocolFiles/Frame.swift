@@ -1,25 +1,14 @@
-/// The type codes of Python's `marshal` format, in its version 2.
-enum MarshalCode: UInt8 {
-    case tuple = 0x28
-    case endOfDictionary = 0x30
-    case no = 0x46
-    case absent = 0x4E
-    case yes = 0x54
-    case list = 0x5B
-    case float = 0x67
-    case integer = 0x69
-    /// An integer as a signed number of digits, each with `digitBits` bits in two bytes.
-    case longInteger = 0x6C
-    case bytes = 0x73
-    /// Text that Python interns, which makes it fast as the name of an attribute.
-    case internedText = 0x74
-    case text = 0x75
-
-    static let digitBits = 15
-}
-
-/// A request to a Python process, or a part of one. `Kit/gossip_lab/_frames.py` is the other side.
+/// A request to the Python process that runs a user's protocol, or a part of such a request.
+///
+/// A request is its size and one tuple in the format of Python's `marshal` module: the `Kind`, and
+/// then the arguments. Numbers are little-endian. This asks for the fields of the node in slot 3:
+///
+///     0F 00 00 00   28 02 00 00 00   69 02 00 00 00   69 03 00 00 00
+///     15 bytes      a tuple of 2     Kind.fields      3
+///
+/// `Kit/gossip_lab/_frames.py` is the other side, and `PythonReply` reads what it answers.
 struct Frame {
+    /// The kinds of requests, numbered as in `_frames.py`. The last three get no reply.
     enum Kind: Int {
         case load, batch, fields, echo, restore, `repeat`, release
     }
@@ -37,10 +26,12 @@ struct Frame {
     {
         var frame = Frame()
         frame.append(bits: 0, byteCount: headerSize)
+
         frame.begin(.tuple, count: 1 + argumentCount)
         frame.append(kind.rawValue)
         arguments(&frame)
 
+        // Fill in the header, now that the size is known.
         let size = frame.bytes.count - headerSize
         for place in 0..<headerSize {
             frame.bytes[place] = UInt8(truncatingIfNeeded: size >> (8 * place))
@@ -56,15 +47,27 @@ struct Frame {
         append(bits: count, byteCount: 4)
     }
 
-    mutating func append(_ flag: Bool) { append(flag ? .yes : .no) }
+    mutating func append(_ flag: Bool) { append(flag ? .pythonTrue : .pythonFalse) }
 
     mutating func append(_ integer: Int) {
-        if Int32(exactly: integer) != nil { return begin(.integer, count: integer) }
-        let width = MarshalCode.digitBits
-        let digitCount = (Int.bitWidth - integer.magnitude.leadingZeroBitCount - 1) / width + 1
+        if Int32(exactly: integer) != nil {
+            append(.integer)
+            append(bits: integer, byteCount: 4)
+        } else {
+            append(longInteger: integer)
+        }
+    }
+
+    /// Appends the digits of the magnitude, the lowest first. Their count carries the sign.
+    private mutating func append(longInteger integer: Int) {
+        let digitBits = MarshalCode.digitBits
+        let significantBits = Int.bitWidth - integer.magnitude.leadingZeroBitCount
+        let digitCount = (significantBits - 1) / digitBits + 1
+
         begin(.longInteger, count: integer.signum() * digitCount)
         for place in 0..<digitCount {
-            append(bits: Int((integer.magnitude >> (width * place)) % (1 << width)), byteCount: 2)
+            let digit = (integer.magnitude >> (digitBits * place)) % (1 << digitBits)
+            append(bits: Int(digit), byteCount: 2)
         }
     }
 
@@ -86,8 +89,30 @@ struct Frame {
 
     mutating func append(_ part: Frame) { bytes += part.bytes }
 
+    /// Appends the lowest `byteCount` bytes of `bits`, the lowest first.
     @inline(__always)
     private mutating func append(bits: Int, byteCount: Int) {
         for place in 0..<byteCount { bytes.append(UInt8(truncatingIfNeeded: bits &>> (8 * place))) }
     }
+}
+
+/// The byte that begins each value in version 2 of Python's `marshal` format, and gives its type.
+enum MarshalCode: UInt8 {
+    case tuple = 0x28
+    case endOfDictionary = 0x30
+    case pythonFalse = 0x46
+    case pythonNone = 0x4E
+    case pythonTrue = 0x54
+    case list = 0x5B
+    case float = 0x67
+    /// An integer in four bytes.
+    case integer = 0x69
+    /// An integer as a signed number of digits, each with `digitBits` bits in two bytes.
+    case longInteger = 0x6C
+    case bytes = 0x73
+    /// Text that Python interns, which makes it fast as the name of an attribute.
+    case internedText = 0x74
+    case text = 0x75
+
+    static let digitBits = 15
 }

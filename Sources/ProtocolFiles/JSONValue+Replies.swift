@@ -1,63 +1,95 @@
 import Engine
 import JSON
 
-/// The replies of a Python process that are JSON.
+/// The reading of the JSON in which a Python process describes a protocol file, the fields of a
+/// node, or a failure. A part that is missing or has another type reads as a default value.
+extension JSONValue {
+    /// The fields (Python attributes) of a node, from pairs of texts: `[["round", "3"]]`.
+    var fields: [ProtocolField] {
+        elements.map { pair in ProtocolField(pair.text(at: 0), .text(pair.text(at: 1))) }
+    }
+
+    /// Returns the string under `key`: `{"python": "3.11"}`.
+    func text(at key: String) -> String { value(at: key)?.stringOrEmpty ?? "" }
+
+    /// Returns the Boolean under `key`, or else `defaultValue`: `{"starts": false}`.
+    func flag(at key: String, default defaultValue: Bool) -> Bool {
+        guard case .bool(let flag)? = value(at: key) else { return defaultValue }
+        return flag
+    }
+
+    /// Returns the strings under `key`: `{"handlers": ["pull", "reply"]}`.
+    fileprivate func texts(at key: String) -> [String] {
+        value(at: key)?.elements.map(\.stringOrEmpty) ?? []
+    }
+
+    /// Returns the string at `index` of an array.
+    fileprivate func text(at index: Int) -> String {
+        index < elements.count ? elements[index].stringOrEmpty : ""
+    }
+
+    fileprivate var stringOrEmpty: String { if case .string(let text) = self { text } else { "" } }
+
+    fileprivate var elements: [JSONValue] { if case .array(let list) = self { list } else { [] } }
+}
+
 extension ProtocolFailure {
-    /// Creates the failure that a reply reports; nil for any other reply.
+    /// Creates the failure that a reply reports; nil for any other reply. It is in the file at
+    /// `path` unless the reply names a file.
+    ///
+    ///     {"failure": "KeyError: 4", "file": "pull.py", "line": 7, "source": "del self.seen[4]"}
     init?(_ json: JSONValue, in path: String) {
-        guard case .object(let object) = json, let problem = object["failure"] else { return nil }
-        let file = object["file"]?.stringOrEmpty ?? ""
+        guard let problem = json.value(at: "failure") else { return nil }
+        let file = json.text(at: "file")
+
         self.init(problem.stringOrEmpty, in: file.isEmpty ? path : file)
-        line = object["line"]?.integer ?? 0
-        code = object["source"]?.stringOrEmpty ?? ""
-        fields = object["fields"]?.fields ?? []
-        printed = object["printed"]?.elements.map(\.stringOrEmpty) ?? []
+        line = json.value(at: "line")?.integer ?? 0
+        code = json.text(at: "source")
+        fields = json.value(at: "fields")?.fields ?? []
+        printed = json.texts(at: "printed")
     }
 }
 
 extension ProtocolFile.Declarations {
+    /// Reads the reply to loading a file, which `Program.description` in `_program.py` writes.
+    ///
+    ///     {"handlers": ["pull"], "settings": [["fanout", "int", "3"]], "starts": true}
     init(_ json: JSONValue) {
         self.init()
-        summary = json.value(at: "summary")?.stringOrEmpty ?? ""
-        handlers = json.value(at: "handlers")?.elements.map(\.stringOrEmpty) ?? []
-        reliableVerbs = json.value(at: "reliable_verbs")?.elements.map(\.stringOrEmpty) ?? []
-        repairVerbs = json.value(at: "repair_verbs")?.elements.map(\.stringOrEmpty) ?? []
-        recordNames = json.value(at: "records")?.elements.map(\.stringOrEmpty) ?? []
-        className = json.value(at: "class")?.stringOrEmpty ?? ""
-        pythonVersion = json.value(at: "python")?.stringOrEmpty ?? ""
-        legacyHash = json.value(at: "legacy_hash")?.stringOrEmpty ?? ""
-        hasSideEffects = json.value(at: "has_side_effects") == true
-        needsStartEvent = json.value(at: "starts") != false
-        readsNeighbors = json.value(at: "reads_neighbors") != false
-        setsTimers = json.value(at: "sets_timers") != false
-        handlesStopEvent = json.value(at: "stops") == true
-        spreadsValues = json.value(at: "spreads") != false
-        if case .object(let sources)? = json.value(at: "sources") {
-            paths = sources.members.map(\.key)
-        }
-        settings = (json.value(at: "settings")?.elements ?? []).map { setting in
-            let (name, value) = (setting[0].stringOrEmpty, setting[2].stringOrEmpty)
-            return switch setting[1].stringOrEmpty {
-            case "bool": ProtocolFile.Setting(name, value.lowercased(), .flag)
-            case "str": ProtocolFile.Setting(name, value, .text)
-            default: ProtocolFile.Setting(name, value, .number)
-            }
-        }
-    }
-}
+        summary = json.text(at: "summary")
+        className = json.text(at: "class")
+        pythonVersion = json.text(at: "python")
+        legacyHash = json.text(at: "legacy_hash")
 
-extension JSONValue {
-    /// The fields in an array of pairs.
-    var fields: [ProtocolField] {
-        elements.map { ProtocolField($0[0].stringOrEmpty, .text($0[1].stringOrEmpty)) }
+        handlers = json.texts(at: "handlers")
+        reliableVerbs = json.texts(at: "reliable_verbs")
+        repairVerbs = json.texts(at: "repair_verbs")
+        recordNames = json.texts(at: "records")
+
+        hasSideEffects = json.flag(at: "has_side_effects", default: false)
+        needsStartEvent = json.flag(at: "starts", default: true)
+        readsNeighbors = json.flag(at: "reads_neighbors", default: true)
+        setsTimers = json.flag(at: "sets_timers", default: true)
+        handlesStopEvent = json.flag(at: "stops", default: false)
+        spreadsValues = json.flag(at: "spreads", default: true)
+
+        if case .object(let textsByPath)? = json.value(at: "sources") {
+            paths = textsByPath.members.map(\.key)
+        }
+        settings = json.value(at: "settings")?.elements.map(Self.setting) ?? []
     }
 
-    /// The string; empty for any other value.
-    var stringOrEmpty: String { if case .string(let text) = self { text } else { "" } }
+    /// Reads the name, the Python type and the default value of a setting:
+    /// `["eager", "bool", "True"]`.
+    private static func setting(from triple: JSONValue) -> ProtocolFile.Setting {
+        let name = triple.text(at: 0)
+        let pythonType = triple.text(at: 1)
+        let value = triple.text(at: 2)
 
-    var elements: [JSONValue] { if case .array(let list) = self { list } else { [] } }
-
-    fileprivate subscript(index: Int) -> JSONValue {
-        index < elements.count ? elements[index] : .null
+        switch pythonType {
+        case "bool": return ProtocolFile.Setting(name, value.lowercased(), .flag)
+        case "str": return ProtocolFile.Setting(name, value, .text)
+        default: return ProtocolFile.Setting(name, value, .number)
+        }
     }
 }

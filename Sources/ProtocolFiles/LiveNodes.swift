@@ -1,34 +1,56 @@
 import Engine
 import Files
 
-/// A Python process, with the state that it has in each slot.
+/// A Python process that runs the nodes of a user's protocol, with a record of each node's state.
 ///
-/// If a slot has another state than the one that the engine passes, as after a rewind, its node is
-/// restored from its checkpoint and its history.
+/// The process keeps each node in a numbered *slot*. A state is identified by its *version*, a hash
+/// of the events that have led to it. The process is only a cache: if a slot has another version
+/// than the node that the engine passes, as after a rewind, the node is restored from its
+/// checkpoint and its history.
+///
+/// A round trip costs more than most handlers, so events go to Python in batches. A slot may thus
+/// be ahead of the simulation, and its results wait until the simulation asks for them. The Python
+/// object may also lag behind its slot's version, after events that were passed to `skip`.
 struct LiveNodes {
-    private struct Content {
+    /// The outcome of a request. A batch that fails midway has both a reply and a failure.
+    struct Answer {
+        /// Nil if the process has ended without a reply.
+        var reply: PythonReply?
+        var failure: ProtocolFailure?
+    }
+
+    private struct SlotState {
         /// The `StoredNode.version` of the node; 0 if the slot is empty.
         var version: UInt64 = 0
         /// The bytes at the end of that version's history that the node has yet to run.
-        var lag = 0
+        var lagBytes = 0
         /// The results that are ahead of the simulation, the last one first.
-        var ahead: [(version: UInt64, result: EventResult)] = []
+        var resultsAhead: [WaitingResult] = []
     }
 
-    private typealias Request = (slot: Int, transition: Transition)
+    private struct WaitingResult {
+        let versionAfter: UInt64
+        let result: EventResult
+    }
+
+    /// An event of a batch.
+    private struct SlotEvent {
+        let slot: Int
+        let transition: Transition
+    }
 
     /// The path of the file, as the user gave it.
     private let path: String
     /// Nil once the process has ended.
     private var process: PythonProcess?
     /// The slots by their numbers.
-    private var contents: [Content] = []
-    /// The requests without a reply, which precede the next request.
-    private var unsent: [UInt8] = []
+    private var slots: [SlotState] = []
+    /// The requests that get no reply. They are sent in front of the next request that gets one.
+    private var unsentRequests: [UInt8] = []
     /// The events that join the next batch.
-    private var expected: [Request] = []
+    private var expectedEvents: [SlotEvent] = []
     /// The mistake that has ended the process, and the version to which its event would have led.
-    private var failure: (version: UInt64, error: ProtocolFailure)?
+    private var failure: (versionAfter: UInt64, error: ProtocolFailure)?
 
     init(_ process: PythonProcess, path: String) {
         self.process = process
@@ -40,10 +62,10 @@ struct LiveNodes {
     mutating func end() { process.take()?.end() }
 
     /// Lets the process forget the nodes in these slots.
-    mutating func release(_ slots: [Int]) {
-        for slot in slots where slot < contents.count { contents[slot] = Content() }
-        expected.removeAll { [contents] in contents[$0.slot].version == 0 }
-        unsent += Frame.request(.release, argumentCount: 1) { $0.append(list: slots) }
+    mutating func release(_ numbers: [Int]) {
+        for slot in numbers where slot < slots.count { slots[slot] = SlotState() }
+        expectedEvents.removeAll { [slots] event in slots[event.slot].version == 0 }
+        unsentRequests += Frame.request(.release, argumentCount: 1) { $0.append(list: numbers) }
     }
 
     // MARK: Events
@@ -56,110 +78,140 @@ struct LiveNodes {
         guard isRunning else { return nil }
 
         prepare(slot, for: node)
-        var batch: [Request] = [(slot, transition)]
-        contents[slot].version = transition.versionAfter
-        for request in expected
-        where contents[request.slot].version == request.transition.versionBefore {
-            contents[request.slot].version = request.transition.versionAfter
-            batch.append(request)
+        var batch = [SlotEvent(slot: slot, transition: transition)]
+        slots[slot].version = transition.versionAfter
+
+        // An expected event joins only if its node is still in the state for which it was expected.
+        for event in expectedEvents
+        where slots[event.slot].version == event.transition.versionBefore {
+            slots[event.slot].version = event.transition.versionAfter
+            batch.append(event)
         }
-        expected.removeAll(keepingCapacity: true)
+        expectedEvents.removeAll(keepingCapacity: true)
+
         _ = run(batch, isSequence: false)
         return try takeResult(of: transition, in: slot)
     }
 
     /// Adds the next event of a node to the next batch.
     mutating func expect(_ transition: Transition, in slot: Int) {
-        if isRunning, slot < contents.count { expected.append((slot, transition)) }
+        guard isRunning, slot < slots.count else { return }
+        expectedEvents.append(SlotEvent(slot: slot, transition: transition))
     }
 
-    /// Runs a sequence of events ahead of the simulation. Returns the number that have run.
-    mutating func prefetch(_ events: [ExpectedEvent], in slots: [Int]) -> Int {
-        var batch: [Request] = []
-        var busySlots = Set<Int>()
-        for (next, slot) in zip(events, slots) where isRunning {
-            let version = contents[slot].version
-            let isFirst = busySlots.insert(slot).inserted
-            if isFirst, version != next.node.state.version { break }
+    /// Runs a sequence of events ahead of the simulation, each in the slot with the same index in
+    /// `numbers`. Returns the number of events that have run.
+    mutating func prefetch(_ events: [ExpectedEvent], in numbers: [Int]) -> Int {
+        guard isRunning else { return 0 }
+
+        var batch: [SlotEvent] = []
+        var slotsInBatch = Set<Int>()
+        for (next, slot) in zip(events, numbers) {
+            // `next.node` has the state from before the whole sequence, so it can be compared with
+            // the slot only at the node's first event.
+            let version = slots[slot].version
+            let isFirstEventOfNode = slotsInBatch.insert(slot).inserted
+            if isFirstEventOfNode, version != next.node.state.version { break }
+
             let transition = Transition(next.event, at: next.node, from: version)
-            contents[slot].version = transition.versionAfter
-            batch.append((slot, transition))
+            slots[slot].version = transition.versionAfter
+            batch.append(SlotEvent(slot: slot, transition: transition))
         }
         return batch.isEmpty ? 0 : run(batch, isSequence: true)
     }
 
     /// Notes an event whose result is known. The node runs it only if it is needed again.
     mutating func skip(_ transition: Transition, in slot: Int) {
-        guard slot < contents.count, transition.versionBefore != 0,
-            contents[slot].version == transition.versionBefore
-        else { return }
-        contents[slot].version = transition.versionAfter
-        contents[slot].lag += transition.eventFrame.bytes.count
+        guard slot < slots.count, transition.versionBefore != 0 else { return }
+        guard slots[slot].version == transition.versionBefore else { return }
+
+        slots[slot].version = transition.versionAfter
+        slots[slot].lagBytes += transition.eventFrame.bytes.count
     }
 
     /// Brings the node in `slot` into the state of `node` before the next request.
     mutating func prepare(_ slot: Int, for node: NodeContext) {
-        while contents.count <= slot { contents.append(Content()) }
-        if node.state.version == 0 || contents[slot].version != node.state.version {
-            unsent += node.restoreRequest(in: slot)
-            contents[slot] = Content(version: node.state.version, lag: node.state.history.count)
+        while slots.count <= slot { slots.append(SlotState()) }
+
+        let isNewNode = node.state.version == 0
+        if isNewNode || slots[slot].version != node.state.version {
+            // A restored node is at its checkpoint, so it lags by its whole history.
+            unsentRequests += node.restoreRequest(in: slot)
+            slots[slot] = SlotState(version: node.state.version, lagBytes: node.state.history.count)
         }
-        unsent += node.repeatRequest(contents[slot].lag, in: slot)
-        contents[slot].lag = 0
+
+        unsentRequests += node.repeatRequest(lastBytes: slots[slot].lagBytes, in: slot)
+        slots[slot].lagBytes = 0
     }
 
+    /// Removes the next waiting result of `slot`, and returns it if it is that of `transition`.
+    /// Throws if `transition` is the event that has ended the process.
     private mutating func takeResult(of transition: Transition, in slot: Int)
         throws(ProtocolFailure) -> EventResult?
     {
-        if !isRunning, let failure, failure.version == transition.versionAfter {
+        if !isRunning, let failure, failure.versionAfter == transition.versionAfter {
             throw failure.error
         }
-        guard slot < contents.count, let next = contents[slot].ahead.popLast() else { return nil }
-        return next.version == transition.versionAfter ? next.result : nil
+        guard slot < slots.count, let next = slots[slot].resultsAhead.popLast() else { return nil }
+        return next.versionAfter == transition.versionAfter ? next.result : nil
     }
 
     /// Runs a batch whose slots have their last versions already, and keeps the results. Returns
     /// their number, since the process may stop early.
-    private mutating func run(_ batch: [Request], isSequence: Bool) -> Int {
-        let request = Frame.request(.batch, argumentCount: 2) { frame in
-            frame.begin(.tuple, count: batch.count)
-            for (slot, transition) in batch {
-                frame.begin(.tuple, count: 2)
-                frame.append(slot)
-                frame.append(transition.eventFrame)
-            }
-            frame.append(isSequence)
-        }
-        var answer = exchange(request)
+    private mutating func run(_ batch: [SlotEvent], isSequence: Bool) -> Int {
+        var answer = exchange(Self.request(for: batch, isSequence: isSequence))
         let results = answer.reply?.readList { EventResult(&$0) } ?? []
 
+        // Going backwards leaves a slot's earliest result last in `resultsAhead`, and its version
+        // as it was before its first event that has not run.
         for index in batch.indices.reversed() {
             let slot = batch[index].slot
             if index < results.count {
-                contents[slot].ahead.append((batch[index].transition.versionAfter, results[index]))
+                let versionAfter = batch[index].transition.versionAfter
+                slots[slot].resultsAhead.append(
+                    WaitingResult(versionAfter: versionAfter, result: results[index]))
             } else {
-                contents[slot].version = batch[index].transition.versionBefore
+                slots[slot].version = batch[index].transition.versionBefore
             }
         }
+
+        // A failure belongs to the first event without a result.
         if let error = answer.failure, results.count < batch.count {
             failure = (batch[results.count].transition.versionAfter, error)
         }
         return results.count
     }
 
+    /// Returns the request for a batch, with the arguments `((slot, event), …)` and `isSequence`.
+    /// Python ends a sequence before the first event that an earlier event may have changed.
+    private static func request(for batch: [SlotEvent], isSequence: Bool) -> [UInt8] {
+        Frame.request(.batch, argumentCount: 2) { frame in
+            frame.begin(.tuple, count: batch.count)
+            for event in batch {
+                frame.begin(.tuple, count: 2)
+                frame.append(event.slot)
+                frame.append(event.transition.eventFrame)
+            }
+            frame.append(isSequence)
+        }
+    }
+
     // MARK: The process
 
-    /// Sends a request, and returns its reply; nil if the process has ended. A failure ends it.
-    mutating func exchange(_ request: [UInt8]) -> (reply: PythonReply?, failure: ProtocolFailure?) {
-        defer { unsent = [] }
+    /// Sends a request, and waits for its reply. A failure ends the process.
+    mutating func exchange(_ request: [UInt8]) -> Answer {
+        defer { unsentRequests = [] }
         do {
-            let reply = try process?.exchange(unsent.isEmpty ? request : unsent + request)
+            let requests = unsentRequests.isEmpty ? request : unsentRequests + request
+            let reply = try process?.exchange(requests)
+
             let failure = reply?.json.flatMap { ProtocolFailure($0, in: path) }
             if failure != nil { end() }
-            return (reply, failure)
+            return Answer(reply: reply, failure: failure)
         } catch {
+            // The process has been ended already, and must not be ended twice.
             process = nil
-            return (nil, ProtocolFailure("\(error)", in: path))
+            return Answer(reply: nil, failure: ProtocolFailure("\(error)", in: path))
         }
     }
 }

@@ -1,27 +1,41 @@
 import Engine
 import JSON
 
-/// The requests about a node.
+/// The encoding of a node and its events for the Python process that runs a user's protocol.
+///
+/// The process keeps each node in a numbered *slot*. It can rebuild a node from its *checkpoint*,
+/// the saved fields, and its *history*, the encoded events since then. `Host` in `_host.py` reads
+/// these frames; the comments show them as Python values.
 extension NodeContext {
     /// Returns the request that creates the node in `slot`, as it was at its checkpoint.
+    ///
+    ///     (RESTORE, slot, (id, node_count, is_legacy), '{"fanout":3}', checkpoint)
     func restoreRequest(in slot: Int) -> [UInt8] {
-        let members = settings.map { setting in
-            let value = setting.kind == .text ? "\(JSONValue.string(setting.value))" : setting.value
-            return "\(JSONValue.string(setting.name)):\(value)"
-        }
-        return Frame.request(.restore, argumentCount: 4) { frame in
+        Frame.request(.restore, argumentCount: 4) { frame in
             frame.append(slot)
+
             frame.begin(.tuple, count: 3)
             frame.append(id.index)
             frame.append(nodeCount)
             frame.append(hasLegacyCopying)
-            frame.append("{\(members.joined(separator: ","))}".utf8, as: .internedText)
+
+            frame.append(settingsAsJSON.utf8, as: .internedText)
             frame.append(state.checkpoint, as: .bytes)
         }
     }
 
-    /// Returns the request that repeats the last `byteCount` bytes of the node's history.
-    func repeatRequest(_ byteCount: Int, in slot: Int) -> [UInt8] {
+    /// The settings as an object: `{"fanout":3,"mode":"push"}`.
+    private var settingsAsJSON: String {
+        let members = settings.map { setting in
+            let value = setting.kind == .text ? "\(JSONValue.string(setting.value))" : setting.value
+            return "\(JSONValue.string(setting.name)):\(value)"
+        }
+        return "{\(members.joined(separator: ","))}"
+    }
+
+    /// Returns the request that repeats the last `byteCount` bytes of the node's history; empty if
+    /// there is nothing to repeat.
+    func repeatRequest(lastBytes byteCount: Int, in slot: Int) -> [UInt8] {
         guard byteCount > 0 else { return [] }
         return Frame.request(.repeat, argumentCount: 2) { frame in
             frame.append(slot)
@@ -30,12 +44,17 @@ extension NodeContext {
     }
 
     /// Returns an event as a part of a batch, or of the node's history.
+    ///
+    ///     (kind, microseconds, seed, known_value_count, changed_words, connections, details)
     func frame(of event: NodeEvent) -> Frame {
+        // All 64 bits would overflow an `Int`.
+        let upperBitsOfSeed = Int(seed >> 4)
+
         var frame = Frame()
         frame.begin(.tuple, count: 7)
         frame.append(event.kindNumber)
         frame.append(Int(now.microseconds))
-        frame.append(Int(seed >> 4))
+        frame.append(upperBitsOfSeed)
         frame.append(knownValueCount)
         appendChangedWords(to: &frame)
         appendConnections(to: &frame)
@@ -43,41 +62,54 @@ extension NodeContext {
         return frame
     }
 
-    /// Appends the index and the bits of each word of `heldValueBits` that is new to the runner.
+    /// Appends the index and the bits of each word of `heldValueBits` that has changed since the
+    /// previous event. A node that has just got its first values, 0 and 2, has `((0, 0b101),)`.
     private func appendChangedWords(to frame: inout Frame) {
-        let known = state.previousHeldValueBits
-        var changed: [Int] = []
-        for index in heldValueBits.indices
-        where heldValueBits[index] != (index < known.count ? known[index] : 0) {
-            changed.append(index)
+        let previousWords = state.previousHeldValueBits
+        var changedIndices: [Int] = []
+        for index in heldValueBits.indices {
+            let previousWord = index < previousWords.count ? previousWords[index] : 0
+            if heldValueBits[index] != previousWord { changedIndices.append(index) }
         }
-        frame.begin(.tuple, count: changed.count)
-        for index in changed {
+
+        frame.begin(.tuple, count: changedIndices.count)
+        for index in changedIndices {
             frame.begin(.tuple, count: 2)
             frame.append(index)
             frame.append(Int(truncatingIfNeeded: heldValueBits[index]))
         }
     }
 
-    /// Appends the node's connections if they are new. Consecutive neighbours make one range.
+    /// Appends `(neighbors, disconnected, value_size)`; `None` if the connections are unchanged.
     private func appendConnections(to frame: inout Frame) {
-        guard mayHaveChangedConnections else { return frame.append(.absent) }
+        guard mayHaveChangedConnections else {
+            frame.append(.pythonNone)
+            return
+        }
+
+        frame.begin(.tuple, count: 3)
+        frame.append(list: neighborRangeBounds)
+        frame.append(list: disconnected.map(\.index))
+        frame.append(valueSize)
+    }
+
+    /// The neighbours as the bounds of half-open ranges: n1, n2, n3 and n7 are `[1, 4, 7, 8]`.
+    private var neighborRangeBounds: [Int] {
         var bounds: [Int] = []
         for neighbor in neighbors {
-            if bounds.last == neighbor.index {
+            let continuesLastRange = bounds.last == neighbor.index
+            if continuesLastRange {
                 bounds[bounds.count - 1] += 1
             } else {
                 bounds += [neighbor.index, neighbor.index + 1]
             }
         }
-        frame.begin(.tuple, count: 3)
-        frame.append(list: bounds)
-        frame.append(list: disconnected.map(\.index))
-        frame.append(valueSize)
+        return bounds
     }
 }
 
 extension NodeEvent {
+    /// The number that `_frames.py` gives to this kind of event.
     fileprivate var kindNumber: Int {
         switch self {
         case .start: 0
@@ -90,15 +122,18 @@ extension NodeEvent {
 
     fileprivate func appendDetails(to frame: inout Frame) {
         switch self {
-        case .start, .stop: frame.append(.absent)
+        case .start, .stop: frame.append(.pythonNone)
+
         case .timer(let timer):
             frame.begin(.tuple, count: 2)
             frame.append(handlerOf: timer.name)
             frame.append(timer.key)
+
         case .values(let new, let source):
             frame.begin(.tuple, count: 2)
-            if let source { frame.append(source.index) } else { frame.append(.absent) }
+            if let source { frame.append(source.index) } else { frame.append(.pythonNone) }
             frame.append(new)
+
         case .message(let control, let values, let new, let source):
             frame.begin(.tuple, count: 7)
             frame.append(handlerOf: control.verb)
@@ -113,6 +148,7 @@ extension NodeEvent {
 }
 
 extension Frame {
+    /// Appends the name of the method that handles a verb or a timer: `on_pull` for `pull`.
     fileprivate mutating func append(handlerOf name: String) {
         append(("on_" + name).utf8, as: .internedText)
     }

@@ -4,29 +4,39 @@ import Platform
 import Synchronization
 import Text
 
-/// The destination of what protocol files print, and of their failures, in a program without a
-/// screen of its own.
+/// The destination of what protocol files (users' protocols in Python) print, and of their
+/// failures, in a program without a screen of its own. It writes nothing until `useStandardError`
+/// is called.
 package enum ProtocolConsole {
     /// The exit status after a failure; nil if nothing is written.
-    private static let status = Mutex<Int32?>(nil)
+    private static let failureStatus = Mutex<Int32?>(nil)
+    /// Returns the words that tell a run from the others; nil if there is only one.
+    private static let runNamer = Mutex<(@Sendable (Scenario) -> String)?>(nil)
+    /// The terminal codes that move the cursor to the start of its line, and erase that line.
+    private static let eraseLine = "\r\u{1B}[K"
 
     /// Writes printed lines and failures to standard error from now on. A failure ends the program
     /// with `exitStatus`, since no figure of such a run means anything.
-    package static func useStandardError(exitStatus: Int32) { status.withLock { $0 = exitStatus } }
-
-    /// Returns the words that tell a run from the others; nil if there is only one.
-    fileprivate static let label = Mutex<(@Sendable (Scenario) -> String)?>(nil)
+    package static func useStandardError(exitStatus: Int32) {
+        failureStatus.withLock { $0 = exitStatus }
+    }
 
     /// Begins each printed line with the name of its run from now on.
     package static func nameRuns(by name: @escaping @Sendable (Scenario) -> String) {
-        label.withLock { $0 = name }
+        runNamer.withLock { $0 = name }
+    }
+
+    /// Returns the start of a printed line, such as `[seed 3] `; empty if runs have no names.
+    fileprivate static func linePrefix(for scenario: Scenario) -> String {
+        guard let name = runNamer.withLock({ $0 }) else { return "" }
+        return "[\(name(scenario))] "
     }
 
     fileprivate static func write(_ text: String, isFatal: Bool) {
         // The lock stays held during the exit, so that parallel runs report only one failure.
-        status.withLock { status in
+        failureStatus.withLock { status in
             guard let status else { return }
-            if StandardError.isTerminal { StandardError.write("\r\u{1B}[K") }
+            if StandardError.isTerminal { StandardError.write(eraseLine) }
             StandardError.writeLine(text)
             if isFatal { exit(status) }
         }
@@ -34,19 +44,21 @@ package enum ProtocolConsole {
 }
 
 extension PythonRunner: PrintingRunner {
+    /// Writes a line that a node has printed: `[seed 3] 1.250 s n4: hello`.
     func report(_ line: NodeLogLine, in scenario: Scenario) {
-        let run = ProtocolConsole.label.withLock { $0 }.map { "[\($0(scenario))] " } ?? ""
+        let prefix = ProtocolConsole.linePrefix(for: scenario)
         let seconds = line.instant.sinceStart.inSeconds.fixed(3)
-        ProtocolConsole.write("\(run)\(seconds) s \(line.node): \(line.text)", isFatal: false)
+        ProtocolConsole.write("\(prefix)\(seconds) s \(line.node): \(line.text)", isFatal: false)
     }
-
 }
 
 extension ProtocolRunner {
+    /// Writes the failure with the seed of its run, and ends the program, if the console is in use.
+    /// If the file's code was never loaded, the message only asks for the file.
     package func report(_ failure: ProtocolFailure, seed: UInt64) {
+        let isCodeMissing = self is AbsentRunner
         let text =
-            self is AbsentRunner
-            ? failure.problem + "." : "\(failure)\nThe run has '--seed \(seed)'."
+            isCodeMissing ? failure.problem + "." : "\(failure)\nThe run has '--seed \(seed)'."
         ProtocolConsole.write("Error: \(text)", isFatal: true)
     }
 }

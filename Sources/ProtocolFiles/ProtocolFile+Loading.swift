@@ -4,35 +4,54 @@ import JSON
 import Synchronization
 import Text
 
+/// The loading of a protocol file: a user's protocol in Python, as in `--protocol fanout.py`.
+///
+/// Its *sources* are the file itself and the user's files that it imports. It is loaded again only
+/// if one of them has changed.
 extension ProtocolFile {
-    /// The latest version of each file, with the versions of its sources. A sweep names the same
-    /// file in thousands of scenarios.
-    private static let loaded = Mutex<[String: (file: ProtocolFile, versions: [FileVersion?])]>([:])
+    private struct LoadedFile {
+        let file: ProtocolFile
+        /// The `sourceVersions` at the time of loading.
+        let sourceVersions: [FileVersion?]
+
+        var isUpToDate: Bool { sourceVersions == file.sourceVersions }
+    }
+
+    /// The latest version of each file, by its path. A sweep names the same file in thousands of
+    /// scenarios.
+    private static let loadedFiles = Mutex<[String: LoadedFile]>([:])
 
     /// Runs the file at `path`, and returns its protocol with the default settings.
     ///
     /// A file is code. Call this only for a path that the user has typed. The `seed` is that
     /// of the first run, which then need not load the file again.
     package static func load(_ path: String, seed: UInt64) throws(ProtocolFailure) -> ProtocolFile {
-        if let known = loaded.withLock({ $0[path] }), known.versions == known.file.sourceVersions {
-            return known.file
-        }
-        let version = FileVersion(path: path)
-        let code: String
-        do {
-            code = try TextFile(path: path).text
-        } catch {
-            let isElsewhere = !path.isAbsolutePath && !LineFile.exists(at: path)
-            let advice =
-                " in \(FileIdentity.resolved(".")); if it is in another folder, give its absolute path"
-            throw ProtocolFailure("\(error)\(isElsewhere ? advice : "")", in: path)
-        }
-        let runner = try PythonRunner(path: path, code: code, seed: seed)
+        if let known = loadedFiles.withLock({ $0[path] }), known.isUpToDate { return known.file }
+
+        let versionBeforeReading = FileVersion(path: path)
+        let runner = try PythonRunner(path: path, code: readCode(at: path), seed: seed)
         let file = ProtocolFile(
-            path: path, hash: runner.loadReply.value(at: "hash")?.stringOrEmpty ?? "",
+            path: path, hash: runner.loadReply.text(at: "hash"),
             declarations: Declarations(runner.loadReply), runner: runner)
-        loaded.withLock { $0[path] = (file, [version] + file.sourceVersions.dropFirst()) }
+
+        // The file itself is the first source. With its earlier version, a save during the loading
+        // counts as a change.
+        let versions = [versionBeforeReading] + file.sourceVersions.dropFirst()
+        loadedFiles.withLock { $0[path] = LoadedFile(file: file, sourceVersions: versions) }
         return file
+    }
+
+    private static func readCode(at path: String) throws(ProtocolFailure) -> String {
+        do {
+            return try TextFile(path: path).text
+        } catch {
+            let mayBeElsewhere = !path.isAbsolutePath && !LineFile.exists(at: path)
+            guard mayBeElsewhere else { throw ProtocolFailure("\(error)", in: path) }
+
+            let workingFolder = FileIdentity.resolved(".")
+            let advice = "if it is in another folder, give its absolute path"
+            throw ProtocolFailure("\(error) in \(workingFolder); \(advice)", in: path)
+        }
     }
 
     /// Creates the file that a stored run names, without its code. Running it is a failure.
@@ -46,7 +65,8 @@ extension ProtocolFile {
             + "add '--protocol \(path)'"
     }
 
-    /// Sends empty requests to a Python process, and waits for each reply.
+    /// Sends empty requests to a Python process, and waits for each reply. The benchmark times
+    /// these round trips.
     package func echo(count: Int) throws(ProtocolFailure) {
         try (runner as? PythonRunner)?.echo(count: count)
     }

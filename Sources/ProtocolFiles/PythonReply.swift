@@ -1,6 +1,13 @@
 import JSON
 
-/// A reply of a Python process, which is read from front to back. Beyond its end, it has zeros.
+/// A reader for one reply of the Python process that runs a user's protocol.
+///
+/// A reply is its size in four bytes, and the tuple `(text, effects)` in Python's `marshal` format.
+/// The text is JSON or empty, and the list has the effects of each event that has run. Each value
+/// begins with a `MarshalCode`, and numbers are little-endian.
+///
+/// The caller knows the layout and reads from front to back, so most codes are skipped unchecked.
+/// Reading beyond the end gives zeros.
 struct PythonReply {
     /// A description, fields or a failure; nil if the reply has only the effects of events.
     private(set) var json: JSONValue?
@@ -12,8 +19,9 @@ struct PythonReply {
     /// beginning.
     init?(_ bytes: [UInt8]) {
         self.bytes = bytes
-        let size = bits(byteCount: Frame.headerSize)
+        let size = readBits(byteCount: Frame.headerSize)
         guard bytes.count >= Frame.headerSize + size else { return nil }
+
         beginTuple()
         let text = readBytes()
         if !text.isEmpty { json = try? JSONValue(parsing: text) }
@@ -26,42 +34,55 @@ struct PythonReply {
         return true
     }
 
+    /// Begins a tuple whose length the caller knows: `28`, `02 00 00 00` begins a pair.
     mutating func beginTuple() { _ = readCount() }
 
-    /// Begins a value, and returns the number of its elements or bytes.
+    /// Begins a value, and returns the number of its elements or bytes, but no more than the bytes
+    /// that are left: `5B`, `03 00 00 00` begins a list of 3.
     mutating func readCount() -> Int {
-        position += 1
-        return min(bits(byteCount: 4), max(0, bytes.count - position))
+        skipCode()
+        let count = readBits(byteCount: 4)
+        let remainingByteCount = max(0, bytes.count - position)
+        return min(count, remainingByteCount)
     }
 
+    /// Reads an integer of either form: `69`, `05 00 00 00` is 5.
     mutating func readInteger() -> Int {
-        let isLong = skip(.longInteger)
-        if !isLong { position += 1 }
-        let head = Int(Int32(truncatingIfNeeded: bits(byteCount: 4)))
-        guard isLong else { return head }
+        if skip(.longInteger) { return readLongInteger() }
+        skipCode()
+        return readSigned32Bits()
+    }
 
+    /// Reads the number of digits, which carries the sign, and then the digits, the lowest first:
+    /// `03 00 00 00`, `00 00`, `00 00`, `02 00` is 2³¹.
+    private mutating func readLongInteger() -> Int {
+        let signedDigitCount = readSigned32Bits()
         var magnitude = 0
-        for place in 0..<abs(head) {
-            magnitude |= bits(byteCount: 2) << (MarshalCode.digitBits * place)
+        for place in 0..<abs(signedDigitCount) {
+            magnitude |= readBits(byteCount: 2) << (MarshalCode.digitBits * place)
         }
-        return head.signum() &* magnitude
+        return signedDigitCount.signum() &* magnitude
     }
 
     /// Returns the bits of a float; nil, without reading anything, for another value.
-    mutating func readFloatBits() -> Int? { skip(.float) ? bits(byteCount: 8) : nil }
+    /// `67`, `00 00 00 00 00 00 E0 3F` is 0.5.
+    mutating func readFloatBits() -> Int? { skip(.float) ? readBits(byteCount: 8) : nil }
 
-    mutating func readList<Element>(_ element: (inout PythonReply) -> Element) -> [Element] {
-        (0..<readCount()).map { _ in element(&self) }
+    /// Reads a list or a tuple: `5B`, `01 00 00 00`, and one element.
+    mutating func readList<Element>(_ readElement: (inout PythonReply) -> Element) -> [Element] {
+        (0..<readCount()).map { _ in readElement(&self) }
     }
 
-    /// Reads a dictionary, of which `item` reads one key and its value.
-    mutating func readDictionary<Item>(_ item: (inout PythonReply) -> Item) -> [Item] {
-        position += 1
+    /// Reads a dictionary: `7B`, keys and values in turn, and `30`. `readItem` reads one key and
+    /// its value.
+    mutating func readDictionary<Item>(_ readItem: (inout PythonReply) -> Item) -> [Item] {
+        skipCode()
         var items: [Item] = []
-        while position < bytes.count, !skip(.endOfDictionary) { items.append(item(&self)) }
+        while position < bytes.count, !skip(.endOfDictionary) { items.append(readItem(&self)) }
         return items
     }
 
+    /// Reads bytes, or the UTF-8 of a text: `75`, `02 00 00 00`, `68 69` is "hi".
     mutating func readBytes() -> ArraySlice<UInt8> {
         let size = readCount()
         guard size > 0 else { return [] }
@@ -72,7 +93,16 @@ struct PythonReply {
     mutating func readText() -> String { String(decoding: readBytes(), as: UTF8.self) }
 
     @inline(__always)
-    private mutating func bits(byteCount: Int) -> Int {
+    private mutating func skipCode() { position += 1 }
+
+    @inline(__always)
+    private mutating func readSigned32Bits() -> Int {
+        Int(Int32(truncatingIfNeeded: readBits(byteCount: 4)))
+    }
+
+    /// Reads `byteCount` bytes, the lowest first, as the bits of an integer.
+    @inline(__always)
+    private mutating func readBits(byteCount: Int) -> Int {
         defer { position += byteCount }
         guard position + byteCount <= bytes.count else { return 0 }
         var bits = 0

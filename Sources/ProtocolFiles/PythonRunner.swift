@@ -3,57 +3,65 @@ import Files
 import JSON
 import Synchronization
 
-/// Runs one version of a protocol file in Python processes.
+/// Runs one version of a protocol file, a user's protocol, in Python processes.
+///
+/// The engine owns each node's state, and passes it to `handle` with every event. The runner keeps
+/// a live copy of the node in a *slot* of a `Worker`, a process from the `WorkerPool`. If that copy
+/// is lost or in another state, it is rebuilt from the engine's state.
 ///
 /// A process gets the file's text rather than reading its path, so that a save during a sweep
 /// cannot mix two versions.
 final class PythonRunner: ProtocolRunner {
-    private static let lastNumber = Atomic(0)
+    private static let lastID = Atomic(0)
 
     /// The reply to the request that has loaded the file.
     let loadReply: JSONValue
     /// The path as the user gave it.
     private let path: String
-    private let number = lastNumber.add(1, ordering: .relaxed).newValue
-    private let recent = Mutex(RecentResults())
+    /// The number that tells this runner's processes from the others in the pool.
+    private let id = lastID.add(1, ordering: .relaxed).newValue
+    private let recentResults = Mutex(RecentResults())
     /// True if the file draws random numbers while it loads, so that each seed needs its own
     /// process.
     private let dependsOnSeed: Bool
 
     /// Loads `code`, the text of the file at `path`, in the process for the runs of `seed`.
     init(path: String, code: String, seed: UInt64) throws(ProtocolFailure) {
-        let started = try Self.start(
-            path, sources: JSONValue(members: [(path, .string(code))]), seed: seed)
+        let sources = JSONValue(members: [(path, .string(code))])
+        let started = try Self.startWorker(path: path, sources: sources, seed: seed)
+
         self.path = path
-        loadReply = started.description
-        dependsOnSeed = loadReply.value(at: "depends_on_seed") == true
-        WorkerPool.add(started.worker, key: key(for: seed))
+        loadReply = started.loadReply
+        dependsOnSeed = loadReply.flag(at: "depends_on_seed", default: false)
+        WorkerPool.add(started.worker, key: poolKey(for: seed))
     }
+
+    // MARK: Events
 
     func handle(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
         -> NodeEffects
     {
         let transition = Transition(event, at: node, from: node.state.version)
-        let result =
-            if let known = recall(transition, at: &node) { known } else {
-                try compute(transition, at: &node)
-            }
-        if result.checkpoint.isEmpty {
-            node.state.history += transition.eventFrame.bytes
+        let result: EventResult
+        if let known = recall(transition, at: &node) {
+            result = known
         } else {
-            node.state.checkpoint = result.checkpoint
-            node.state.history = []
+            result = try compute(transition, at: &node)
         }
-        node.state.previousHeldValueBits = node.heldValueBits
-        node.state.version = transition.versionAfter
+
+        node.advanceState(by: transition, checkpoint: result.checkpoint)
         return result.effects
     }
 
-    /// Returns the result of an event that a watched run has had before; nil if it is not kept.
+    /// Returns the result of an event that a watched run has had before, as after a rewind on the
+    /// dashboard; nil if it is not kept.
     private func recall(_ transition: Transition, at node: inout NodeContext) -> EventResult? {
-        guard node.isObserved, let result = recent.withLock({ $0[transition.versionAfter] }) else {
+        guard node.isObserved else { return nil }
+        guard let result = recentResults.withLock({ $0[transition.versionAfter] }) else {
             return nil
         }
+
+        // The live node can catch up later from the history, unless a checkpoint replaces that.
         if node.slot == nil { node.state.cache = try? newSlot(seed: node.runSeed) }
         if result.checkpoint.isEmpty, let slot = node.slot {
             slot.worker.withNodes { $0.skip(transition, in: slot.number) }
@@ -61,28 +69,35 @@ final class PythonRunner: ProtocolRunner {
         return result
     }
 
+    /// Gets the result of an event from Python, and keeps it if the run is watched.
     private func compute(_ transition: Transition, at node: inout NodeContext)
         throws(ProtocolFailure) -> EventResult
     {
         while true {
-            if let slot = node.slot {
-                let result = try slot.worker.withNodes { nodes throws(ProtocolFailure) in
-                    try nodes.result(of: transition, at: node, in: slot.number)
+            if let result = try resultInOwnSlot(of: transition, at: node) {
+                if node.isObserved {
+                    recentResults.withLock { $0.insert(result, leadingTo: transition.versionAfter) }
                 }
-                if let result {
-                    if node.isObserved {
-                        recent.withLock { $0.insert(result, leadingTo: transition.versionAfter) }
-                    }
-                    return result
-                }
+                return result
             }
             // The node is new, or the failure of another event has ended its process.
             node.state.cache = try newSlot(seed: node.runSeed)
         }
     }
 
+    private func resultInOwnSlot(of transition: Transition, at node: NodeContext)
+        throws(ProtocolFailure) -> EventResult?
+    {
+        guard let slot = node.slot else { return nil }
+        return try slot.worker.withNodes { nodes throws(ProtocolFailure) in
+            try nodes.result(of: transition, at: node, in: slot.number)
+        }
+    }
+
     func prefetch(_ events: [ExpectedEvent]) -> Int {
         guard let worker = events.first?.node.slot?.worker else { return 0 }
+
+        // A batch goes to one process, so it ends before the first node that is not in there.
         var slots: [Int] = []
         for next in events {
             guard let slot = next.node.slot, slot.worker === worker else { break }
@@ -97,10 +112,12 @@ final class PythonRunner: ProtocolRunner {
         slot.worker.withNodes { $0.expect(transition, in: slot.number) }
     }
 
+    // MARK: Other requests
+
     func fields(of node: NodeContext) -> [ProtocolField] {
-        let usable = node.slot?.worker.isUsable == true ? node.slot : nil
-        guard node.state.version != 0, let slot = usable ?? (try? newSlot(seed: node.runSeed))
-        else { return [] }
+        let hasHadEvents = node.state.version != 0
+        guard hasHadEvents, let slot = usableSlot(for: node) else { return [] }
+
         return slot.worker.withNodes { nodes in
             nodes.prepare(slot.number, for: node)
             let request = Frame.request(.fields, argumentCount: 1) { $0.append(slot.number) }
@@ -108,6 +125,7 @@ final class PythonRunner: ProtocolRunner {
         }
     }
 
+    /// Sends `count` empty requests, and waits for each reply.
     func echo(count: Int) throws(ProtocolFailure) {
         let worker = try newSlot(seed: Scenario().seed).worker
         let request = Frame.request(.echo, argumentCount: 0) { _ in }
@@ -116,28 +134,45 @@ final class PythonRunner: ProtocolRunner {
         }
     }
 
-    private func key(for seed: UInt64) -> WorkerPool.Key {
-        WorkerPool.Key(file: number, seed: dependsOnSeed ? seed : 0)
+    // MARK: Processes
+
+    /// Returns the node's own slot if its process still runs, or else a new slot; nil if no process
+    /// can be started.
+    private func usableSlot(for node: NodeContext) -> Worker.Slot? {
+        if let slot = node.slot, slot.worker.isUsable { return slot }
+        return try? newSlot(seed: node.runSeed)
     }
 
+    private func poolKey(for seed: UInt64) -> WorkerPool.Key {
+        WorkerPool.Key(runnerID: id, seed: dependsOnSeed ? seed : 0)
+    }
+
+    /// Returns a slot in a process of the pool, or else in a new process.
     private func newSlot(seed: UInt64) throws(ProtocolFailure) -> Worker.Slot {
-        let key = key(for: seed)
+        let key = poolKey(for: seed)
         if let slot = WorkerPool.allocateSlot(key) { return slot }
+
         let sources = loadReply.value(at: "sources") ?? .null
-        let slot = Worker.Slot(in: try Self.start(path, sources: sources, seed: key.seed).worker)
-        WorkerPool.add(slot.worker, key: key)
+        let worker = try Self.startWorker(path: path, sources: sources, seed: key.seed).worker
+
+        // Take the slot first, since the pool may hand over or end a process without nodes.
+        let slot = Worker.Slot(in: worker)
+        WorkerPool.add(worker, key: key)
         return slot
     }
 
-    private static func start(
-        _ path: String, sources: JSONValue, seed: UInt64
-    ) throws(ProtocolFailure) -> (worker: Worker, description: JSONValue) {
+    /// Starts a process, and loads the file at `path` in it. `sources` has the texts of files by
+    /// their paths.
+    private static func startWorker(
+        path: String, sources: JSONValue, seed: UInt64
+    ) throws(ProtocolFailure) -> (worker: Worker, loadReply: JSONValue) {
         let worker = try Worker(path: path)
         let request = Frame.request(.load, argumentCount: 3) { frame in
             frame.append(Int(truncatingIfNeeded: seed))
             frame.append(path.utf8, as: .text)
             frame.append("\(sources)".utf8, as: .text)
         }
+
         let answer = worker.withNodes { $0.exchange(request) }
         if let failure = answer.failure { throw failure }
         return (worker, answer.reply?.json ?? .null)
@@ -146,6 +181,19 @@ final class PythonRunner: ProtocolRunner {
 
 extension NodeContext {
     fileprivate var slot: Worker.Slot? { state.cache as? Worker.Slot }
+
+    /// Brings `state` to the end of `transition`. The event joins the history, unless it has
+    /// produced a `checkpoint`, from which the history starts again.
+    fileprivate mutating func advanceState(by transition: Transition, checkpoint: [UInt8]) {
+        if checkpoint.isEmpty {
+            state.history += transition.eventFrame.bytes
+        } else {
+            state.checkpoint = checkpoint
+            state.history = []
+        }
+        state.previousHeldValueBits = heldValueBits
+        state.version = transition.versionAfter
+    }
 }
 
 /// The runner of a file that a stored run only names. Opening stored data never runs code.

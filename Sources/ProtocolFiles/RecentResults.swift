@@ -1,4 +1,5 @@
-/// The results of the latest events of watched runs, so that a rewind need not run handlers again.
+/// A cache of what the handlers of a user's Python protocol have returned in runs on the dashboard,
+/// so that a rewind need not run them again.
 ///
 /// A step back on the dashboard replays a second of the run several times, and needs no Python for
 /// that. A node is restored only to show its fields, or for an event that is new.

@@ -2,43 +2,62 @@ import Engine
 import Files
 import Synchronization
 
-/// A Python process that keeps the nodes of one protocol file alive. Any thread may use it.
+/// A Python process that keeps the nodes of one protocol file, a user's protocol, alive between
+/// their events. Any thread may use it, through `withNodes`.
+///
+/// Each node has a numbered `Slot`. When a slot is no longer needed, its number is *released*. The
+/// next call of `withNodes` lets the process forget that node, and only then is the number *free*
+/// for another node.
 final class Worker: Sendable {
-    /// The place of one node in the process. The copies of a run share it, and the last one frees
-    /// it.
+    /// The place of one node in the process. The copies of a run share it, and the last one
+    /// releases it.
     final class Slot: Sendable {
         let worker: Worker
         let number: Int
 
         init(in worker: Worker) {
             self.worker = worker
-            number = worker.slots.withLock { slots in
-                slots.usedCount += 1
-                if let number = slots.free.popLast() { return number }
-                slots.totalCount += 1
-                return slots.totalCount - 1
-            }
+            number = worker.slotNumbers.withLock { $0.allocate() }
         }
 
         deinit {
-            worker.slots.withLock { slots in
-                slots.usedCount -= 1
-                slots.released.append(number)
-            }
+            worker.slotNumbers.withLock { $0.release(number) }
             worker.hasReleasedSlots.store(true, ordering: .releasing)
         }
     }
 
-    private struct Slots {
-        var usedCount = 0
-        var totalCount = 0
-        /// The slots whose nodes the process may forget, and those that it has been told about.
-        var released: [Int] = []
-        var free: [Int] = []
+    private struct SlotNumbers {
+        private(set) var usedCount = 0
+        /// The lowest number that no slot has had yet.
+        private var nextNew = 0
+        /// The slots whose nodes the process may forget, but has not been told about.
+        private var released: [Int] = []
+        private var free: [Int] = []
+
+        mutating func allocate() -> Int {
+            usedCount += 1
+            if let number = free.popLast() { return number }
+
+            defer { nextNew += 1 }
+            return nextNew
+        }
+
+        mutating func release(_ number: Int) {
+            usedCount -= 1
+            released.append(number)
+        }
+
+        /// Makes the released numbers available again, and returns them.
+        mutating func freeReleased() -> [Int] {
+            defer { released = [] }
+            free += released
+            return released
+        }
     }
 
     private let nodes: Mutex<LiveNodes>
-    private let slots = Mutex(Slots())
+    private let slotNumbers = Mutex(SlotNumbers())
+    /// True if a slot may have been released. It saves `withNodes` from locking `slotNumbers`.
     private let hasReleasedSlots = Atomic(false)
     private let hasEnded = Atomic(false)
 
@@ -57,25 +76,20 @@ final class Worker: Sendable {
 
     var isUsable: Bool { !hasEnded.load(ordering: .relaxed) }
 
-    var hasNodes: Bool { slots.withLock { $0.usedCount > 0 } }
+    var hasNodes: Bool { slotNumbers.withLock { $0.usedCount > 0 } }
 
     /// Calls `body` while no other thread uses the process.
     func withNodes<Value: Sendable, Failure>(_ body: (inout LiveNodes) throws(Failure) -> Value)
         throws(Failure) -> Value
     {
         try nodes.withLock { nodes throws(Failure) in
-            if hasReleasedSlots.exchange(false, ordering: .acquiring) { nodes.release(freeSlots()) }
+            if hasReleasedSlots.exchange(false, ordering: .acquiring) {
+                let freed = slotNumbers.withLock { $0.freeReleased() }
+                nodes.release(freed)
+            }
+
             defer { if !nodes.isRunning { hasEnded.store(true, ordering: .relaxed) } }
             return try body(&nodes)
-        }
-    }
-
-    /// Makes the released slots available again, and returns them.
-    private func freeSlots() -> [Int] {
-        slots.withLock { slots in
-            defer { slots.released = [] }
-            slots.free += slots.released
-            return slots.released
         }
     }
 

@@ -2,7 +2,8 @@ import CProtocolKit
 import Platform
 import Synchronization
 
-/// The Python processes of all protocol files.
+/// The Python processes of all protocol files (users' protocols). The pool decides in which process
+/// a new node gets its place, a `Worker.Slot`.
 ///
 /// Any process of a file can take any node, and serves many nodes: a process for each node would
 /// limit a cluster to hundreds. Each thread keeps to one process, so that parallel runs do not wait
@@ -10,8 +11,8 @@ import Synchronization
 enum WorkerPool {
     /// The code that a process has loaded.
     struct Key: Equatable {
-        /// The number of the file's version among all that the program has loaded.
-        let file: Int
+        /// The ID of the `PythonRunner`, of which each loaded version of a file has its own.
+        let runnerID: Int
         /// The seed of the random numbers while the file was loading.
         let seed: UInt64
     }
@@ -19,31 +20,49 @@ enum WorkerPool {
     private struct Entry {
         let key: Key
         let worker: Worker
+        /// The thread that has added the process, or has last taken a slot in it.
         var thread = kit_current_thread()
     }
 
     private static let coreCount = sysconf(Int32(_SC_NPROCESSORS_ONLN))
 
+    /// With this many processes, a new process replaces an idle one, if there is any.
+    private static var softLimit: Int { 2 * coreCount + 4 }
+
+    /// The processes, the oldest first.
     private static let entries: Mutex<[Entry]> = {
-        atexit { for entry in WorkerPool.entries.withLock({ $0 }) { entry.worker.endIfWaiting() } }
+        atexit { WorkerPool.endWaitingWorkers() }
         return Mutex([])
     }()
+
+    private static func endWaitingWorkers() {
+        let allEntries = entries.withLock { $0 }
+        for entry in allEntries { entry.worker.endIfWaiting() }
+    }
 
     /// Returns a new slot in a process with `key`; nil if another process should be started.
     static func allocateSlot(_ key: Key) -> Worker.Slot? {
         let thread = kit_current_thread()
         return entries.withLock { entries in
-            let usable = entries.indices.filter {
-                entries[$0].key == key && entries[$0].worker.isUsable
-            }
-            let index =
-                usable.first { entries[$0].thread == thread }
-                ?? usable.first { !entries[$0].worker.hasNodes }
-                ?? (usable.count > coreCount ? usable.first : nil)
-            guard let index else { return nil }
+            guard let index = bestIndex(in: entries, key: key, thread: thread) else { return nil }
             entries[index].thread = thread
             return Worker.Slot(in: entries[index].worker)
         }
+    }
+
+    /// Chooses among the running processes with `key`, by the first rule that applies:
+    ///
+    /// 1. The process that `thread` uses already.
+    /// 2. A process without nodes.
+    /// 3. The oldest process, if there are more of them than cores.
+    private static func bestIndex(in entries: [Entry], key: Key, thread: UInt) -> Int? {
+        let usable = entries.indices.filter { index in
+            entries[index].key == key && entries[index].worker.isUsable
+        }
+
+        if let own = usable.first(where: { entries[$0].thread == thread }) { return own }
+        if let idle = usable.first(where: { !entries[$0].worker.hasNodes }) { return idle }
+        return usable.count > coreCount ? usable.first : nil
     }
 
     /// Adds a process. If there are many, the oldest one without nodes ends, such as that of a
@@ -51,10 +70,11 @@ enum WorkerPool {
     static func add(_ worker: Worker, key: Key) {
         entries.withLock { entries in
             entries.removeAll { !$0.worker.isUsable }
-            if entries.count >= 2 * coreCount + 4,
-                let index = entries.firstIndex(where: { !$0.worker.hasNodes })
-            {
-                entries.remove(at: index)
+
+            let isFull = entries.count >= softLimit
+            if isFull, let idle = entries.firstIndex(where: { !$0.worker.hasNodes }) {
+                // A worker ends its process when the last reference to it is gone.
+                entries.remove(at: idle)
             }
             entries.append(Entry(key: key, worker: worker))
         }
