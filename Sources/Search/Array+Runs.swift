@@ -2,30 +2,49 @@ import Dispatch
 import Platform
 import Synchronization
 
-extension Array where Element: Sendable {
+/// The array operations for a series of runs: listing all combinations of settings, computing on
+/// all cores, and summarizing the results.
+extension Array {
+    /// Returns the Cartesian product of the lists; the last list varies fastest.
+    ///
+    /// `[[1, 2], [3, 4]]` gives `[[1, 3], [1, 4], [2, 3], [2, 4]]`.
+    package func cartesianProduct<Choice>() -> [[Choice]] where Element == [Choice] {
+        var combinations: [[Choice]] = [[]]
+        for choices in self {
+            var longerCombinations: [[Choice]] = []
+            for combination in combinations {
+                for choice in choices { longerCombinations.append(combination + [choice]) }
+            }
+            combinations = longerCombinations
+        }
+        return combinations
+    }
+
     /// Returns the result of `transform` for each element, in order; uses all cores, each for
     /// `chunkSize` elements at a time.
     package func concurrentMap<Result: Sendable>(
         chunkSize: Int, _ transform: @Sendable (Element) -> Result
-    ) -> [Result] {
-        let starts = [Int](stride(from: 0, to: count, by: chunkSize))
-        let chunks = Mutex<[Int: [Result]]>([:])
-        DispatchQueue.performInParallel(iterations: starts.count) { index in
-            let results = self[starts[index]...].prefix(chunkSize).map(transform)
-            chunks.withLock { $0[index] = results }
-        }
-        return chunks.withLock { chunks in starts.indices.flatMap { chunks[$0] ?? [] } }
-    }
-}
+    ) -> [Result] where Element: Sendable {
+        let chunkStarts = [Int](stride(from: 0, to: count, by: chunkSize))
 
-extension Array {
-    /// Returns the Cartesian product of the lists; the last list varies fastest.
-    package func cartesianProduct<Choice>() -> [[Choice]] where Element == [Choice] {
-        reduce([[]]) { starts, list in starts.flatMap { start in list.map { start + [$0] } } }
+        let resultsByChunk = Mutex<[Int: [Result]]>([:])
+        DispatchQueue.performInParallel(iterations: chunkStarts.count) { chunk in
+            let elements = self[chunkStarts[chunk]...].prefix(chunkSize)
+            let results = elements.map(transform)
+            resultsByChunk.withLock { $0[chunk] = results }
+        }
+
+        return resultsByChunk.withLock { results in
+            chunkStarts.indices.flatMap { chunk in results[chunk] ?? [] }
+        }
     }
 
     /// Returns the quantile for `share` in 0...1, without interpolation; nil for an empty array.
+    ///
+    /// The rank is rounded down, so the median of `[1, 2, 3, 4]` is 2.
     package func quantile(_ share: Double) -> Element? where Element: Comparable {
-        isEmpty ? nil : sorted()[Int(Double(count - 1) * share)]
+        guard !isEmpty else { return nil }
+        let rank = Int(Double(count - 1) * share)
+        return sorted()[rank]
     }
 }

@@ -7,10 +7,12 @@ import Synchronization
 ///
 /// The runs are cancelled when the last reference is released.
 package final class BackgroundRuns: Sendable {
-    /// The state that the caller shares with the threads.
+    /// The state that the caller shares with the threads. They hold this object rather than the
+    /// `BackgroundRuns`, whose `deinit` could otherwise not run to cancel them.
     private final class SharedState: Sendable {
         struct Entries {
             var shouldContinue = true
+            /// The outcomes that the caller has not taken yet.
             var finished: [RunOutcome] = []
         }
 

@@ -4,6 +4,9 @@ import Platform
 import Synchronization
 
 /// Runs many scenarios in parallel, and delivers their reports in the order of the scenarios.
+///
+/// Each *worker* is a thread that takes the next scenario whenever it has finished a run. Runs may
+/// finish in any order: if run 2 ends before run 1, its results wait until run 1 is delivered.
 package struct RunPool: Sendable {
     /// The state of the runs at some moment.
     package struct Progress: Sendable {
@@ -20,18 +23,19 @@ package struct RunPool: Sendable {
 
     /// The state that the threads share.
     private struct SharedState<Failure: Error> {
-        var nextStart = 0
-        var nextToReport = 0
-        /// The reorder buffer: reports that wait for an earlier run to finish.
+        var nextToStart = 0
+        var nextToDeliver = 0
+        /// The reorder buffer: results that wait for an earlier run to finish, by their index.
         var waiting: [Int: Results] = [:]
         var progress = Progress()
+        /// The error that `onResults` has thrown, which stops the pool.
         var failure: Failure?
 
         /// Returns the index of the next run; nil if all have started.
         mutating func takeNext(of count: Int) -> Int? {
-            guard nextStart < count else { return nil }
-            nextStart += 1
-            return nextStart - 1
+            guard nextToStart < count else { return nil }
+            defer { nextToStart += 1 }
+            return nextToStart
         }
 
         /// Ends the run at `index`. `results` is nil if it was stopped.
@@ -40,18 +44,27 @@ package struct RunPool: Sendable {
         ) {
             progress.shares[index] = nil
             guard let results else { return }
+
             progress.finishedCount += 1
             waiting[index] = results
-            while failure == nil, let results = waiting.removeValue(forKey: nextToReport) {
+            deliverWaitingResults(to: onResults)
+        }
+
+        /// Delivers results in order, up to the first run that has not finished.
+        mutating func deliverWaitingResults(to onResults: (Int, Results) throws(Failure) -> Void) {
+            while failure == nil, let results = waiting.removeValue(forKey: nextToDeliver) {
                 do throws(Failure) {
-                    try onResults(nextToReport, results)
-                    nextToReport += 1
+                    try onResults(nextToDeliver, results)
+                    nextToDeliver += 1
                 } catch {
                     failure = error
                 }
             }
         }
     }
+
+    /// The cap on the number of workers. No more of them run at a time than there are cores.
+    private static var maxWorkerCount: Int { 1_024 }
 
     /// The scenarios to run; each must have a time limit.
     private let scenarios: [Scenario]
@@ -79,29 +92,40 @@ package struct RunPool: Sendable {
     ) throws(Failure) {
         let state = Mutex(SharedState<Failure>())
         let start = ContinuousClock.now
-        let isActive = { @Sendable in
-            state.withLock { $0.failure == nil }
-                && shouldContinue {
-                    var progress = state.withLock(\.progress)
-                    progress.elapsed = .now - start
-                    return progress
-                }
+
+        let currentProgress = { @Sendable () -> Progress in
+            var progress = state.withLock(\.progress)
+            progress.elapsed = .now - start
+            return progress
         }
-        let workerCount = min(workerCount ?? .max, scenarios.count, 1_024)
+
+        let isActive = { @Sendable () -> Bool in
+            let hasFailed = state.withLock { $0.failure != nil }
+            return !hasFailed && shouldContinue(currentProgress)
+        }
+
+        let workerCount = min(workerCount ?? .max, scenarios.count, Self.maxWorkerCount)
         DispatchQueue.performInParallel(iterations: workerCount) { _ in
             while isActive(), let index = state.withLock({ $0.takeNext(of: scenarios.count) }) {
                 let report = Experiment(scenarios[index]).run { progress in
                     state.withLock { $0.progress.shares[index] = progress.share }
                     return isActive()
                 }
-                let outcome =
-                    report.isInterrupted
-                    ? nil : RunOutcome(report, measuring: quantities, while: isActive)
-                let results = outcome.map { Results(report, $0) }
+                let results = results(from: report, while: isActive)
                 state.withLock { $0.finish(results, at: index, onResults: onResults) }
             }
         }
+
         if let failure = state.withLock(\.failure) { throw failure }
+    }
+
+    /// Measures the `quantities` of a run; nil if the run or the measuring was stopped.
+    private func results(from report: RunReport, while isActive: () -> Bool) -> Results? {
+        guard !report.isInterrupted else { return nil }
+        guard let outcome = RunOutcome(report, measuring: quantities, while: isActive) else {
+            return nil
+        }
+        return (report, outcome)
     }
 
     /// Runs all scenarios, or stops early when `shouldContinue` returns false. Returns the outcomes
@@ -110,7 +134,9 @@ package struct RunPool: Sendable {
         while shouldContinue: @escaping @Sendable (_ progress: () -> Progress) -> Bool
     ) -> [RunOutcome] {
         let outcomes = Mutex<[RunOutcome]>([])
-        run(while: shouldContinue) { _, results in outcomes.withLock { $0.append(results.outcome) }
+        run(while: shouldContinue) { _, results in
+            let outcome = results.outcome
+            outcomes.withLock { $0.append(outcome) }
         }
         return outcomes.withLock(\.self)
     }

@@ -1,11 +1,15 @@
 package import Engine
 
-/// The result of shrinking: a minimal failing run of real or simulated nodes, described as text.
+/// A minimal failing run of real or simulated nodes, described as text.
+///
+/// It is the result of *shrinking*, which repeats a failing run with less and less in it, such as
+/// fewer nodes and faults, for as long as it still fails. The description tells what happened (the
+/// timeline), why that is wrong (the verdict), and how to repeat it.
 package struct MinimalRun: Hashable, Sendable {
     package let scenario: Scenario
     /// The time for which clients operate.
     package let operationTime: TimeSpan
-    /// The abridged timeline.
+    /// The events of the run, abridged if there are many.
     package let timelineEntries: [TimelineEntry]
     /// False if the conclusion explains more than the abridged timeline.
     package var isTimelineUseful = true
@@ -30,9 +34,9 @@ package struct MinimalRun: Hashable, Sendable {
     package var arguments: [String] = []
     /// The most important kind of failure.
     package var failureKind = ""
-    /// The number of runs with the same options and seed. `failureCount` of them failed in the same
-    /// way.
+    /// The number of runs with the same options and seed. Real programs are not deterministic.
     package var runCount = 1
+    /// The number of those runs that failed in the same way.
     package var failureCount = 1
     /// False if no smaller run failed.
     package var wasShrunk = true
@@ -46,28 +50,31 @@ package struct MinimalRun: Hashable, Sendable {
     package var hypotheses: Set<String>?
 
     package init(
-        scenario: Scenario, operationTime length: TimeSpan, timelineEntries: [TimelineEntry],
-        verdictReason result: String,
-        command: String
+        scenario: Scenario, operationTime: TimeSpan, timelineEntries: [TimelineEntry],
+        verdictReason: String, command: String
     ) {
         self.scenario = scenario
-        self.operationTime = length
+        self.operationTime = operationTime
         self.timelineEntries = timelineEntries
-        self.verdictReason = result
+        self.verdictReason = verdictReason
         self.command = command
     }
 
     /// True if there were several runs of real nodes, and all failed.
     package var isReproducible: Bool { runCount > 1 && failureCount == runCount }
 
-    /// The share of runs that fail, in words.
+    /// The share of runs that fail, in words: `fails in 3 of 5 runs`, or
+    /// `nothing shorter failed; has failed once`.
     package var reproducibilityText: String {
-        if path == nil { return "fails each time with this seed" }
+        let isSimulated = path == nil
+        if isSimulated { return "fails each time with this seed" }
+
         let share =
             runCount == 1 ? "has failed once" : "fails in \(failureCount) of \(runCount) runs"
         if wasShrunk { return share }
-        return (wasCutShort ? "shrinking ran out of time" : "nothing shorter failed")
-            + "; \(share)"
+
+        let whyNotShrunk = wasCutShort ? "shrinking ran out of time" : "nothing shorter failed"
+        return "\(whyNotShrunk); \(share)"
     }
 }
 
@@ -75,14 +82,14 @@ extension MinimalRun {
     /// Describes a simulated run of `scenario` that loses a value.
     package init(_ scenario: Scenario, command: String) {
         let report = Experiment(scenario).run()
-        let lost = report.workload.lost.first ?? report.propagation.incomplete.first
-        let timeline = RunTimeline(of: scenario, about: lost)
+        let lostValue = report.workload.lost.first ?? report.propagation.incomplete.first
+        let timeline = RunTimeline(of: scenario, about: lostValue)
+        let reason =
+            lostValue.map { "Value \($0) never reached every node." } ?? "Values were lost."
+
         self.init(
             scenario: scenario, operationTime: scenario.workload.timeLimit ?? report.duration,
-            timelineEntries: timeline.abridgedEntries,
-            verdictReason: lost.map { "Value \($0) never reached every node." }
-                ?? "Values were lost.",
-            command: command)
+            timelineEntries: timeline.abridgedEntries, verdictReason: reason, command: command)
         requestCount = timeline.requestCount
     }
 }
