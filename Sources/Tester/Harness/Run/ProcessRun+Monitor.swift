@@ -3,196 +3,143 @@ import Maelstrom
 import Text
 import Workloads
 
-/// The state for detecting nodes that exit, hang or flood.
-struct NodeMonitor {
-    /// The lines that a node has printed since a moment on the machine's clock.
-    struct Lines {
-        var count = 0
-        let since: Instant
-    }
-
-    /// The time between two checks of all nodes.
-    static let interval = TimeSpan.milliseconds(100)
-
-    var nextCheckTime = Instant(microseconds: .min)
-    /// The time at which this process last resumed from a suspension.
-    var lastSuspension = Instant(microseconds: -1_000_000_000)
-    /// The nodes whose programs exited on their own, each with its termination.
-    var exitsByNode: [Int: String] = [:]
-    /// The time of the latest fault of each node, or of its end.
-    var latestFaultTimes: [Int: Instant] = [:]
-    /// The length of a node's unfinished line, and the time since which it has not grown.
-    var unfinishedLines: [Int: (length: Int, since: Instant)] = [:]
-    /// The time since which a node's input queue has not shrunk, with the bytes queued and consumed
-    /// at that time.
-    var inputBacklogs: [Int: (at: Instant, waiting: Int, taken: Int)] = [:]
-    /// The lines that each node has printed lately.
-    var recentLineCounts: [Int: Lines] = [:]
-    /// The first line of each node that had more than one message. A later empty line shows that
-    /// two threads printed concurrently.
-    var mergedLines: [Int: ArraySlice<UInt8>] = [:]
-    /// The number of requests that each node has not answered in time.
-    var timeoutCounts: [Int: Int] = [:]
-    /// The kinds of mistakes already reported for each node.
-    var reportedKinds: [String: Set<Mistake.Kind>] = [:]
-    /// The number of messages between nodes that have arrived.
-    var deliveredCount = 0
-    /// The links that have carried messages, each as `source * nodeCount + destination`.
-    var usedLinks: Set<Int> = []
-    /// The value of `deliveredCount` at the start of the current second.
-    var deliveredBefore = (count: 0, at: Instant.zero)
-    /// True if a message storm has ended the run.
-    var hasMessageStorm = false
-    /// The mistakes that may still be withdrawn.
-    var provisionalMistakes: [Mistake] = []
-
-    /// Clears all times, because the run's clock restarts at zero.
-    mutating func restart() {
-        let previous = self
-        self = NodeMonitor()
-        (exitsByNode, reportedKinds, provisionalMistakes) = (
-            previous.exitsByNode, previous.reportedKinds, previous.provisionalMistakes
-        )
-        mergedLines = previous.mergedLines
-    }
-}
-
-/// Programs that start, end, or hang.
+/// The periodic checks for programs that exit, hang or flood. They find mistakes that no single
+/// message shows, such as `n1 has not read its input for two seconds`.
+///
+/// `monitor` holds what one check remembers for the next.
 extension ProcessRun {
     /// Checks all nodes, at most once per `NodeMonitor.interval`.
     func monitorNodes() {
         let now = now
         guard now >= monitor.nextCheckTime else { return }
         monitor.nextCheckTime = now + NodeMonitor.interval
+
         for (nodeIndex, program) in programs.enumerated() {
             guard let program else { continue }
             if program.termination == nil { checkForExit(of: program, at: nodeIndex) }
+            // That check may have set `termination`.
             if program.termination == nil {
-                checkLine(of: program, at: nodeIndex, now)
-                checkInput(of: program, at: nodeIndex, now)
+                checkUnfinishedLine(of: program, at: nodeIndex, now: now)
+                checkInputBacklog(of: program, at: nodeIndex, now: now)
             }
-            checkErrors(of: nodeIndex)
-            checkOutputRate(of: nodeIndex, now)
+            checkErrorLogSize(of: nodeIndex)
+            checkOutputRate(of: nodeIndex, now: now)
         }
-        if plan.isUnattended && state == .running { checkStorm(now) }
-        let isLastNode = monitor.exitsByNode.count == programs.count && !restartsNodes
-        // There is no verdict on a run in which a node has exited on its own.
-        if plan.isUnattended && isLastNode || plan.failsFast && !monitor.exitsByNode.isEmpty {
-            endSimulation()
-        }
+
+        if plan.isUnattended && state == .running { checkForMessageStorm(now: now) }
+        if shouldEndBecauseOfExits { endSimulation() }
     }
 
-    /// Ends the run without a verdict if the nodes send far more than any protocol needs, because
-    /// such a run takes minutes and gigabytes.
-    private func checkStorm(_ now: Instant) {
-        let (count, before) = (monitor.deliveredCount, monitor.deliveredBefore)
-        guard now - before.at >= .seconds(1) else { return }
-        monitor.deliveredBefore = (count, now)
-        let rate = Int(Double(count - before.count) / (now - before.at).inSeconds)
-        // Flooding needs two messages per link and value, including acknowledgements. Several times
-        // as many are a storm if the nodes cannot keep up; far more always are.
-        let isOverloaded =
-            !monitor.timeoutCounts.isEmpty
-            || monitor.reportedKinds.values.contains { $0.contains(.tooMuchInput) }
-        let limit = 4 * monitor.usedLinks.count + (isOverloaded ? 100 : 2_000)
-        let cost = count / max(1, operationCount)
-        guard count > 100_000, rate > 2_000, cost > limit else { return }
-        monitor.hasMessageStorm = true
-        state = .abandoned(
-            "a message storm ended the run at \(now.secondsText): the nodes sent each other "
-                + "\(rate.grouped) messages a second, \(cost.grouped) per operation so far")
-    }
-
-    /// Ends the run at once. The outcome of open requests stays unknown.
-    func endSimulation() {
-        simulation?.end()
-        queueSimulationEvents()
-    }
-
-    /// True if the plan has faults that kill and restart nodes.
-    private var restartsNodes: Bool {
-        plan.scenario.nemesis.families.contains(.kill)
-            || plan.scenario.faults.contains { if case .kill = $0.fault { true } else { false } }
-    }
-
-    /// Measures a node's output rate over at least a second. After a pause it waits another second,
-    /// because the node prints its backlog.
-    private func checkOutputRate(of nodeIndex: Int, _ now: Instant) {
-        let second = TimeSpan.seconds(1)
-        guard let lines = monitor.recentLineCounts[nodeIndex], machine.time - lines.since >= second,
-            now - monitor.lastSuspension >= second, !isPaused(nodeIndex),
-            monitor.latestFaultTimes[nodeIndex].map({ now - $0 >= second }) ?? true
-        else { return }
-        monitor.recentLineCounts[nodeIndex] = nil
-        let rate = Double(lines.count) / (machine.time - lines.since).inSeconds
-        guard rate > maxLinesPerSecond else { return }
-        report(
-            .flood, nodeIndex, "prints \(Int(rate)) lines a second",
-            advice:
-                "Send a value only to nodes that may lack it: not back to where it came from, and "
-                + "not again when it comes back.")
-    }
-
-    /// The output rate that no sensible protocol exceeds: 20 lines per operation and node, plus a
-    /// margin.
-    private var maxLinesPerSecond: Double {
-        20 * plan.scenario.workload.rate * Double(plan.nodeNames.count) + 5_000
-    }
+    // MARK: Exits
 
     /// Reports a program that has exited on its own.
     func checkForExit(of program: RunningProgram, at nodeIndex: Int) {
         program.checkTermination()
-        guard let end = program.termination else { return }
-        receiveRest(of: program, at: nodeIndex)
-        monitor.exitsByNode[nodeIndex] = "\(end)"
-        reportExit(of: nodeIndex, "\(end)")
+        guard let termination = program.termination else { return }
+
+        receiveRemainingOutput(of: program, at: nodeIndex)
+        monitor.exitsByNode[nodeIndex] = "\(termination)"
+        reportExit(of: nodeIndex, "\(termination)")
     }
 
-    /// Reads the remaining output of an exited program.
-    private func receiveRest(of program: RunningProgram, at nodeIndex: Int) {
-        var buffer = [UInt8](repeating: 0, count: 1 << 16)
-        // Read at most one full pipe, because the program's children may keep printing.
-        for _ in 0..<16 where program.read(into: &buffer) { receiveLines(from: nodeIndex) }
+    private func receiveRemainingOutput(of program: RunningProgram, at nodeIndex: Int) {
+        // Read at most one full pipe, 16 times 64 KB, because the program's children may keep
+        // printing.
+        var buffer = [UInt8](repeating: 0, count: 64 << 10)
+        for _ in 0..<16 {
+            if program.read(into: &buffer) { receiveLines(from: nodeIndex) }
+        }
+        // At the end of the output, an unfinished line counts as a line.
         receiveLines(from: nodeIndex)
     }
 
-    private func checkLine(of program: RunningProgram, at nodeIndex: Int, _ now: Instant) {
+    private var shouldEndBecauseOfExits: Bool {
+        // There is no verdict on a run in which a node has exited on its own.
+        if plan.failsFast && !monitor.exitsByNode.isEmpty { return true }
+
+        let haveAllExited = monitor.exitsByNode.count == programs.count
+        return plan.isUnattended && haveAllExited && !restartsNodes
+    }
+
+    /// True if the plan has faults that kill and restart nodes.
+    private var restartsNodes: Bool {
+        if plan.scenario.nemesis.families.contains(.kill) { return true }
+        for scheduled in plan.scenario.faults {
+            if case .kill = scheduled.fault { return true }
+        }
+        return false
+    }
+
+    // MARK: Nodes that hang
+
+    /// Returns true if the run itself blocks the program: by a pause, or by not reading its output.
+    func isBlockedByTester(_ program: RunningProgram, at nodeIndex: Int) -> Bool {
+        !program.isOutputRead || messageBodies.isBackpressured(nodeIndex) || isPaused(nodeIndex)
+    }
+
+    /// Reports a node that does not end its line, and rejects a line that is already too long.
+    ///
+    /// * Symptom: the node's output stops in the middle of a line.
+    /// * Evidence: the line has not grown for a second.
+    /// * Ruled out while the tester blocks the node.
+    private func checkUnfinishedLine(of program: RunningProgram, at nodeIndex: Int, now: Instant) {
         let line = program.unfinishedLine
-        guard !line.isEmpty, program.isOutputRead, !isPaused(nodeIndex),
-            !messageBodies.isBackpressured(nodeIndex)
+        guard !line.isEmpty, !isBlockedByTester(program, at: nodeIndex) else {
+            monitor.unfinishedLines[nodeIndex] = nil
+            return
+        }
+
+        let byteCount = program.unfinishedLength
+        if byteCount > Packet.lineLimit {
+            rejectLine(from: nodeIndex, byteCount: byteCount)
+            return
+        }
+
+        // A line that is new, or has grown, starts the second again.
+        guard let earlier = monitor.unfinishedLines[nodeIndex], earlier.byteCount == byteCount
         else {
-            return monitor.unfinishedLines[nodeIndex] = nil
+            monitor.unfinishedLines[nodeIndex] = NodeMonitor.UnfinishedLine(
+                byteCount: byteCount, since: now)
+            return
         }
-        let length = program.unfinishedLength
-        if length > Packet.lineLimit { return rejectLine(from: nodeIndex, byteCount: length) }
-        guard let previous = monitor.unfinishedLines[nodeIndex], previous.length == length else {
-            return monitor.unfinishedLines[nodeIndex] = (length, now)
-        }
-        if now - previous.since < .seconds(1) { return }
+        guard now - earlier.since >= .seconds(1) else { return }
+
         report(
             .unfinishedLine, nodeIndex, "printed a line that has not ended for a second",
             evidence: [line.excerpt()],
             advice: "End each message with a newline, and flush the output after it.")
     }
 
-    private func checkInput(of program: RunningProgram, at nodeIndex: Int, _ now: Instant) {
-        let waiting = program.queuedByteCount
-        // A program blocks if its output is not read.
-        let isOutputRead = program.isOutputRead && !messageBodies.isBackpressured(nodeIndex)
+    /// Reports a node that reads its input too slowly, or not at all.
+    ///
+    /// * Symptom: input is queued for the node.
+    /// * Evidence: for two seconds, the queue has not fallen below its size at their start.
+    /// * Ruled out while the tester blocks the node.
+    private func checkInputBacklog(of program: RunningProgram, at nodeIndex: Int, now: Instant) {
+        let queuedByteCount = program.queuedByteCount
         // A node that catches up while clients are still active was not overloaded.
-        if waiting == 0 && simulation?.phase == .operating {
+        if queuedByteCount == 0 && simulation?.phase == .operating {
             withdraw(.tooMuchInput, of: nodeIndex)
         }
-        guard waiting > 0, isOutputRead, !isPaused(nodeIndex) else {
-            return monitor.inputBacklogs[nodeIndex] = nil
+        guard queuedByteCount > 0, !isBlockedByTester(program, at: nodeIndex) else {
+            monitor.inputBacklogs[nodeIndex] = nil
+            return
         }
-        let start = monitor.inputBacklogs[nodeIndex]
-        guard let start, waiting >= start.waiting else {
-            return monitor.inputBacklogs[nodeIndex] = (now, waiting, program.writtenByteCount)
+
+        // A backlog that is new, or has shrunk, starts the two seconds again.
+        guard let earlier = monitor.inputBacklogs[nodeIndex],
+            queuedByteCount >= earlier.queuedByteCount
+        else {
+            monitor.inputBacklogs[nodeIndex] = NodeMonitor.InputBacklog(
+                since: now, queuedByteCount: queuedByteCount,
+                writtenByteCount: program.writtenByteCount)
+            return
         }
-        if now - start.at < .seconds(2) { return }
-        let backlog = "\(waiting >> 10) KB wait for it; more than 64 MB are dropped."
-        if program.writtenByteCount == start.taken {
+        guard now - earlier.since >= .seconds(2) else { return }
+
+        let hasReadNothing = program.writtenByteCount == earlier.writtenByteCount
+        let backlog = "\(queuedByteCount >> 10) KB wait for it; more than 64 MB are dropped."
+        if hasReadNothing {
             report(
                 .notReading, nodeIndex, "has not read its input for two seconds",
                 advice: "\(backlog) Read standard input all the time, and do not wait for a reply "
@@ -206,57 +153,86 @@ extension ProcessRun {
         }
     }
 
-    private func isPaused(_ nodeIndex: Int) -> Bool { pausedNodes.contains(NodeID(nodeIndex)) }
+    // MARK: Nodes that flood
 
-    /// True if the node is paused, or if a fault has affected it within the last 10 s, so that
-    /// requests and replies may have been lost or late.
-    func hasRecentFault(at nodeIndex: Int) -> Bool {
-        isPaused(nodeIndex)
-            || monitor.latestFaultTimes[nodeIndex].map { now - $0 < .seconds(10) } ?? false
-    }
-
-    private func checkErrors(of nodeIndex: Int) {
+    /// Truncates a node's standard error log if it is too long, and reports that.
+    private func checkErrorLogSize(of nodeIndex: Int) {
         guard NodeLogs.truncateIfTooLong(stderrPath(of: nodeIndex)) else { return }
-        let size = NodeLogs.maxByteCount >> 20
+        let megabytes = NodeLogs.maxByteCount >> 20
         report(
-            .errorFlood, nodeIndex, "has printed \(size) MB to standard error",
-            advice: "Its log keeps the first \(size / 2) MB and the latest lines. Print less.")
+            .errorFlood, nodeIndex, "has printed \(megabytes) MB to standard error",
+            advice: "Its log keeps the first \(megabytes / 2) MB and the latest lines. Print less.")
     }
 
-    // MARK: Faults of nodes
+    /// Reports a node that prints more than `maxLinesPerSecond`, measured over at least a second.
+    private func checkOutputRate(of nodeIndex: Int, now: Instant) {
+        guard let lines = monitor.recentLineCounts[nodeIndex],
+            machine.time - lines.since >= .seconds(1)
+        else { return }
+        // After a pause, wait another second, because the node prints its backlog.
+        if wasInterruptedWithinSecond(nodeIndex, now: now) { return }
 
-    /// Kills, restarts, pauses or resumes the program at `nodeIndex`.
-    func perform(_ change: NodeChange, at nodeIndex: Int) {
-        monitor.latestFaultTimes[nodeIndex] = now
-        readListParser.forget(nodeIndex)
-        switch change {
-        case .killed:
-            trafficLog.recordKill(plan.nodeNames[nodeIndex])
-            pausedNodes.remove(NodeID(nodeIndex))
-            if let program = programs[nodeIndex], program.termination == nil {
-                checkForExit(of: program, at: nodeIndex)
-            }
-            programs[nodeIndex]?.send(.kill)
-            programs[nodeIndex]?.checkTermination(waits: true)
-        case .restarted:
-            do throws(ProgramFailure) {
-                programs[nodeIndex] = try startProgram(at: nodeIndex)
-                initialize(nodeIndex)
-            } catch {
-                programs[nodeIndex] = nil
-                reportExit(of: nodeIndex, "could not be started again: \(error)")
-            }
-        case .paused:
-            pausedNodes.insert(NodeID(nodeIndex))
-            programs[nodeIndex]?.send(.pause)
-        case .resumed:
-            pausedNodes.remove(NodeID(nodeIndex))
-            programs[nodeIndex]?.send(.resume)
-        }
+        monitor.recentLineCounts[nodeIndex] = nil
+        let linesPerSecond = Double(lines.count) / (machine.time - lines.since).inSeconds
+        guard linesPerSecond > maxLinesPerSecond else { return }
+
+        report(
+            .flood, nodeIndex, "prints \(Int(linesPerSecond)) lines a second",
+            advice:
+                "Send a value only to nodes that may lack it: not back to where it came from, and "
+                + "not again when it comes back.")
     }
 
-    func startProgram(at nodeIndex: Int) throws(ProgramFailure) -> RunningProgram {
-        try RunningProgram(
-            plan.command, on: machine, at: nodeIndex, errorPath: stderrPath(of: nodeIndex))
+    /// Returns true if the last second had a suspension of this process, or a fault of the node.
+    private func wasInterruptedWithinSecond(_ nodeIndex: Int, now: Instant) -> Bool {
+        let second = TimeSpan.seconds(1)
+        if now - monitor.lastSuspension < second || isPaused(nodeIndex) { return true }
+        guard let faultTime = monitor.latestFaultTimes[nodeIndex] else { return false }
+        return now - faultTime < second
+    }
+
+    /// The output rate that no sensible protocol exceeds: 20 lines per operation and node, plus a
+    /// margin.
+    private var maxLinesPerSecond: Double {
+        20 * plan.scenario.workload.rate * Double(plan.nodeNames.count) + 5_000
+    }
+
+    // MARK: Message storms
+
+    /// The number of messages between nodes that a storm exceeds, in total and per second.
+    private static var stormMessageCount: Int { 100_000 }
+    private static var stormMessagesPerSecond: Int { 2_000 }
+
+    /// Ends the run without a verdict if the nodes send far more than any protocol needs, because
+    /// such a run takes minutes and gigabytes. Checks at most once per second.
+    private func checkForMessageStorm(now: Instant) {
+        let earlier = monitor.latestDeliverySample
+        let elapsed: TimeSpan = now - earlier.time
+        guard elapsed >= .seconds(1) else { return }
+        let count = monitor.deliveredCount
+        monitor.latestDeliverySample = NodeMonitor.DeliverySample(count: count, time: now)
+
+        let perSecond = Int(Double(count - earlier.count) / elapsed.inSeconds)
+        let perOperation = count / max(1, operationCount)
+        let isHeavyTraffic =
+            count > Self.stormMessageCount && perSecond > Self.stormMessagesPerSecond
+        guard isHeavyTraffic, perOperation > maxMessagesPerOperation else { return }
+
+        monitor.hasMessageStorm = true
+        state = .abandoned(
+            "a message storm ended the run at \(now.secondsText): the nodes sent each other "
+                + "\(perSecond.grouped) messages a second, \(perOperation.grouped) per operation so far"
+        )
+    }
+
+    /// The most messages per operation that are not a storm.
+    ///
+    /// Flooding needs two messages per link and value, including acknowledgements. Several times as
+    /// many are a storm if the nodes cannot keep up; far more always are.
+    private var maxMessagesPerOperation: Int {
+        let hasTimeouts = !monitor.timeoutCounts.isEmpty
+        let hasTooMuchInput = monitor.reportedKinds.values.contains { $0.contains(.tooMuchInput) }
+        let margin = (hasTimeouts || hasTooMuchInput) ? 100 : 2_000
+        return 4 * monitor.usedLinks.count + margin
     }
 }

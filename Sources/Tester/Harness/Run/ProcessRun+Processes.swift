@@ -1,91 +1,127 @@
 import Engine
 import Text
 
-/// The observations that come from the nodes' processes: their standard error, and their stacks.
+/// The observations that come from the nodes' processes: their stacks, and their standard error.
+///
+/// An *observation* is a fact for the final report that names no cause, such as
+/// `n0 (and similarly n1, n2) printed to standard error`, followed by the lines.
 extension ProcessRun {
     /// The maximum number of observations of each kind.
     private static let observationLimit = 3
     /// The maximum number of nodes that are asked for their stacks.
     private static let stackRequestLimit = 32
+    /// The number of bytes that are read at each end of a long log.
+    private static let logPartLength: Int64 = 1 << 17
+
+    // MARK: Stacks
 
     /// Collects the stacks of running nodes, and kills them. Nodes with similar stacks share an
     /// observation.
     func takeStackObservations(ofNodesAt nodeIndices: [Int]) -> [Observation] {
-        // A node whose output is ignored is blocked by the tester, not by its own bug.
-        let running = Set(nodeIndices).sorted().filter { nodeIndex in
+        // The stack of a node that the tester blocks would not show the node's own bug.
+        let candidates = Set(nodeIndices).sorted().filter { nodeIndex in
             guard let program = programs[nodeIndex] else { return false }
-            return program.termination == nil && program.isOutputRead
-                && !messageBodies.isBackpressured(nodeIndex)
-                && !pausedNodes.contains(NodeID(nodeIndex))
+            return program.termination == nil && !isBlockedByTester(program, at: nodeIndex)
         }
-        .prefix(Self.stackRequestLimit)
-        if running.isEmpty { return [] }
+        let askedIndices = Array(candidates.prefix(Self.stackRequestLimit))
+        if askedIndices.isEmpty { return [] }
+
         let instant = timeOfRun
-        let dumps = machine.takeStacks(of: Array(running))
-        let named = running.compactMap { nodeIndex in
-            dumps[nodeIndex].map { (plan.nodeNames[nodeIndex], $0) }
+        let dumps = machine.takeStacks(of: askedIndices)
+        let namedDumps = askedIndices.compactMap { nodeIndex in
+            dumps[nodeIndex].map { dump in (plan.nodeNames[nodeIndex], dump) }
         }
-        return StackSummary.all(of: named).prefix(Self.observationLimit)
-            .map { $0.observation(at: instant) }
+
+        let summaries = StackSummary.all(of: namedDumps).prefix(Self.observationLimit)
+        return summaries.map { $0.observation(at: instant) }
     }
+
+    // MARK: Standard error
 
     /// Returns the last lines on standard error of the nodes at `nodeIndices` and, if `isFailure`
     /// is true, the errors and warnings of all other nodes. Nodes with similar lines share an
     /// observation, and lines that a mistake quotes are left out.
     func stderrObservations(ofNodesAt nodeIndices: [Int], isFailure: Bool) -> [Observation] {
-        // A report has the first mistake of each kind, and may leave out mere consequences.
-        let worst = Mistake.Kind.allCases.first { firstMistakes[$0] != nil }
-        let shown = firstMistakes.values.filter { !$0.kind.isConsequence || $0.kind == worst }
-            .flatMap { [$0.finding] + $0.shownEvidence }.joined(separator: "\n")
-        var (endings, errors) = (SharedExcerpts(), SharedExcerpts())
-        var told: Set<[UInt8]> = []
+        let quotedText = textOfReportedMistakes
+
+        // 1. The last lines of the given nodes.
+        var endings = SharedExcerpts()
+        var keysInEndings: Set<[UInt8]> = []
         for nodeIndex in Set(nodeIndices).sorted() {
             let log = errorLog(of: nodeIndex)
-            let lines = log.lastLineIndices(excluding: shown)
-            told.formUnion(lines.map { ErrorLog.deduplicationKey(of: log.lines[$0]) })
-            endings.add(log.text(of: lines), of: plan.nodeNames[nodeIndex])
+            let lineIndices = log.lastLineIndices(excluding: quotedText)
+            for index in lineIndices {
+                keysInEndings.insert(ErrorLog.deduplicationKey(of: log.lines[index]))
+            }
+            endings.add(log.text(of: lineIndices), of: plan.nodeNames[nodeIndex])
         }
-        for nodeIndex in plan.nodeNames.indices where isFailure && !nodeIndices.contains(nodeIndex)
-        {
+
+        // 2. The errors and warnings of the other nodes, unless one of those lines is similar.
+        var errors = SharedExcerpts()
+        let otherIndices =
+            isFailure ? plan.nodeNames.indices.filter { !nodeIndices.contains($0) } : []
+        for nodeIndex in otherIndices {
             let log = errorLog(of: nodeIndex)
-            let entries = log.distinctEntries.filter {
-                !told.contains(log.deduplicationKey(of: $0))
+            let newEntries = log.distinctEntries.filter { entry in
+                !keysInEndings.contains(log.deduplicationKey(of: entry))
             }
-            for entry in entries.prefix(Self.observationLimit) {
-                let lines = log.text(of: log.excerptIndices(of: entry, excluding: shown))
-                errors.add(
-                    lines, of: plan.nodeNames[nodeIndex], key: [log.deduplicationKey(of: entry)])
+            for entry in newEntries.prefix(Self.observationLimit) {
+                let lines = log.text(of: log.excerptIndices(of: entry, excluding: quotedText))
+                let key = [log.deduplicationKey(of: entry)]
+                errors.add(lines, of: plan.nodeNames[nodeIndex], key: key)
             }
         }
-        return (endings.excerpts + errors.excerpts).prefix(Self.observationLimit).map { excerpt in
+
+        let excerpts = (endings.excerpts + errors.excerpts).prefix(Self.observationLimit)
+        return excerpts.map { excerpt in
             Observation(
-                .standardError, at: timeOfRun, "\(excerpt.who) printed to standard error",
+                .standardError, at: timeOfRun, "\(excerpt.subject) printed to standard error",
                 evidence: excerpt.lines)
         }
+    }
+
+    /// The findings and the evidence that the report shows anyway. It has the first mistake of each
+    /// kind, and may leave out mere consequences.
+    private var textOfReportedMistakes: String {
+        let worstKind = Mistake.Kind.allCases.first { firstMistakes[$0] != nil }
+
+        var lines: [String] = []
+        for mistake in firstMistakes.values {
+            let mayBeLeftOut = mistake.kind.isConsequence && mistake.kind != worstKind
+            if mayBeLeftOut { continue }
+            lines.append(mistake.finding)
+            lines += mistake.shownEvidence
+        }
+        return lines.joined(separator: "\n")
     }
 
     /// Returns the end of a node's log, plus its start if the log is long, because many errors
     /// appear only once.
     private func errorLog(of nodeIndex: Int) -> ErrorLog {
-        let (path, length) = (stderrPath(of: nodeIndex), Int64(1 << 17))
-        let end = StderrLines(endOf: path, length: length).lines
-        let earlier = min(length, NodeLogs.lengthWithoutStacks(of: path) - length)
-        guard earlier > 0 else { return ErrorLog(end) }
-        return ErrorLog(
-            StderrLines(FilePart(of: path, atMost: earlier).bytes).lines.dropLast() + end)
+        let path = stderrPath(of: nodeIndex)
+        let lastLines = StderrLines(endOf: path, length: Self.logPartLength).lines
+
+        let remainingLength = NodeLogs.lengthWithoutStacks(of: path) - Self.logPartLength
+        guard remainingLength > 0 else { return ErrorLog(lastLines) }
+
+        // The last line of the start may be cut off.
+        let start = FilePart(of: path, atMost: min(Self.logPartLength, remainingLength))
+        let firstLines = StderrLines(start.bytes).lines.dropLast()
+        return ErrorLog(firstLines + lastLines)
     }
 }
 
 /// Excerpts from the nodes' logs. Nodes with similar lines share an excerpt.
 private struct SharedExcerpts {
     struct Excerpt {
+        /// A value that is equal for similar excerpts.
         let key: [[UInt8]]
         /// The lines of the first of the nodes.
         let lines: [String]
         var nodes: [String]
 
         /// The nodes in words, such as `n0 (and similarly n1, n2)`.
-        var who: String {
+        var subject: String {
             let others = nodes.dropFirst().listed(atMost: 7, separator: ", ")
             return nodes[0] + (others.isEmpty ? "" : " (and similarly \(others))")
         }
@@ -93,7 +129,7 @@ private struct SharedExcerpts {
 
     private(set) var excerpts: [Excerpt] = []
 
-    /// Adds lines of a node. Without a `key`, they are compared by their patterns.
+    /// Adds lines of a node. Without a `key`, the key is the `deduplicationKey` of each line.
     mutating func add(_ lines: [String], of node: String, key: [[UInt8]]? = nil) {
         if lines.isEmpty { return }
         let key = key ?? lines.map { ErrorLog.deduplicationKey(of: $0[...]) }

@@ -5,14 +5,20 @@ package import Workloads
 /// A run of real nodes on the simulated network: starts their programs, routes their messages, and
 /// kills them.
 ///
-/// It is an event loop. Call `turn` repeatedly until `state` is `over` or `abandoned`, and collect
-/// the results with `takeUpdates`.
+///     programs ◀── lines of JSON ──▶ ProcessRun ◀── sends, deliveries ──▶ simulation
 ///
-/// Time zero is when all nodes are ready. Earlier messages between nodes arrive at once and are not
-/// counted.
+/// The `machine` provides the processes and the clock. The `simulation` decides when messages
+/// arrive, when clients begin operations, and when faults strike.
+///
+/// The run is an event loop. Call `runTurn` repeatedly until `state` is `over` or `abandoned`, and
+/// collect the results with `takeUpdates`.
+///
+/// Time zero follows the *setup*, in which all nodes get ready. Messages between nodes during the
+/// setup arrive at once and are not counted.
 package final class ProcessRun {
     /// The progress of a run.
     package enum State: Hashable, Sendable {
+        /// The setup: the run waits for the nodes' replies to `init` or `topology`.
         case starting
         case running
         case over
@@ -38,10 +44,9 @@ package final class ProcessRun {
         case clientMessage(from: String, to: String, body: [UInt8])
     }
 
-    /// The time-outs for `init`, and for the setup requests after it.
-    static let setupTimeouts = (
-        initialization: TimeSpan.seconds(10), preparation: TimeSpan.seconds(5)
-    )
+    /// The maximum time that a turn counts for. Turns are shorter unless the machine is overloaded.
+    /// Any time beyond it is a *suspension*, which the run's clock leaves out.
+    private static let maxTurnDuration = TimeSpan.milliseconds(200)
 
     package let plan: TestPlan
     package internal(set) var state = State.starting
@@ -59,6 +64,7 @@ package final class ProcessRun {
     let idsByAddress: [String: NodeID]
     let addresses: [String]
     var services: Services
+    var pausedNodes = NodeSet()
 
     // MARK: Messages
 
@@ -76,12 +82,18 @@ package final class ProcessRun {
     var forwardCount = 0
     /// The latest forwarded message of each client.
     var latestForwards: [String: ForwardedMessage] = [:]
+    var trafficLog = TrafficLog()
+    /// The number of lines given to nodes.
+    private var inputLineCount = 0
+    private var readBuffer = [UInt8](repeating: 0, count: 1 << 18)
+
+    // MARK: Clients
+
     var clients: any WorkloadClients
     var clientTracker = ClientTracker()
     /// The requests that have not reached their nodes, each with its line, by the number of the
     /// operation.
     var requestsInFlight: [Int: (call: ClientTracker.PendingCall, line: [UInt8])] = [:]
-    var trafficLog = TrafficLog()
     var readListParser = ReadListParser()
     /// The messages of clients that belong to the next events, by the number of the operation.
     var clientMessages: [Int: ClientMessage] = [:]
@@ -89,31 +101,34 @@ package final class ProcessRun {
     var valueCount = 0
     /// The number of operations that clients have begun.
     var operationCount = 0
-    /// The number of lines given to nodes.
-    private var lineCount = 0
-    private var buffer = [UInt8](repeating: 0, count: 1 << 18)
 
     // MARK: Time
 
-    /// The time zero of the run.
+    /// The time zero of the run, on the machine's clock. A suspension moves it forward.
     var start: Instant
-    /// The time on the machine's clock at the latest call of `noteDelay`.
-    private var latestTurn: Instant
+    /// The time of the latest call of `recordDelay`, on the machine's clock.
+    private var latestDelayCheck: Instant
     private(set) var eventLoopDelays = EventLoopDelays()
     /// The time that each node waited for a CPU while it started; empty unless latencies count.
-    private(set) var initialCPUWaits: [TimeSpan] = []
-    /// The time up to which all output of the nodes has been read.
+    var initialCPUWaits: [TimeSpan] = []
+    /// The time of the run up to which all output of the nodes has been read.
     var readUntil = Instant.zero
-    /// The deadline for replies to setup requests. Missing it aborts the run.
-    private var setupDeadline: Instant
-    private var isInitialized = false
+    /// The deadline for replies to setup requests, on the machine's clock. If a node misses it, the
+    /// run is abandoned.
+    var setupDeadline: Instant
+    /// True once all nodes have answered their first `init`.
+    var areNodesInitialized = false
+
+    // MARK: Mistakes
+
     var monitor = NodeMonitor()
     /// The first mistake of each kind that was noticed while the nodes ran.
     var firstMistakes: [Mistake.Kind: Mistake] = [:]
     /// The latest "not the leader" error of each node. Correct nodes send these too, so they are
     /// reported only if the run is not valid.
     var notLeaderErrors: [Mistake] = []
-    var pausedNodes = NodeSet()
+
+    // MARK: Start and end
 
     /// Starts the nodes of `plan`. Throws if their program cannot be run. The folder for standard
     /// error must exist.
@@ -128,18 +143,80 @@ package final class ProcessRun {
             uniquingKeysWith: { first, _ in first })
         clients = plan.workload.makeClients(plan.setup)
         services = Services(seed: plan.scenario.seed, isSequential: plan.hasMonotonicSeqKV)
+
         start = machine.time
-        latestTurn = start
-        setupDeadline = start + Self.setupTimeouts.initialization
+        latestDelayCheck = start
+        setupDeadline = start + Self.initializationTimeout
+
         if plan.isStressed { machine.allowStalls(seed: plan.scenario.seed) }
         for nodeIndex in plan.nodeNames.indices { programs.append(try startProgram(at: nodeIndex)) }
-        for nodeIndex in plan.nodeNames.indices { initialize(nodeIndex) }
+        for nodeIndex in plan.nodeNames.indices { sendInit(to: nodeIndex) }
     }
 
-    /// The time since the first operation or, during setup, since the programs started. It stands
-    /// still during a suspension, which the next turn takes out of the run.
-    package var now: Instant {
-        .zero + (min(machine.time, latestTurn + Self.maxTurnDuration) - start)
+    /// Starts a program for the node at `nodeIndex`. The caller stores it in `programs`.
+    func startProgram(at nodeIndex: Int) throws(ProgramFailure) -> RunningProgram {
+        try RunningProgram(
+            plan.command, on: machine, at: nodeIndex, errorPath: stderrPath(of: nodeIndex))
+    }
+
+    /// Ends the run at once. The outcome of open requests stays unknown.
+    func endSimulation() {
+        simulation?.end()
+        queueSimulationEvents()
+    }
+
+    /// Checks all programs one last time. Returns a description of each unexpected exit, such as
+    /// `n0 ended with status 1`.
+    func collectExits() -> [String] {
+        for (nodeIndex, program) in programs.enumerated() {
+            if let program, program.termination == nil { checkForExit(of: program, at: nodeIndex) }
+            reportTrailingText(from: nodeIndex)
+        }
+        reportThreadErrors()
+
+        let exits = monitor.exitsByNode.sorted { $0.key < $1.key }
+        return exits.map { nodeIndex, termination in "\(plan.nodeNames[nodeIndex]) \(termination)" }
+    }
+
+    /// Kills all programs, and waits until they have terminated.
+    func killAllPrograms() {
+        for program in programs { program?.send(.kill) }
+        for program in programs { program?.checkTermination(waits: true) }
+    }
+
+    // MARK: The event loop
+
+    /// Runs one turn of the event loop, waiting at most `limit` for something to happen.
+    package func runTurn(atMost limit: TimeSpan = .milliseconds(50)) {
+        guard state.isActive else { return }
+
+        // 1. Give the nodes everything that is due.
+        recordDelay(afterWaiting: .zero)
+        deliverDueMessages()
+        flushInput()
+
+        // 2. Wait until a node prints, or the next event is due.
+        let wait = timeUntilNextEvent(atMost: limit)
+        let nodesWithOutput = waitForOutput(atMost: wait)
+        recordDelay(afterWaiting: wait)
+        let endOfWait = now
+
+        // 3. Read the output. Advance the network first, because output is timestamped when it is
+        // read.
+        deliverDueMessages()
+        for nodeIndex in nodesWithOutput {
+            _ = programs[nodeIndex]?.read(into: &readBuffer)
+            receiveLines(from: nodeIndex)
+        }
+        readUntil = endOfWait
+
+        // 4. Give the nodes what has become due meanwhile, and check on them.
+        deliverDueMessages()
+        flushInput()
+        monitorNodes()
+
+        if state == .starting { advanceSetup() }
+        if state == .running && simulation?.phase == .finished { state = .over }
     }
 
     /// Returns everything that has happened since the last call, in order.
@@ -148,41 +225,33 @@ package final class ProcessRun {
         return pendingNotifications
     }
 
-    /// Runs one turn of the event loop, waiting at most `limit` for something to happen.
-    package func runTurn(atMost limit: TimeSpan = .milliseconds(50)) {
-        guard state.isActive else { return }
-        noteDelay(afterWaiting: .zero)
-        deliverDueMessages()
-        flush()
+    /// Returns the time until the simulation's next event or a client's next deadline.
+    private func timeUntilNextEvent(atMost limit: TimeSpan) -> TimeSpan {
         var wait = limit
-        for next in [simulation?.nextInstant, clientTracker.nextDeadline].compactMap(\.self) {
-            wait = min(wait, max(.zero, next - now))
+        if let event = simulation?.nextInstant { wait = min(wait, max(.zero, event - now)) }
+        if let deadline = clientTracker.nextDeadline {
+            wait = min(wait, max(.zero, deadline - now))
         }
-        let printing = waitForOutput(atMost: wait)
-        noteDelay(afterWaiting: wait)
-        let heard = now
-        // Advance the network first, because output is timestamped when it is read.
-        deliverDueMessages()
-        for nodeIndex in printing {
-            _ = programs[nodeIndex]?.read(into: &buffer)
-            receiveLines(from: nodeIndex)
-        }
-        readUntil = heard
-        deliverDueMessages()
-        flush()
-        monitorNodes()
-        if state == .starting { prepare() }
-        if state == .running && simulation?.phase == .finished { state = .over }
+        return wait
     }
 
-    /// The maximum time that a turn counts for. Turns are shorter unless the machine is overloaded.
-    private static let maxTurnDuration = TimeSpan.milliseconds(200)
+    // MARK: The clock
 
-    /// Records how late this process is, if it has waited for at most `wait` since the last call.
-    private func noteDelay(afterWaiting wait: TimeSpan) {
+    /// The time since the first operation or, during setup, since the programs started. It stands
+    /// still during a suspension, which the next turn takes out of the run.
+    package var now: Instant {
+        let machineTime = min(machine.time, latestDelayCheck + Self.maxTurnDuration)
+        return .zero + (machineTime - start)
+    }
+
+    /// The time of the run; zero before the first operation.
+    var timeOfRun: Instant { state == .starting ? .zero : now }
+
+    /// Records how late this process is. Since the last call, it has meant to wait at most `wait`.
+    private func recordDelay(afterWaiting wait: TimeSpan) {
         let time = machine.time
-        let elapsed: TimeSpan = time - latestTurn
-        latestTurn = time
+        let elapsed: TimeSpan = time - latestDelayCheck
+        latestDelayCheck = time
 
         let suspension = max(.zero, elapsed - max(wait, Self.maxTurnDuration))
         skipSuspension(suspension)
@@ -200,130 +269,35 @@ package final class ProcessRun {
         if suspension > .seconds(1) { monitor.lastSuspension = now }
     }
 
-    /// Checks all programs one last time. Returns a description of each unexpected exit.
-    func collectExits() -> [String] {
-        for (nodeIndex, program) in programs.enumerated() {
-            if let program, program.termination == nil { checkForExit(of: program, at: nodeIndex) }
-            reportTrailingText(from: nodeIndex)
-        }
-        reportThreadErrors()
-        return monitor.exitsByNode.sorted { $0.key < $1.key }.map { "\(plan.nodeNames[$0]) \($1)" }
-    }
-
-    /// Kills all programs.
-    func killAllPrograms() {
-        for program in programs { program?.send(.kill) }
-        for program in programs { program?.checkTermination(waits: true) }
-    }
-
-    // MARK: Preparation
-
-    /// Sends `init` to a node that has just started.
-    func initialize(_ nodeIndex: Int) {
-        let names = JSONValue.array(plan.nodeNames.map { .string($0) })
-        let call = ClientRequest(
-            "init", [("node_id", .string(plan.nodeNames[nodeIndex])), ("node_ids", names)])
-        sendRequest(clientTracker.begin(call, at: NodeID(nodeIndex)))
-    }
-
-    /// Advances the setup once all nodes have replied to the current setup request.
-    private func prepare() {
-        let waiting = clientTracker.pendingSetupCalls
-        if let call = waiting.first {
-            if machine.time > setupDeadline || waiting.contains(where: { !isOutputRead($0.node) }) {
-                abandon(becauseOf: waiting.first { !isOutputRead($0.node) } ?? call)
-            }
-            return
-        }
-        if !isInitialized {
-            isInitialized = true
-            setupDeadline = machine.time + Self.setupTimeouts.preparation
-            if sendTopology(in: plan.scenario.overlay) { return }
-        }
-        if let obstacle = plan.workload.setupProblem(in: plan.setup) {
-            state = .abandoned(obstacle)
-            return
-        }
-        if ChallengeLimits.areMeant(for: plan.scenario) {
-            initialCPUWaits = plan.nodeNames.indices.map(machine.totalCPUWait)
-        }
-        start = Self.nextStart(after: machine.time)
-        readUntil = .zero
-        monitor.restart()
-        _ = machine.takeLongestCPUWait()
-        var scenario = plan.scenario
-        // Otherwise, with fast nodes, the first client of a large group would do nearly everything.
-        scenario.workload.hasRandomTurns = clients.picksClientsAtRandom
-        simulation = LiveSimulation(scenario, serviceCount: Services.addresses.count)
-        simulation?.doClientsTimeOut = false
-        setStress(plan.isStressed)
-        state = .running
-    }
-
-    /// Returns the next tenth of a second on the machine's clock. Nodes whose timers follow that
-    /// clock then have the same phases as in the simulation, where it begins at zero.
-    private static func nextStart(after now: Instant) -> Instant {
-        let step: Int64 = 100_000
-        return Instant(microseconds: (now.microseconds / step + 1) * step)
-    }
-
-    /// Sends each node its neighbours. Returns false if the workload has no `topology` request.
-    private func sendTopology(in overlay: Overlay) -> Bool {
-        let lists = overlay.neighbors(nodeCount: plan.nodeNames.count)
-        let neighbors = zip(plan.nodeNames, lists).map { name, list in
-            (name, list.map { plan.nodeNames[$0.index] })
-        }
-        guard let call = plan.workload.setupRequest(neighbors: neighbors) else { return false }
-        for nodeIndex in plan.nodeNames.indices {
-            sendRequest(clientTracker.begin(call, at: NodeID(nodeIndex)))
-        }
-        return true
-    }
-
-    private func isOutputRead(_ node: NodeID) -> Bool {
-        guard let program = programs[node.index] else { return false }
-        return program.isOutputRead && program.termination == nil
-    }
-
-    private func abandon(becauseOf call: ClientTracker.PendingCall) {
-        let name = plan.nodeNames[call.node.index]
-        reportTimeout(of: call)
-        let end = programs[call.node.index]?.termination.map { "\($0) before it answered" }
-        // A node that is no longer read, or whose reply was dropped, may have answered.
-        let kinds = monitor.reportedKinds[name] ?? []
-        let isUnusable =
-            !isOutputRead(call.node)
-            || !kinds.isDisjoint(with: [.unexpectedReply, .misdirectedReply])
-        let finding = end ?? (isUnusable ? "gave no usable answer to" : "did not answer")
-        state = .abandoned("\(name) \(finding) \(call.call.type)")
-    }
-
     // MARK: Commands
 
     /// Carries out a command; ignored before the first operation and after the end.
     package func apply(_ command: LiveCommand) {
         guard state == .running else { return }
         deliverDueMessages()
+
         if case .restart(let node) = command, programs[node.index]?.termination != nil {
             // The simulated network may not know that the program has exited.
             simulation?.apply(.strike(.kill(.nodes(.nodes(NodeSet([node]))))))
         }
         simulation?.apply(command)
+
         if case .change(let change) = command, let overlay = change.overlay {
             _ = sendTopology(in: overlay.seeded(plan.scenario.seed))
         }
         deliverDueMessages()
     }
 
-    // MARK: Streams
+    // MARK: Input and output of the programs
 
-    private func flush() {
+    private func flushInput() {
         for program in programs { program?.flush() }
     }
 
     /// Waits until a node has output or can take input. Returns the nodes that have output.
     private func waitForOutput(atMost limit: TimeSpan) -> [Int] {
-        var (readers, writers): ([Int], [Int]) = ([], [])
+        var readers: [Int] = []
+        var writers: [Int] = []
         for (nodeIndex, program) in programs.enumerated() {
             guard let program else { continue }
             if program.isReadable && !messageBodies.isBackpressured(nodeIndex) {
@@ -336,16 +310,15 @@ package final class ProcessRun {
 
     /// Sends a client's request to its node. `line` is the encoded request, if already available.
     func sendRequest(_ call: ClientTracker.PendingCall, _ line: [UInt8]? = nil) {
-        let (body, node) = (call.body, call.node)
-        let line = line ?? self.makeInputLine(body.bytes, from: call.client, to: node)
+        let body = call.body
+        let text = body.bytes
+        let line = line ?? makeInputLine(text, from: call.client, to: call.node)
+
         trafficLog.clients.insert(call.client)
         trafficLog.recordSend(
-            body, body.bytes, from: call.client, to: addresses[node.index], at: timeOfRun)
-        programs[node.index]?.write(line)
+            body, text, from: call.client, to: addresses[call.node.index], at: timeOfRun)
+        programs[call.node.index]?.write(line)
     }
-
-    /// The time of the run; zero before the first operation.
-    var timeOfRun: Instant { state == .starting ? .zero : now }
 
     /// Gives a line with a message to a node. `body` is JSON text.
     func write(_ body: [UInt8], from source: String, to node: NodeID) {
@@ -353,14 +326,17 @@ package final class ProcessRun {
         programs[node.index]?.write(line)
     }
 
+    /// Wraps `body` in an envelope with the next line number, the source and the destination.
+    /// Also queues a notification of a client's message, if the plan asks for that.
     func makeInputLine(_ body: [UInt8], from source: String, to node: NodeID) -> [UInt8] {
-        defer { lineCount += 1 }
+        let destination = addresses[node.index]
         if plan.reportsClientMessages && clientTracker.isKnownClient(source) {
-            pendingNotifications.append(
-                .clientMessage(from: source, to: addresses[node.index], body: body))
+            pendingNotifications.append(.clientMessage(from: source, to: destination, body: body))
         }
-        return PrintedMessage.line(
-            number: lineCount, from: source, to: addresses[node.index], body: body)
+
+        let number = inputLineCount
+        inputLineCount += 1
+        return PrintedMessage.line(number: number, from: source, to: destination, body: body)
     }
 }
 

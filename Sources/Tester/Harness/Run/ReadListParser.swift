@@ -4,7 +4,13 @@ import Maelstrom
 /// Parses the long lists in replies to set reads, without creating a `JSONValue` per element.
 ///
 /// Each list has all values so far. Most nodes keep their order, so a list is parsed only from its
-/// first difference to the node's previous list.
+/// first difference to the node's previous list:
+///
+///     previous: 0,1,2,3,4,7
+///     new:      0,1,2,3,4,5,6,7
+///                         ^ from here, remove the previous values and add the new values
+///
+/// This is only a fast path. Whatever it declines is left to the general JSON parser.
 struct ReadListParser {
     /// A line that is split into a list and the rest.
     struct Parts {
@@ -13,17 +19,23 @@ struct ReadListParser {
         /// The text between the brackets.
         let list: [UInt8]
 
-        /// The minimum length of a line to split, and the maximum length on each side of its list,
-        /// in bytes.
-        private static let (shortest, margin) = (512, 200)
+        /// The minimum length of a line to split, in bytes.
+        private static var minLineLength: Int { 512 }
+        /// The maximum length on each side of the list, in bytes.
+        private static var maxMarginLength: Int { 200 }
+        /// The length after which `shortText` cuts the list at the next comma, in bytes.
+        private static var evidenceLength: Int { 200 }
 
         /// Splits a line; nil if it is short, or does not consist mostly of a single list.
+        ///
+        ///     {"src":"n0","dest":"c3","body":{"type":"read_ok","messages":[0,1,…,199]}}
         init?(_ line: ArraySlice<UInt8>) {
-            guard line.count >= Self.shortest,
-                let open = line.prefix(Self.margin).firstIndex(of: UInt8(ascii: "[")),
-                let close = line.suffix(Self.margin).lastIndex(of: UInt8(ascii: "]")),
+            guard line.count >= Self.minLineLength,
+                let open = line.prefix(Self.maxMarginLength).firstIndex(of: UInt8(ascii: "[")),
+                let close = line.suffix(Self.maxMarginLength).lastIndex(of: UInt8(ascii: "]")),
                 !line[close...].contains(UInt8(ascii: "["))
             else { return nil }
+
             rest = Array(line[...open]) + line[close...]
             list = Array(line[(open + 1)..<close])
         }
@@ -31,66 +43,96 @@ struct ReadListParser {
         /// Returns the text of `body`, which was parsed from `rest`, with enough of the list's
         /// first elements to serve as evidence.
         func shortText(of body: JSONObject) -> [UInt8] {
+            let comma = list.dropFirst(Self.evidenceLength).firstIndex(of: UInt8(ascii: ","))
+            let firstElements = list[..<(comma ?? list.count)]
+
             var text = body.bytes
             let open = text.firstIndex(of: UInt8(ascii: "[")) ?? 0
-            let end = list.dropFirst(Self.margin).firstIndex(of: UInt8(ascii: ",")) ?? list.count
-            text.insert(contentsOf: list[..<end], at: open + 1)
+            text.insert(contentsOf: firstElements, at: open + 1)
             return text
         }
     }
 
-    /// The latest list of each node.
-    private var latest: [Int: (text: [UInt8], values: ValueSet)] = [:]
-    /// The values that the reads of each node have shown since it started.
-    private var shown: [Int: ValueSet] = [:]
+    private struct ParsedList {
+        let text: [UInt8]
+        let values: ValueSet
+    }
 
-    /// Returns the values in a node's list; nil unless they are distinct integers in `0..<limit`.
-    /// `limit` must never decrease between calls.
+    /// The latest list that was parsed for each node.
+    private var latestLists: [Int: ParsedList] = [:]
+    /// The values that each node's latest read has shown, for `takeNewValues`.
+    private var shownValues: [Int: ValueSet] = [:]
+
+    /// Returns the values in a node's list, such as `0,1,2` or `2, 0, 1`; nil unless they are
+    /// distinct integers in `0..<limit`. `limit` must never decrease between calls.
     mutating func values(in text: [UInt8], of nodeIndex: Int, below limit: Int) -> ValueSet? {
-        var (values, start) = (ValueSet(), 0)
-        if let previous = latest[nodeIndex] {
-            let common = text[..<text.commonPrefixLength(with: previous.text)]
-            var dropped = ValueSet()
-            if common.count > previous.text.count / 2,
-                let comma = common.lastIndex(of: UInt8(ascii: ",")),
-                Self.insert(previous.text, from: comma + 1, below: limit, into: &dropped)
-            {
-                (values, start) = (previous.values.subtracting(dropped), comma + 1)
+        var values = ValueSet()
+        var start = 0
+
+        // Reuse the elements that both lists begin with: the previous list without its tail.
+        if let previous = latestLists[nodeIndex],
+            let tailStart = Self.endOfSharedElements(of: text, previous: previous.text)
+        {
+            var tail = ValueSet()
+            if Self.parse(previous.text, from: tailStart, below: limit, into: &tail) {
+                values = previous.values.subtracting(tail)
+                start = tailStart
             }
         }
-        guard Self.insert(text, from: start, below: limit, into: &values) else { return nil }
-        latest[nodeIndex] = (text, values)
+
+        guard Self.parse(text, from: start, below: limit, into: &values) else { return nil }
+        latestLists[nodeIndex] = ParsedList(text: text, values: values)
         return values
     }
 
     /// Returns the values that the node's previous read did not show.
     mutating func takeNewValues(in values: ValueSet, of nodeIndex: Int) -> [ValueID] {
-        Array(values.subtracting(shown.updateValue(values, forKey: nodeIndex) ?? ValueSet()))
+        let previous = shownValues.updateValue(values, forKey: nodeIndex) ?? ValueSet()
+        return Array(values.subtracting(previous))
     }
 
-    /// Forgets what a node has shown, because it has lost its values.
-    mutating func forget(_ nodeIndex: Int) { shown[nodeIndex] = nil }
+    /// Forgets what a node has shown, because it may have lost its values.
+    mutating func forget(_ nodeIndex: Int) { shownValues[nodeIndex] = nil }
 
-    /// Inserts the numbers from `start` onwards. Returns false unless the text consists of new
-    /// values below `limit`, separated by a comma and at most one space.
-    private static func insert(
+    /// Returns the position after the last comma in the common prefix of two lists; nil if the
+    /// prefix has no comma, or is at most half of `previous`, whose tail would then cost more to
+    /// parse than the prefix saves.
+    private static func endOfSharedElements(of text: [UInt8], previous: [UInt8]) -> Int? {
+        let commonPrefix = text[..<text.commonPrefixLength(with: previous)]
+        guard commonPrefix.count > previous.count / 2,
+            let comma = commonPrefix.lastIndex(of: UInt8(ascii: ","))
+        else { return nil }
+        return comma + 1
+    }
+
+    /// Inserts the numbers from `start` onwards, such as `5,6, 7`. Returns false unless the text
+    /// consists of new values below `limit`, separated by a comma and at most one space.
+    private static func parse(
         _ text: [UInt8], from start: Int, below limit: Int, into values: inout ValueSet
     ) -> Bool {
         var position = start
         while true {
             if position < text.count, text[position] == UInt8(ascii: " ") { position += 1 }
-            let first = position
+
+            // Read the digits. Stopping at `limit` keeps a long number from overflowing.
+            let firstDigit = position
             var number = 0
             while position < text.count, number < limit {
+                // A byte below "0" wraps around, so one comparison rejects all other bytes.
                 let digit = text[position] &- UInt8(ascii: "0")
                 guard digit < 10 else { break }
                 number = number * 10 + Int(digit)
                 position += 1
             }
-            guard position > first, number < limit,
-                position == first + 1 || text[first] != UInt8(ascii: "0"),
-                values.insert(ValueID(number))
-            else { return false }
+            guard position > firstDigit, number < limit else { return false }
+
+            // JSON does not allow `01`.
+            let hasLeadingZero = position != firstDigit + 1 && text[firstDigit] == UInt8(ascii: "0")
+            if hasLeadingZero { return false }
+
+            let isNew = values.insert(ValueID(number))
+            guard isNew else { return false }
+
             if position == text.count { return true }
             guard text[position] == UInt8(ascii: ",") else { return false }
             position += 1

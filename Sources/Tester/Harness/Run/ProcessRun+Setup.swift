@@ -1,0 +1,137 @@
+import Engine
+import Maelstrom
+import Workloads
+
+/// The setup, which gets all nodes ready before the first operation.
+///
+/// 1. Each node gets `init`, with its own name and the names of all nodes.
+/// 2. Once all have replied, each node gets `topology`, if the workload has that request.
+/// 3. Once all have replied again, the simulation starts.
+///
+/// If a node does not reply, the run is abandoned with a reason such as `n1 did not answer init`.
+extension ProcessRun {
+    /// The time that the nodes have to answer `init`.
+    static let initializationTimeout = TimeSpan.seconds(10)
+    /// The time that the nodes have to answer `topology`.
+    private static let topologyTimeout = TimeSpan.seconds(5)
+
+    /// Takes the next step of the setup, once all nodes have replied to the current request.
+    func advanceSetup() {
+        let pendingCalls = clientTracker.pendingSetupCalls
+        if let firstCall = pendingCalls.first {
+            let isOverdue = machine.time > setupDeadline
+            if let unanswerableCall = pendingCalls.first(where: { !canAnswer($0.node) }) {
+                abandon(becauseOf: unanswerableCall)
+            } else if isOverdue {
+                abandon(becauseOf: firstCall)
+            }
+            return
+        }
+
+        if !areNodesInitialized {
+            areNodesInitialized = true
+            setupDeadline = machine.time + Self.topologyTimeout
+            let awaitsReplies = sendTopology(in: plan.scenario.overlay)
+            if awaitsReplies { return }
+        }
+
+        if let problem = plan.workload.setupProblem(in: plan.setup) {
+            state = .abandoned(problem)
+            return
+        }
+        restartMeasurements()
+        startSimulation()
+    }
+
+    // MARK: Requests
+
+    /// Sends `init` to a node that has just started.
+    func sendInit(to nodeIndex: Int) {
+        let ownName = JSONValue.string(plan.nodeNames[nodeIndex])
+        let allNames = JSONValue.array(plan.nodeNames.map { .string($0) })
+        let request = ClientRequest("init", [("node_id", ownName), ("node_ids", allNames)])
+        sendRequest(clientTracker.begin(request, at: NodeID(nodeIndex)))
+    }
+
+    /// Sends each node its neighbours. Returns false if the workload has no `topology` request.
+    func sendTopology(in overlay: Overlay) -> Bool {
+        let names = plan.nodeNames
+        let neighborIDs = overlay.neighbors(nodeCount: names.count)
+        let neighborNames = neighborIDs.map { ids in ids.map { names[$0.index] } }
+        guard let request = plan.workload.setupRequest(neighbors: Array(zip(names, neighborNames)))
+        else { return false }
+
+        for nodeIndex in names.indices {
+            sendRequest(clientTracker.begin(request, at: NodeID(nodeIndex)))
+        }
+        return true
+    }
+
+    // MARK: Success
+
+    /// Sets time zero, so that the setup does not count towards the run.
+    private func restartMeasurements() {
+        if ChallengeLimits.areMeant(for: plan.scenario) {
+            initialCPUWaits = plan.nodeNames.indices.map(machine.totalCPUWait)
+        }
+        start = Self.nextTenthOfSecond(after: machine.time)
+        readUntil = .zero
+        monitor.restart()
+        _ = machine.takeLongestCPUWait()
+    }
+
+    /// Returns the time zero for a run that is ready at `time` on the machine's clock. Nodes whose
+    /// timers follow that clock then have the same phases as in the simulation, where it begins at
+    /// zero.
+    private static func nextTenthOfSecond(after time: Instant) -> Instant {
+        let microsecondsPerTenth: Int64 = 100_000
+        let tenths = time.microseconds / microsecondsPerTenth + 1
+        return Instant(microseconds: tenths * microsecondsPerTenth)
+    }
+
+    private func startSimulation() {
+        var scenario = plan.scenario
+        // With fixed turns and fast nodes, the first client of a large group would do nearly
+        // everything.
+        scenario.workload.hasRandomTurns = clients.picksClientsAtRandom
+
+        simulation = LiveSimulation(scenario, serviceCount: Services.addresses.count)
+        // `clientTracker` keeps the deadlines instead.
+        simulation?.doClientsTimeOut = false
+        setStress(plan.isStressed)
+        state = .running
+    }
+
+    // MARK: Failure
+
+    /// Returns true if the node's program is running, and its output is still read.
+    private func canAnswer(_ node: NodeID) -> Bool {
+        guard let program = programs[node.index] else { return false }
+        return program.isOutputRead && program.termination == nil
+    }
+
+    /// Abandons the run because `call` got no reply. The reason is one of:
+    ///
+    ///     n1 ended with status 1 before it answered init
+    ///     n1 gave no usable answer to init
+    ///     n1 did not answer init
+    private func abandon(becauseOf call: ClientTracker.PendingCall) {
+        // This comes first, because it may report a misdirected reply.
+        reportTimeout(of: call)
+
+        // A node that is no longer read, or whose reply was dropped, may have answered.
+        let name = plan.nodeNames[call.node.index]
+        let kinds = monitor.reportedKinds[name] ?? []
+        let hasDroppedReply = kinds.contains(.unexpectedReply) || kinds.contains(.misdirectedReply)
+        let mayHaveAnswered = !canAnswer(call.node) || hasDroppedReply
+
+        let type = call.call.type
+        if let termination = programs[call.node.index]?.termination {
+            state = .abandoned("\(name) \(termination) before it answered \(type)")
+        } else if mayHaveAnswered {
+            state = .abandoned("\(name) gave no usable answer to \(type)")
+        } else {
+            state = .abandoned("\(name) did not answer \(type)")
+        }
+    }
+}

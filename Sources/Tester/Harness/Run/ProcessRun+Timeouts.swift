@@ -1,0 +1,184 @@
+import Engine
+import Maelstrom
+import Text
+import Workloads
+
+/// Reports a client's request that got no reply in time: `n1 did not answer read`.
+///
+/// Only the causes that are evident at once are found here. The others are diagnosed at the end of
+/// the run.
+extension ProcessRun {
+    /// Reports that a request timed out, by the first rule that applies:
+    ///
+    /// 1. The node has ended, has had a recent fault, or is no longer read: no report.
+    /// 2. One of its threads has printed an uncaught error: that error.
+    /// 3. It has sent the reply to the wrong receiver: that reply.
+    /// 4. The time-out is excused: no report.
+    /// 5. It has passed the request on: the receiver.
+    /// 6. Otherwise: its silence.
+    func reportTimeout(of call: ClientTracker.PendingCall) {
+        let nodeIndex = call.node.index
+        guard let program = programs[nodeIndex], program.termination == nil else { return }
+        // If a node's output is ignored, its mistake was already reported.
+        guard !hasRecentFault(at: nodeIndex), program.isOutputRead else { return }
+
+        let name = plan.nodeNames[nodeIndex]
+        let request = trafficLog.recordTimeout(call.messageID, of: call.client, at: name)
+        let timeoutCount = monitor.timeoutCounts[nodeIndex, default: 0] + 1
+        monitor.timeoutCounts[nodeIndex] = timeoutCount
+
+        // Later time-outs may reveal more, but each search costs more, so search at powers of two.
+        let isPowerOfTwo = timeoutCount.nonzeroBitCount == 1
+        guard isPowerOfTwo else { return }
+
+        if let errors = threadErrors(of: nodeIndex) {
+            report(errors.mistake(.threadEnded, of: name, at: request?.sentAt ?? .zero))
+            return
+        }
+        if let request, let reply = misdirectedReply(to: request, ofType: call.call.replyType) {
+            reportMisdirected(reply, from: nodeIndex)
+            return
+        }
+
+        if isTimeoutExcused(at: nodeIndex) { return }
+        if let receiver = forwardingTarget(of: call) {
+            reportUnanswered(call, forwardedTo: receiver)
+        } else {
+            reportSilence(of: program, to: call)
+        }
+    }
+
+    /// Returns true if a time-out needs no report: the node's silence or unusable reply was already
+    /// reported, or a recent fault may explain it.
+    private func isTimeoutExcused(at nodeIndex: Int) -> Bool {
+        let reported = monitor.reportedKinds[plan.nodeNames[nodeIndex]] ?? []
+        if reported.contains(.noReply) || reported.contains(.unexpectedReply) { return true }
+
+        // A fault anywhere counts, because nodes that need others may be right to wait for them.
+        if let faultTime = trafficLog.timing.lastFault, now - faultTime < Self.recentFaultPeriod {
+            return true
+        }
+        return plan.nodeNames.indices.contains(where: hasRecentFault)
+    }
+
+    // MARK: Wrong receivers
+
+    private static let addressAdvice =
+        "In a reply, 'dest' is the 'src' of the request, and 'src' the node's own name."
+
+    /// Returns a reply to `request` that went to the wrong receiver; nil if there is none.
+    ///
+    /// * Symptom: the request has timed out.
+    /// * Evidence: after it, the node sent a reply with its ID to somebody else. That reply answers
+    ///   no known request.
+    /// * Ruled out if that receiver has sent the node a request of the same type, because it may
+    ///   get replies with any number. Only a complete log can show that it has not.
+    private func misdirectedReply(to request: TrafficLog.Message, ofType replyType: String)
+        -> TrafficLog.Message?
+    {
+        let strayReply = trafficLog.messages.last { message in
+            guard message.sender == request.destination, message.type == replyType else {
+                return false
+            }
+            let fitsRequest =
+                message.inReplyTo == request.id && message.sendOrder > request.sendOrder
+            let answersNothing = message.requestIndex == nil
+            return fitsRequest && answersNothing && message.destination != request.source
+        }
+        guard let strayReply, trafficLog.isComplete else { return nil }
+
+        let hasReceiverAskedToo = trafficLog.messages.contains { message in
+            message.source == strayReply.destination && message.destination == request.destination
+                && message.type == request.type
+        }
+        return hasReceiverAskedToo ? nil : strayReply
+    }
+
+    private func reportMisdirected(_ reply: TrafficLog.Message, from nodeIndex: Int) {
+        let receiver = reply.destination == plan.nodeNames[nodeIndex] ? "itself" : reply.destination
+        report(
+            .misdirectedReply, nodeIndex,
+            "sent \(reply.type) to \(receiver), and not to the client that had asked",
+            evidence: [reply.line], advice: Self.addressAdvice)
+    }
+
+    /// Reports a node that has sent a message in the client's name instead of a reply, as in
+    /// `n1 passed write on to n0, which did not answer`.
+    private func reportUnanswered(_ call: ClientTracker.PendingCall, forwardedTo receiver: String) {
+        let nodeIndex = call.node.index
+        let request = call.call
+        let evidence = [request.body.bytes[...].excerpt()]
+
+        if receiver == plan.nodeNames[nodeIndex] {
+            report(
+                .misdirectedReply, nodeIndex,
+                "sent its answer to \(request.type) to itself, and not to the client",
+                evidence: evidence, advice: Self.addressAdvice)
+        } else {
+            report(
+                .noReply, nodeIndex,
+                "passed \(request.type) on to \(receiver), which did not answer",
+                evidence: evidence,
+                advice: "The client waits for \(request.replyType) with its own 'msg_id' as "
+                    + "'in_reply_to'.")
+        }
+    }
+
+    // MARK: Silence
+
+    private func reportSilence(of program: RunningProgram, to call: ClientTracker.PendingCall) {
+        let nodeIndex = call.node.index
+        let request = call.call
+        let kind: Mistake.Kind =
+            switch request.type {
+            case "init": .notInitialized
+            // Without the commit, the polled messages count as unread.
+            case "commit_offsets": .refusedCommit
+            default: .noReply
+            }
+
+        let hint =
+            hintFromStreams(of: program) ?? hintFromEarlierReplies(to: request, at: nodeIndex)
+        report(
+            kind, nodeIndex, "did not answer \(request.type)",
+            evidence: [request.body.bytes[...].excerpt()],
+            advice: hint + busyMachineAdvice(for: nodeIndex))
+    }
+
+    /// Returns debugging hints for a program that is in the middle of a line, or has printed
+    /// nothing; nil for any other program. The log cannot distinguish between the possible causes,
+    /// so the most likely comes first.
+    private func hintFromStreams(of program: RunningProgram) -> String? {
+        let unfinishedLength = program.unfinishedLength
+        let megabyte = 1 << 20
+        if unfinishedLength > megabyte {
+            return "It is printing a line of \(unfinishedLength / megabyte) MB, which has not "
+                + "ended yet. Send long lists in parts."
+        }
+        if unfinishedLength > 0 {
+            return "It has printed \(unfinishedLength.withNoun("byte")) without a line break. "
+                + "End each message with a newline."
+        }
+
+        if program.hasPrinted { return nil }
+        if program.hasUnreadInput {
+            return "It has not read its input yet: it is still starting, or waits for something "
+                + "else. As in Maelstrom, nodes have 10 s. Answer init first, and do slow work later."
+        }
+        return "It has not printed anything yet. Does it flush its output after each message? Does "
+            + "it handle each line when it comes, and not only at the end of its input?"
+    }
+
+    /// Returns how many requests of the same type the node has answered or, if it has answered
+    /// none, what a reply looks like.
+    private func hintFromEarlierReplies(to request: ClientRequest, at nodeIndex: Int) -> String {
+        let allRequests = trafficLog.requests(to: plan.nodeNames[nodeIndex])
+        let similar = allRequests.filter { $0.type == request.type }
+        let answeredCount = similar.count { $0.answerIndex != nil }
+
+        if answeredCount == 0 {
+            return "The client waits for \(request.replyType) with its 'msg_id' as 'in_reply_to'."
+        }
+        return "Until then, it had answered \(answeredCount) of \(similar.count) such requests."
+    }
+}
