@@ -4,352 +4,317 @@ import ProtocolFiles
 import Text
 
 /// The names of a sweep's combinations, made of the options in which they differ.
+///
+/// A *combination* is one scenario of a sweep, apart from its seed. The sweep
+/// `--topology grid,tree4 --batch-interval 0ms,50ms` has four, such as `tree4, 50ms`. Its chart
+/// draws a line, or *series*, for each topology, and labels the points with the batch interval:
+///
+///     tree4, 50ms   name(of:)         the values of all `shownOptions`
+///     tree4         seriesName(of:)   the same without `lineOption`
+///            50ms   pointLabel(of:)   the value of `lineOption`
+///
+/// Options are spelled without their `--`.
 struct CombinationNames {
-    /// The options in which combinations differ, in the order of `Scenario.options`, without `--`.
+    /// The options in which combinations differ, in the order of `Scenario.settingValues`.
     let variedOptions: [String]
-    /// The options that name a combination: those in `varied`, but with `preset` or `protocol` in
+    /// The options that name a combination: the `variedOptions`, but with `preset` or `protocol` in
     /// place of the options that follow from it.
     let shownOptions: [String]
-    /// The varied option along which a chart draws lines: the numeric or duration option with the
-    /// most values among the `lineCandidates`. Nil if there is none.
+    /// The numeric or duration option along which a chart draws lines; nil if there is none.
     let lineOption: String?
-    /// The options with the same value in all combinations: the basic ones, such as `node-count`,
-    /// and others that differ from the default.
-    private let common: [(name: String, value: String)]
-    /// The names of the presets by the combinations with seed 0; empty unless they differ.
-    private let presets: [Scenario: String]
     /// True if the sweep shows how a cluster behaves as it grows.
     let isNodeCountSweep: Bool
+
+    private let common: CommonOptions
+    /// The preset of each combination, by its scenario with seed 0; empty unless presets differ.
+    private let presets: [Scenario: String]
+    /// True if some runs of the sweep are known to be missing.
     private let isPartial: Bool
 
-    /// The name under which a script counts as an option.
-    fileprivate static let commands = "--do"
+    private static let maxPanelCount = 4
+    private static let maxSubtitleColumns = 110
 
     init(_ report: SweepReport) {
-        let options = report.combinations.lazy.map(\.scenario).optionColumns
-        let names = options.optionNames
-        let values = options.columns.map(Set.init)
-        let differing = options.differingIndices
-        // An option does not count as varied just because it is inactive in some combinations.
-        let essential = differing.filter { values[$0].subtracting([.absent]).count > 1 }
-        let areEnough = options.distinctCount(of: essential) == report.combinations.count
-        let indices = (areEnough ? essential : differing).filter { index in
-            // Nor does an option that only follows its leader.
-            guard let name = Setting.named(names[index])?.leadingSettingName,
-                let leader = names.firstIndex(of: name)
-            else { return true }
-            return options.distinctCount(of: [leader, index]) > options.distinctCount(of: [leader])
-        }
-        variedOptions = indices.map { names[$0] }
-        presets = Self.presets(in: report, variedCount: indices.count)
-        let shown = Self.shown(of: variedOptions, in: report, presets: presets)
-        self.shownOptions = shown
+        let table = report.combinations.lazy.map(\.scenario).optionColumns
+        let varied = Self.variedOptions(in: table, combinationCount: report.combinations.count)
+        variedOptions = varied.map(\.name)
 
-        let numeric = indices.filter { index in
-            shown.contains(names[index])
-                && values[index].allSatisfy { $0.numericValue != nil || $0 == .absent }
-        }
-        let candidates = Self.lineCandidates(
-            among: numeric.map { names[$0] }, on: report.chosenAxes)
-        lineOption =
-            numeric.filter { candidates.contains(names[$0]) }
-            .max { values[$0].count < values[$1].count }.map { names[$0] }
+        presets = Self.presets(in: report, variedCount: varied.count)
+        let shown = Self.shownOptions(for: variedOptions, in: report, presets: presets)
+        shownOptions = shown
+
+        let numeric = varied.filter { shown.contains($0.name) && $0.isNumeric }
+        lineOption = Self.lineOption(among: numeric, on: report.chosenAxes)
         isNodeCountSweep = lineOption == "node-count" && report.chosenAxes == nil
+
+        let differing = Set(table.differingIndices.map { table.optionNames[$0] })
+        common = CommonOptions(of: report, without: differing)
         isPartial = report.isPartial
-        common = Self.common(of: report, without: Set(differing.map { names[$0] }))
     }
 
-    /// Returns the presets that were typed. A file of runs names none, but its combinations may all
-    /// equal presets.
-    private static func presets(in report: SweepReport, variedCount: Int) -> [Scenario: String] {
-        let scenarios = report.combinations.map { $0.scenario.seeded(0) }
-        let exact = Dictionary(
-            NamedScenario.all.map { ($0.scenario.seeded(0), $0.name) },
-            uniquingKeysWith: { first, _ in first })
-        return [report.chosenPresets, variedCount > 1 ? exact : [:]].first { presets in
-            let names = Set(scenarios.map { presets[$0] })
-            return names.count > 1 && !names.contains(nil)
-        } ?? [:]
+    // MARK: Names
+
+    /// Returns the values of the `shownOptions`, such as `tree4, 50ms`; a summary of the scenario
+    /// if there is no other combination.
+    func name(of combination: SweepReport.Combination) -> String {
+        if shownOptions.isEmpty { return combination.scenario.summaryWithoutSeed }
+        return text(of: combination, for: shownOptions)
     }
 
-    private static func shown(
-        of varied: [String], in report: SweepReport, presets: [Scenario: String]
-    ) -> [String] {
-        let scenarios = report.combinations.map(\.scenario)
-        let preset = { (scenario: Scenario) in presets[scenario.seeded(0)] ?? "" }
-        var names = presets.isEmpty ? [] : ["preset"]
-        var implied = presets.isEmpty ? [] : varied
-        var groups = scenarios.grouped(by: preset).map(\.elements)
+    /// Returns the name of the chart line through `combination`: its name without `lineOption` and
+    /// the `omitted` options.
+    func seriesName(of combination: SweepReport.Combination, without omitted: [String] = [])
+        -> String
+    {
+        let options = shownOptions.filter { $0 != lineOption && !omitted.contains($0) }
+        return text(of: combination, for: options)
+    }
 
-        // The name of any other protocol is a single option.
-        let gossip = report.isEpidemic ? nil : scenarios.first { $0.textbookGossipName != nil }
-        let mixesFiles = Set(scenarios.map { $0.protocolFile == nil }).count > 1
-        let subgroups = groups.flatMap { $0.grouped(by: \.protocolName).map(\.elements) }
-        if gossip != nil || mixesFiles || !presets.isEmpty, subgroups.count > groups.count {
-            names.append("protocol")
-            implied += ["dissemination", "protocol"] + (gossip?.textbookGossipSettingNames ?? [])
-            groups = subgroups
+    /// Returns the value of `lineOption` for `combination`, such as `50ms`; empty if there are no
+    /// lines.
+    func pointLabel(of combination: SweepReport.Combination) -> String {
+        guard let lineOption else { return "" }
+        return combination.scenario.reportedValue(of: lineOption)?.text(of: lineOption) ?? "-"
+    }
+
+    /// Returns the table cell of `option` for `combination`, `-` if the option is inactive there.
+    func value(of option: String, in combination: SweepReport.Combination) -> String {
+        guard let value = shownValue(of: option, in: combination.scenario) else { return "-" }
+        return value.numericValue == nil ? value.tableText.onOneLine : value.text(of: option)
+    }
+
+    /// Returns the values of those `options` that are active in `combination`, such as
+    /// `grid, latency 50` or `2kB, d 4, idontwant`.
+    func text(of combination: SweepReport.Combination, for options: [String]) -> String {
+        let scenario = combination.scenario
+        let numberCount = options.count { scenario.reportedValue(of: $0)?.numericValue != nil }
+
+        let phrases = options.compactMap { option -> String? in
+            guard let value = shownValue(of: option, in: scenario) else { return nil }
+            return Self.phrase(for: value, of: option, isAmongNumbers: numberCount > 1)
+        }
+        return phrases.joined(separator: ", ")
+    }
+
+    /// Returns one option as a part of a name, such as `tree4`, `no fault` or `node-count 9`; nil
+    /// if the option is inactive.
+    private static func phrase(for value: SettingValue, of option: String, isAmongNumbers: Bool)
+        -> String?
+    {
+        switch value {
+        case .absent: return nil
+        case .flag(let isSet): return isSet ? option : "no-\(option)"
+        case .texts([]), .text("none"): return "no \(option)"
+        default: break
         }
 
-        return names
-            + varied.filter { option in
-                !implied.contains(option)
-                    || groups.contains { Set($0.map { $0.value(of: option) }).count > 1 }
-            }
+        let text = value.text(of: option)
+        guard value.numericValue != nil else { return text }
+
+        // Without its name, a number could belong to any of several options.
+        let hasOwnUnit = option == "bandwidth" || (option == "value-size" && text.hasSuffix("B"))
+        let isLoneDuration = value.isDuration && !isAmongNumbers
+        if hasOwnUnit || isLoneDuration { return text }
+        return "\(Setting.usualName(of: option)) \(text)"
     }
 
-    private func value(of option: String, in scenario: Scenario) -> SettingValue? {
+    private func shownValue(of option: String, in scenario: Scenario) -> SettingValue? {
         switch option {
         case "preset": presets[scenario.seeded(0)].map(SettingValue.text)
         case "protocol": .text(scenario.protocolName)
-        default: scenario.value(of: option)
+        default: scenario.reportedValue(of: option)
         }
     }
 
-    /// Begins each line that a protocol file prints with the options and the seed of its run.
+    /// Begins each line that a protocol file prints with the options and the seed of its run, such
+    /// as `tree4, 50ms, seed 42`.
     static func labelProtocolOutput(of scenarios: [Scenario]) {
         guard scenarios.contains(where: { $0.protocolFile != nil }) else { return }
-        let names = CombinationNames(
-            SweepReport(scenarios.map { .init(scenario: $0, outcomes: []) }))
+
+        let combinations = scenarios.map { SweepReport.Combination(scenario: $0, outcomes: []) }
+        let names = CombinationNames(SweepReport(combinations))
         ProtocolConsole.nameRuns { scenario in
-            let options = names.text(
-                of: .init(scenario: scenario, outcomes: []), for: names.shownOptions)
-            return (options.isEmpty ? "" : options + ", ") + "seed \(scenario.seed)"
+            let combination = SweepReport.Combination(scenario: scenario, outcomes: [])
+            let options = names.text(of: combination, for: names.shownOptions)
+            let seed = "seed \(scenario.seed)"
+            return options.isEmpty ? seed : "\(options), \(seed)"
         }
     }
 
-    private static func common(
-        of report: SweepReport, without varied: Set<String>
-    ) -> [(name: String, value: String)] {
-        guard let first = report.combinations.first?.scenario else { return [] }
-        var always: Set = ["node-count", "topology", "rate", "time-limit", "latency"]
-        var (base, preset) = (Scenario(), [(name: String, value: String)]())
-        if report.endsAtConvergence {
-            always = ["node-count", "topology", "gossip-mode"]
-            (base, preset) = (NamedScenario.epidemic.scenario, [("preset", "epidemic")])
-        }
-        if !report.isEpidemic, let name = first.textbookGossipName {
-            base = base.adoptingProtocol(called: name)
-            if report.combinations.allSatisfy({ $0.scenario.protocolName == name }) {
-                preset.append(("protocol", name))
-            }
-        }
-        if first.workload.valueInterval != nil { always.remove("rate") }
-        if report.isAboutDeliveries, first.broadcastProtocol.traits.tuning.hasOwnDefaults,
-            let rule = DisseminationRule.all.first(where: {
-                $0.name == first.broadcastProtocol.rule.name
-            })
-        {
-            base.broadcastProtocol.switchRule(rule)
-            always.insert("dissemination")
-        }
-        if !first.network.hasSingleMeanLatency { always.remove("latency") }
-        let own = [first].fileSettingNames
-        let options = zip(first.optionsWithoutSeed(and: own), base.optionsWithoutSeed(and: own))
-        return preset
-            + options.compactMap { option, standard in
-                guard !varied.contains(option.name), option.value != .absent,
-                    always.contains(option.name) || option.value != standard.value
-                else { return nil }
-                return (Setting.usualName(of: option.name), option.value.text(of: option.name))
-            }
+    // MARK: Common options
+
+    /// The options that all combinations share, such as `node-count 25, rate 100`.
+    var commonText: String { common.text }
+
+    /// As many of the common options as fit into the subtitle of a chart: `25 nodes, 100 op/s`.
+    var subtitle: String {
+        let text = (isPartial ? "PARTIAL: " : "") + common.textWithUnits
+        let lines = text.wrapped(to: Self.maxSubtitleColumns, separator: ", ")
+        let ellipsis = lines.count > 1 ? ", …" : ""
+        return (lines.first ?? "") + ellipsis
     }
 
-    /// The varied options that make the task of a protocol harder or easier.
+    // MARK: Groups of combinations
+
+    /// The varied *conditions*: the options that make the task of a protocol harder or easier, such
+    /// as the value size or the bandwidth.
     var conditionOptions: [String] { variedOptions.filter(Self.isCondition) }
 
-    private static func isCondition(_ name: String) -> Bool {
-        guard let group = Setting.named(name)?.group else { return false }
-        return ["node-count", "silent-nodes", "validation"].contains(name)
+    private static func isCondition(_ option: String) -> Bool {
+        guard let group = Setting.named(option)?.group else { return false }
+        return ["node-count", "silent-nodes", "validation"].contains(option)
             || [.clients, .network, .faults].contains(group)
     }
 
-    /// Returns the numeric options along which lines may run. On chosen axes, an option on an axis
-    /// comes first, and a condition last.
-    private static func lineCandidates(among names: [String], on axes: SweepReport.Axes?)
-        -> [String]
-    {
-        guard let axes else { return names }
-        let onAxes = [axes.x, axes.y].filter { $0.metric.subject == .settings }
-            .map { String($0.metric.name.trimmingPrefix("--")) }
-        let groups = [names.filter(onAxes.contains), names.filter { !isCondition($0) }]
-        return groups.first { !$0.isEmpty } ?? names
+    /// Returns the *tasks*, each as the indices of the combinations that compete with each other.
+    ///
+    /// On chosen axes, a task has the combinations under the same conditions. With a single Pareto
+    /// front, the easiest condition, such as the smallest value size, would always win. Without
+    /// chosen axes, all combinations are one task.
+    func tasks(of report: SweepReport) -> [[Int]] {
+        let conditions = report.chosenAxes == nil ? [] : conditionOptions
+        return Array(report.combinations.indices)
+            .grouped { text(of: report.combinations[$0], for: conditions) }
+            .map(\.elements)
     }
 
-    /// Returns the conditions for whose values a chart has separate plots; none if it has no lines,
-    /// or if the plots would be too many.
+    /// Returns the conditions for whose values a chart has separate plots; none if it has no chosen
+    /// axes or no lines, or if the plots would be too many.
     ///
     /// For example, each value size gets its own plot, because a shared latency scale would flatten
     /// all lines.
     func panelOptions(of report: SweepReport) -> [String] {
         guard report.chosenAxes != nil, lineOption != nil else { return [] }
+
         let options = conditionOptions.filter { $0 != lineOption }
-        return Set(report.combinations.map { text(of: $0, for: options) }).count <= 4 ? options : []
-    }
-
-    /// Returns the indices of the combinations that compete with each other. On chosen axes, those
-    /// are the combinations under the same `conditions`, and otherwise all. With a single Pareto
-    /// front, the easiest condition, such as the smallest value size, would always win.
-    func tasks(of report: SweepReport) -> [[Int]] {
-        let conditions = report.chosenAxes == nil ? [] : conditionOptions
-        return Array(report.combinations.indices)
-            .grouped { text(of: report.combinations[$0], for: conditions) }.map(\.elements)
-    }
-
-    /// The common options, for instance `node-count 25, rate 100`.
-    var commonText: String { common.map { "\($0.name) \($0.value)" }.joined(separator: ", ") }
-
-    /// As many of the common options as fit into the subtitle of a chart: `25 nodes, 100 op/s`.
-    var subtitle: String {
-        let units = [
-            "node-count": " nodes", "latency": " ms apart", "rate": " op/s", "time-limit": " s",
-            "topology": "",
-        ]
-        let words = common.map { name, value in units[name].map { value + $0 } ?? "\(name) \(value)"
-        }
-        let text = (isPartial ? "PARTIAL: " : "") + words.joined(separator: ", ")
-        let lines = text.wrapped(to: 110, separator: ", ")
-        return (lines.first ?? "") + (lines.count > 1 ? ", …" : "")
-    }
-
-    /// Returns the varied options of `combination`, such as `tree4, 50ms`; a summary of its
-    /// scenario if there is no other combination.
-    func name(of combination: SweepReport.Combination) -> String {
-        shownOptions.isEmpty
-            ? combination.scenario.summaryWithoutSeed : text(of: combination, for: shownOptions)
-    }
-
-    /// Returns the name of the chart line through `combination`: its varied options without
-    /// `lineOption` and `others`.
-    func seriesName(of combination: SweepReport.Combination, without others: [String] = [])
-        -> String
-    {
-        text(of: combination, for: shownOptions.filter { $0 != lineOption && !others.contains($0) })
+        let panelNames = Set(report.combinations.map { text(of: $0, for: options) })
+        return panelNames.count <= Self.maxPanelCount ? options : []
     }
 
     /// Returns the clusters of each series by ascending size, the series in the order of `report`.
     func combinationsBySeries(of report: SweepReport) -> [(
         series: String, clusters: [SweepReport.Combination]
     )] {
-        report.combinations.grouped { seriesName(of: $0) }.map { name, clusters in
+        let series = report.combinations.grouped { seriesName(of: $0) }
+        return series.map { name, clusters in
             (name, clusters.sorted { $0.scenario.nodeCount < $1.scenario.nodeCount })
         }
     }
-
-    /// Returns the value of `lineOption` for `combination`, such as `50ms`; empty if there are no
-    /// lines.
-    func pointLabel(of combination: SweepReport.Combination) -> String {
-        lineOption.map { combination.scenario.value(of: $0)?.text(of: $0) ?? "-" } ?? ""
-    }
-
-    /// Returns the value of `option` for `combination`, `-` if it is inactive there.
-    func value(of option: String, in combination: SweepReport.Combination) -> String {
-        guard let value = value(of: option, in: combination.scenario) else { return "-" }
-        return value.numericValue == nil ? value.tableText.onOneLine : value.text(of: option)
-    }
-
-    /// Returns the values of some options for `combination`, such as `tree4, 50ms`.
-    func text(of combination: SweepReport.Combination, for names: [String]) -> String {
-        let numericCount = names.count { combination.scenario.value(of: $0)?.numericValue != nil }
-        return names.compactMap { name in
-            switch value(of: name, in: combination.scenario) {
-            case nil, .absent?: return nil
-            case .flag(let isSet)?: return isSet ? name : "no-\(name)"
-            case .texts([])?, .text("none")?: return "no \(name)"
-            case let value?:
-                // Without its name, a number could belong to any of several options.
-                let text = value.text(of: name)
-                let hasOwnUnit = name == "bandwidth" || name == "value-size" && text.hasSuffix("B")
-                let needsName =
-                    value.numericValue != nil && (numericCount > 1 || !value.isDuration)
-                    && !hasOwnUnit
-                return needsName ? "\(Setting.usualName(of: name)) \(text)" : text
-            }
-        }
-        .joined(separator: ", ")
-    }
 }
 
-extension SweepReport {
-    /// Creates the report on `runs`, in any order.
-    init(of runs: some Sequence<(scenario: Scenario, outcome: RunOutcome)>) {
-        var outcomes: [Scenario: [RunOutcome]] = [:]
-        for run in runs {
-            outcomes[run.scenario.seeded(0), default: []].append(run.outcome)
+// MARK: Choosing the options
+
+extension CombinationNames {
+    private struct VariedOption {
+        let name: String
+        /// The values in all combinations, with `.absent` if the option is inactive in some.
+        let values: Set<SettingValue>
+
+        var isNumeric: Bool { values.allSatisfy { $0.numericValue != nil || $0 == .absent } }
+    }
+
+    /// Returns the options that differ, without those that differ only as a side effect.
+    private static func variedOptions(in table: OptionColumns, combinationCount: Int)
+        -> [VariedOption]
+    {
+        let values = table.columns.map(Set.init)
+        let differing = table.differingIndices
+
+        // An option does not count as varied just because it is inactive in some combinations,
+        // unless the other options cannot tell all combinations apart.
+        let essential = differing.filter { values[$0].subtracting([.absent]).count > 1 }
+        let areEssentialEnough = table.distinctCount(of: essential) == combinationCount
+        let indices = areEssentialEnough ? essential : differing
+
+        return indices.filter { !onlyFollowsLeader(optionAt: $0, in: table) }
+            .map { VariedOption(name: table.optionNames[$0], values: values[$0]) }
+    }
+
+    /// Returns true if another option sets this one, as `d` sets `d-low`, and that leader alone
+    /// tells as many combinations apart as both do.
+    private static func onlyFollowsLeader(optionAt index: Int, in table: OptionColumns) -> Bool {
+        guard let leaderName = Setting.named(table.optionNames[index])?.leadingSettingName,
+            let leader = table.optionNames.firstIndex(of: leaderName)
+        else { return false }
+        return table.distinctCount(of: [leader, index]) <= table.distinctCount(of: [leader])
+    }
+
+    /// Returns the presets that name the combinations, by scenarios with seed 0; empty unless each
+    /// combination has a preset, and at least two presets differ.
+    private static func presets(in report: SweepReport, variedCount: Int) -> [Scenario: String] {
+        let scenarios = report.combinations.map { $0.scenario.seeded(0) }
+        func canNameCombinations(_ presets: [Scenario: String]) -> Bool {
+            let names = Set(scenarios.map { presets[$0] })
+            return names.count > 1 && !names.contains(nil)
         }
-        self.init(sorting: outcomes.map { Combination(scenario: $0, outcomes: $1) })
+
+        if canNameCombinations(report.chosenPresets) { return report.chosenPresets }
+        guard variedCount > 1 else { return [:] }
+
+        // Stored runs do not always name a preset, but their combinations may all equal presets.
+        let allPresets = Dictionary(
+            NamedScenario.all.map { ($0.scenario.seeded(0), $0.name) },
+            uniquingKeysWith: { first, _ in first })
+        return canNameCombinations(allPresets) ? allPresets : [:]
     }
 
-    /// Creates the report on `combinations`, which it sorts by their options, numbers by size.
-    init(sorting combinations: [Combination]) {
-        let columns = combinations.lazy.map(\.scenario).optionColumns.columns.filter { !$0.isEmpty }
-        let order = combinations.indices.sorted { left, right in
-            if let column = columns.first(where: { $0[left] != $0[right] }) {
-                return column[left].comesBefore(column[right])
-            }
-            return left < right
+    /// Returns the `varied` options, with the shorthands `preset` and `protocol` in place of the
+    /// options that they imply.
+    private static func shownOptions(
+        for varied: [String], in report: SweepReport, presets: [Scenario: String]
+    ) -> [String] {
+        let scenarios = report.combinations.map(\.scenario)
+        var shorthands: [String] = []
+        var implied: [String] = []
+        // The scenarios of a group have the same value for each of the `shorthands`.
+        var groups = scenarios.grouped { presets[$0.seeded(0)] ?? "" }.map(\.elements)
+
+        if !presets.isEmpty {
+            shorthands.append("preset")
+            implied = varied
         }
-        self.init(order.map { combinations[$0] })
-    }
 
-    /// True if all combinations are variants of the preset `epidemic`, whose kinds of gossip are
-    /// chosen with `--gossip-mode`.
-    fileprivate var isEpidemic: Bool {
-        endsAtConvergence && combinations.allSatisfy(\.scenario.broadcastProtocol.rule.sendsNothing)
-    }
-
-    /// Each of the `challenges` and, if there are two, both together.
-    var challengeSets: [(name: String, challenges: [BroadcastChallenge])] {
-        let single = challenges.map { ("challenge \($0.name)", [$0]) }
-        return challenges == BroadcastChallenge.withLimits
-            ? single + [("both", challenges)] : single
-    }
-}
-
-extension Scenario {
-    /// The options without the seed, and without a recovery period that is derived from the other
-    /// options. The `fileSettings` of a protocol file each count as an option, in place of `--set`.
-    fileprivate func optionsWithoutSeed(
-        and fileSettings: [String]
-    ) -> [(name: String, value: SettingValue)] {
-        settingValues.filter { $0.name != "seed" && $0.name != Setting.assignments.name }
-            .map { name, value in
-                name == "recovery" && recovery == recoveryForExchanges
-                    ? (name, .absent) : (name, value)
-            } + fileSettings.map { ($0, value(of: $0) ?? .absent) }
-    }
-
-    fileprivate func value(of name: String) -> SettingValue? {
-        if let setting = Setting.named(name) { return setting.value(self) }
-        if let file = inputFiles.first(where: { $0.hashColumnName == name }) {
-            return .text(String(file.hash().prefix(8)))
+        // Textbook gossip, such as `push-pull`, stands for several options. The name of any other
+        // protocol is a single option.
+        let gossip = report.isEpidemic ? nil : scenarios.first { $0.textbookGossipName != nil }
+        let mixesFilesWithBuiltIns = Set(scenarios.map { $0.protocolFile == nil }).count > 1
+        let mayShowProtocol = gossip != nil || mixesFilesWithBuiltIns || !presets.isEmpty
+        let groupsByProtocol = groups.flatMap { $0.grouped(by: \.protocolName).map(\.elements) }
+        if mayShowProtocol, groupsByProtocol.count > groups.count {
+            shorthands.append("protocol")
+            implied += ["dissemination", "protocol"]
+            implied += gossip?.textbookGossipSettingNames ?? []
+            groups = groupsByProtocol
         }
-        if name == CombinationNames.commands {
-            return script.map { .text($0.lines.joined(separator: " ")) }
+
+        // An implied option is still needed if it differs where the shorthands do not.
+        func differsWithinGroup(_ option: String) -> Bool {
+            groups.contains { group in Set(group.map { $0.reportedValue(of: option) }).count > 1 }
         }
-        return protocolFile?.settings.first { $0.optionName == name }
-            .map { Double($0.value).map(SettingValue.number) ?? .text($0.value) }
-    }
-}
-
-extension ProtocolFile.Setting {
-    /// The name, which differs from those of all options.
-    fileprivate var optionName: String { Setting.named(name) == nil ? name : "set \(name)" }
-}
-
-extension Sequence<Scenario> {
-    /// The options by which the scenarios are named and sorted.
-    fileprivate var optionColumns: OptionColumns {
-        let fileSettings = fileSettingNames
-        return OptionColumns(lazy.map { $0.optionsWithoutSeed(and: fileSettings) })
+        return shorthands + varied.filter { !implied.contains($0) || differsWithinGroup($0) }
     }
 
-    /// The names of the settings that were given to any protocol file, and of whatever else tells
-    /// runs apart.
-    fileprivate var fileSettingNames: [String] {
-        let settings = Set(flatMap { $0.protocolFile?.settings.map(\.optionName) ?? [] })
-        let versions = Set(filesWithSeveralVersions.map(\.file.hashColumnName))
-        let commands: [String] = contains { $0.script != nil } ? [CombinationNames.commands] : []
-        return settings.sorted() + versions.sorted() + commands
+    /// Returns the option with the most values among the `lineCandidates`.
+    private static func lineOption(among numeric: [VariedOption], on axes: SweepReport.Axes?)
+        -> String?
+    {
+        let candidates = lineCandidates(among: numeric, on: axes)
+        return candidates.max { $0.values.count < $1.values.count }?.name
+    }
+
+    /// Returns the `numeric` options along which lines may run. On chosen axes, an option on an
+    /// axis comes first, and a condition last.
+    private static func lineCandidates(among numeric: [VariedOption], on axes: SweepReport.Axes?)
+        -> [VariedOption]
+    {
+        guard let axes else { return numeric }
+
+        let axisOptions = [axes.x, axes.y].filter { $0.metric.subject == .settings }
+            .map { String($0.metric.name.trimmingPrefix("--")) }
+        let onAxes = numeric.filter { axisOptions.contains($0.name) }
+        if !onAxes.isEmpty { return onAxes }
+
+        let withoutConditions = numeric.filter { !isCondition($0.name) }
+        return withoutConditions.isEmpty ? numeric : withoutConditions
     }
 }

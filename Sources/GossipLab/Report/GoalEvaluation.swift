@@ -3,6 +3,11 @@ import Formats
 import Text
 
 /// The evaluation of goals against the results of a sweep.
+///
+/// A *goal* is a condition on a metric, and a *combination* is one scenario of the sweep with its
+/// runs. For the goal `delivery-mean <= 200ms`, the answer may be:
+///
+///     cheapest     2kB, d 4, idontwant: delivery-mean 152, 3 MB
 struct GoalEvaluation {
     let goals: [Goal]
     let report: SweepReport
@@ -12,115 +17,176 @@ struct GoalEvaluation {
 
     /// Returns true if all runs of a combination together meet every goal.
     func isMet(by combination: SweepReport.Combination) -> Bool {
-        !combination.outcomes.isEmpty && limitRatio(combination) <= 1
+        !combination.outcomes.isEmpty && worstLimitRatio(of: combination) <= 1
     }
 
     /// Returns true if a valid run was stored without a quantity of the goals. The goal's column
     /// then shows `?`.
     func isUnknown(for combination: SweepReport.Combination) -> Bool {
         let operands = quantities.flatMap(\.operands)
-        return combination.outcomes.contains { $0.isValid && !operands.allSatisfy($0.hasMeasured) }
-    }
-
-    private func limitRatio(_ combination: SweepReport.Combination) -> Double {
-        goals.reduce(0) { max($0, $1.limitRatio(in: combination.outcomes)) }
-    }
-
-    /// The goals and, for each task, the cheapest combination that meets them or the one that comes
-    /// nearest; or else the largest cluster.
-    var facts: [Fact] {
-        if case let count = report.combinations.count(where: isUnknown), count > 0,
-            names.isNodeCountSweep || !report.combinations.contains(where: isMet)
-        {
-            let subject = count.groupedWithNoun("combination has", plural: "combinations have")
-            return goals.facts + [Fact("not judged", "\(subject) runs without these metrics")]
+        return combination.outcomes.contains { outcome in
+            outcome.isValid && !operands.allSatisfy(outcome.hasMeasured)
         }
+    }
+
+    /// Returns the highest ratio of a metric to its limit. The goals are met at 1 or less.
+    private func worstLimitRatio(of combination: SweepReport.Combination) -> Double {
+        goals.reduce(0) { worst, goal in max(worst, goal.limitRatio(in: combination.outcomes)) }
+    }
+
+    /// The goals in words, followed by the answer.
+    var facts: [Fact] { goals.facts + answer }
+
+    /// The answer, by the first rule that applies:
+    ///
+    /// 1. Some runs lack a metric, and either the sweep is over the node count or no combination
+    ///    meets the goals: `not judged`.
+    /// 2. The sweep is over the node count: the cluster sizes that meet the goals.
+    /// 3. Otherwise, the best combination of each task.
+    private var answer: [Fact] {
+        let unknownCount = report.combinations.count(where: isUnknown)
+        if unknownCount > 0, names.isNodeCountSweep || !report.combinations.contains(where: isMet) {
+            let subject = unknownCount.groupedWithNoun(
+                "combination has", plural: "combinations have")
+            return [Fact("not judged", "\(subject) runs without these metrics")]
+        }
+
         // The smallest cluster is always the cheapest, so report the sizes instead.
-        if names.isNodeCountSweep { return goals.facts + sizes }
+        if names.isNodeCountSweep { return clusterSizeFacts }
+
+        return bestCombinationFacts
+    }
+
+    // MARK: The best combination
+
+    /// For each *task*, a group of combinations that compete with each other, the cheapest
+    /// combination that meets the goals, or else the nearest. Too many tasks count as one.
+    private var bestCombinationFacts: [Fact] {
         var tasks = names.tasks(of: report)
         if tasks.count > SweepReport.maxAnsweredTasks { tasks = [Array(tasks.joined())] }
-        let cost: Metric =
-            !report.hasClients
-            ? .messages : report.isAboutDeliveries ? .bytes : .messagesPerOperation
-        let mean = { (combination: SweepReport.Combination) in
-            combination.outcomes.mean(of: cost).mean ?? .infinity
-        }
-        var facts = goals.facts
+        let cost = costMetric
+
+        var facts: [Fact] = []
         for task in tasks {
-            let combinations = candidates(among: task.map { report.combinations[$0] })
-            if let best = combinations.filter(isMet).min(by: { mean($0) < mean($1) }) {
+            let candidates = candidates(among: task.map { report.combinations[$0] })
+            if let best = cheapest(among: candidates.filter(isMet), cost: cost) {
                 facts.append(Fact("cheapest", description(of: best, cost: cost)))
                 if tasks.count == 1, let command = report.repeatCommand(of: best) {
                     facts.append(Fact("repeat", command))
                 }
-            } else if let nearest = combinations.min(by: isNearer) {
+            } else if let nearest = candidates.min(by: isNearerToGoals) {
                 facts.append(Fact("none", "nearest is \(description(of: nearest, cost: cost))"))
             }
         }
         return facts
     }
 
+    /// The metric by which one combination is cheaper than another.
+    private var costMetric: Metric {
+        guard report.hasClients else { return .messages }
+        return report.isAboutDeliveries ? .bytes : .messagesPerOperation
+    }
+
     /// Returns the combinations that may be the answer. If the goals do not say how many nodes a
     /// value must reach, these are the combinations that reach the most.
     private func candidates(among all: [SweepReport.Combination]) -> [SweepReport.Combination] {
-        guard !quantities.contains(where: \.demandsReachAsGoal),
-            let most = all.map(reach).max()
-        else { return all }
-        return all.filter { Metric.isSameReach(reach(of: $0), most) }
+        if quantities.contains(where: \.demandsReachAsGoal) { return all }
+
+        guard let highestReach = all.map(reach).max() else { return all }
+        return all.filter { Metric.isSameReach(reach(of: $0), highestReach) }
     }
 
+    /// Returns the mean share of the nodes that a value reaches; 1 if it was not measured.
     private func reach(of combination: SweepReport.Combination) -> Double {
         combination.outcomes.mean(of: .reachedShare).mean ?? 1
     }
 
-    private func isNearer(_ one: SweepReport.Combination, _ other: SweepReport.Combination) -> Bool
+    private func cheapest(among combinations: [SweepReport.Combination], cost: Metric)
+        -> SweepReport.Combination?
     {
-        (limitRatio(one), reach(of: other)) < (limitRatio(other), reach(of: one))
+        func meanCost(of combination: SweepReport.Combination) -> Double {
+            combination.outcomes.mean(of: cost).mean ?? .infinity
+        }
+        return combinations.min { meanCost(of: $0) < meanCost(of: $1) }
     }
 
+    /// Returns true if `one` misses the goals by less than `other`. The higher reach breaks a tie.
+    private func isNearerToGoals(_ one: SweepReport.Combination, _ other: SweepReport.Combination)
+        -> Bool
+    {
+        let ratio = worstLimitRatio(of: one)
+        let otherRatio = worstLimitRatio(of: other)
+        if ratio != otherRatio { return ratio < otherRatio }
+        return reach(of: one) > reach(of: other)
+    }
+
+    /// Returns the name of `combination` with the metrics of the goals, its cost and its reach:
+    /// `2kB, d 4, idontwant: delivery-mean 152, 3 MB`.
     private func description(of combination: SweepReport.Combination, cost: Metric) -> String {
-        let metrics = quantities.filter { $0 != Quantity(cost) }.map { quantity in
+        var phrases: [String] = []
+        for quantity in quantities where quantity != Quantity(cost) {
             let estimate = quantity.estimate(in: combination.outcomes)
-            let unit = quantity.metric.unit == .share && estimate.mean != nil ? " %" : ""
-            return "\(quantity.text) \(quantity.text(of: estimate))\(unit)"
+            let isPercentage = quantity.metric.unit == .share && estimate.mean != nil
+            let unit = isPercentage ? " %" : ""
+            phrases.append("\(quantity.text) \(quantity.text(of: estimate))\(unit)")
         }
-        let costText = combination.outcomes.mean(of: cost).mean.map {
-            cost == .bytes
-                ? $0.byteText
-                : cost == .messages ? "\($0.withNoDecimals) messages" : "\($0.fixed(2)) msgs/op"
+
+        if let meanCost = combination.outcomes.mean(of: cost).mean {
+            phrases.append(Self.text(of: meanCost, as: cost))
         }
-        let percent = (1_000 * reach(of: combination)).rounded(.down) / 10
-        let isStated = percent == 100 || quantities.contains { $0.metric == .residue }
-        let reachText: String? = isStated ? nil : "reaches \(percent.compactText) % of the nodes"
-        return "\(names.name(of: combination)): "
-            + (metrics + [costText, reachText].compactMap(\.self)).joined(separator: ", ")
+
+        // The reach is rounded down to a tenth of a percent, so that 99.99 % is not taken for all.
+        let reachPercent = (1_000 * reach(of: combination)).rounded(.down) / 10
+        let isResidueShown = quantities.contains { $0.metric == .residue }
+        if reachPercent != 100, !isResidueShown {
+            phrases.append("reaches \(reachPercent.compactText) % of the nodes")
+        }
+
+        return "\(names.name(of: combination)): \(phrases.joined(separator: ", "))"
     }
 
-    /// The cluster sizes that meet the goals, for each series of a sweep over the node count.
-    private var sizes: [Fact] {
-        names.combinationsBySeries(of: report).map { name, clusters in
+    /// Returns an `amount` of the `costMetric` with its unit.
+    private static func text(of amount: Double, as cost: Metric) -> String {
+        if cost == .bytes { return amount.byteText }
+        if cost == .messages { return "\(amount.withNoDecimals) messages" }
+        return "\(amount.fixed(2)) msgs/op"
+    }
+
+    // MARK: Cluster sizes
+
+    /// The cluster sizes that meet the goals, for each series of a sweep over the node count. A
+    /// *series* has the combinations that differ only in their size.
+    private var clusterSizeFacts: [Fact] {
+        names.combinationsBySeries(of: report).map { seriesName, clusters in
             let met = clusters.filter(isMet).map(\.scenario.nodeCount)
             let missed = clusters.filter { !isMet(by: $0) }.map(\.scenario.nodeCount)
-            let list = { (sizes: [Int]) in sizes.map(String.init).joined(separator: ", ") }
-            let text =
-                if met.isEmpty {
-                    "missed with every number of nodes"
-                } else if missed.isEmpty {
-                    "met up to \(met[met.count - 1]) nodes, the largest cluster tried"
-                } else if met[met.count - 1] < missed[0] {
-                    "met up to \(met[met.count - 1]) nodes, missed with \(missed[0])"
-                } else {
-                    "met with \(list(met)) nodes, missed with \(list(missed))"
-                }
-            return Fact("size", name.isEmpty ? text : "\(name): \(text)")
+            let text = Self.text(ofSizesMet: met, missed: missed)
+            return Fact("size", seriesName.isEmpty ? text : "\(seriesName): \(text)")
         }
+    }
+
+    /// Returns a text such as `met up to 16 nodes, missed with 64`. Both lists are ascending.
+    private static func text(ofSizesMet met: [Int], missed: [Int]) -> String {
+        guard let largestMet = met.last else { return "missed with every number of nodes" }
+        guard let smallestMissed = missed.first else {
+            return "met up to \(largestMet) nodes, the largest cluster tried"
+        }
+        if largestMet < smallestMissed {
+            return "met up to \(largestMet) nodes, missed with \(smallestMissed)"
+        }
+
+        let metList = met.map(String.init).joined(separator: ", ")
+        let missedList = missed.map(String.init).joined(separator: ", ")
+        return "met with \(metList) nodes, missed with \(missedList)"
     }
 }
 
 extension [Goal] {
     /// The goals in words, one per line.
     var facts: [Fact] {
-        enumerated().map { Fact($0 == 0 ? "goal" : "", GoalText.sentence(for: $1)) }
+        enumerated().map { index, goal in
+            Fact(index == 0 ? "goal" : "", GoalText.sentence(for: goal))
+        }
     }
 }
 
@@ -129,7 +195,8 @@ extension Quantity {
     func text(of estimate: MeanEstimate) -> String {
         guard estimate.count > 0 else { return "-" }
         guard let mean = estimate.mean else { return metric.infinityText }
-        return metric.unit == .count && mean != mean.rounded()
-            ? mean.fixed(2) : metric.tableCellText(mean)
+
+        let isFractionalCount = metric.unit == .count && mean != mean.rounded()
+        return isFractionalCount ? mean.fixed(2) : metric.tableCellText(mean)
     }
 }

@@ -5,161 +5,178 @@ import Text
 
 /// The notices of a report on runs that its files lack, or may lack.
 ///
+/// A stored line names its sweep, and so tells how many runs to expect and which command makes
+/// them. A sweep may have been split into *shards*, parts that run separately. For example:
+///
+///     PARTIAL      600 of 12,000 runs are missing, so the results may change
+///     shards       7 of 20 is incomplete: run it again, or use this command
+///     to finish    gossip-lab sweep … --output shard-missing.ndjson --skip shard-*.ndjson
+///                  then report on shard-missing.ndjson as well
+///
 /// A report with missing runs begins and ends with `PARTIAL`, but its exit status stays 0. With
 /// CSV, the notices go to standard error. Lines of `run`, and lines from before version 0.11.0,
 /// name no sweep, so nothing is known to be missing among them.
 struct MissingRuns {
-    /// The largest number of files that a command names one by one, if a pattern would do.
-    private static let maxListedFiles = 4
+    private static let maxListedEmptyFiles = 20
+    /// The number of characters of a sweep's hash in the name of a file.
+    private static let sweepHashLength = 6
 
-    private let sources: [RunCollection.ScannedFile]
+    private let files: [RunCollection.ScannedFile]
+    private let paths: RunFilePaths
     private let combinations: [Scenario]
     /// The sweeps that lack runs.
-    private let partial: [StoredSweep]
-    /// The outlines of all sweeps.
+    private let partialSweeps: [StoredSweep]
+    /// The outlines of all sweeps, partial or not.
     private let outlines: [SweepOutline]
     /// True if the files are known to have all that was run.
     private let isComplete: Bool
-    /// True if one sweep would accept every run.
+    /// True if there is one sweep, and every stored run belongs to it.
     private let hasOneSweep: Bool
 
     /// Creates the notices on `collection`, whose `sweeps` are known.
     init(in collection: RunCollection, of sweeps: [StoredSweep]) {
-        sources = collection.scannedFiles
+        files = collection.scannedFiles
+        paths = RunFilePaths(files.map(\.path))
         combinations = collection.combinations
-        partial = sweeps.filter { $0.missingCount > 0 }
+        partialSweeps = sweeps.filter { $0.missingCount > 0 }
         outlines = sweeps.map(\.outline)
-        let knownCount = sweeps.reduce(0) { $0 + $1.outline.runCount }
-        isComplete = partial.isEmpty && knownCount >= collection.runKeys.count
-        hasOneSweep = sweeps.count == 1 && sweeps[0].storedCount == collection.runKeys.count
+
+        let storedCount = collection.runKeys.count
+        let plannedCount = sweeps.reduce(0) { $0 + $1.outline.runCount }
+        isComplete = partialSweeps.isEmpty && plannedCount >= storedCount
+        hasOneSweep = sweeps.count == 1 && sweeps[0].storedCount == storedCount
     }
 
-    /// The verdict on all files; nil if no run is known to be missing.
+    /// The verdict on all files, such as `up to 39 of 40 runs are missing, so the results may
+    /// change`; nil if no run is known to be missing.
     var partialFact: Fact? {
-        guard !partial.isEmpty else { return nil }
-        let missingCount = partial.reduce(0) { $0 + $1.missingCount }
-        let runCount = partial.reduce(0) { $0 + $1.outline.runCount }
-        let limit = partial.allSatisfy(\.isCountExact) ? "" : "up to "
+        guard !partialSweeps.isEmpty else { return nil }
+
+        let missingCount = partialSweeps.reduce(0) { $0 + $1.missingCount }
+        let plannedCount = partialSweeps.reduce(0) { $0 + $1.outline.runCount }
+        let upTo = partialSweeps.allSatisfy(\.isCountExact) ? "" : "up to "
+        let subject = "\(upTo)\(missingCount.grouped) of \(plannedCount.groupedWithNoun("run"))"
+        let verb = missingCount == 1 ? "is" : "are"
+        let fromSweeps = partialSweeps.count > 1 ? " from \(partialSweeps.count) sweeps" : ""
         return Fact(
-            "PARTIAL",
-            "\(limit)\(missingCount.grouped) of \(runCount.groupedWithNoun("run")) "
-                + "\(missingCount == 1 ? "is" : "are") missing"
-                + (partial.count > 1 ? " from \(partial.count) sweeps" : "")
-                + ", so the results may change")
+            "PARTIAL", "\(subject) \(verb) missing\(fromSweeps), so the results may change")
     }
 
-    /// The notice on skipped lines that have cost no run; nil if there are none.
-    var skippedLinesNotice: String? { isComplete ? skippedText : nil }
+    /// The notice on skipped lines that have cost no run; nil if there are none. If they may have
+    /// cost a run, the notice is among the `lines(columns:)` instead.
+    var skippedLinesNotice: String? { isComplete ? skippedLinesText : nil }
 
-    /// Returns the first lines of the report; none if nothing is missing. Only commands are wider
-    /// than `columns`.
+    /// Returns the first lines of the report; none if the files are known to be complete. Only
+    /// commands are wider than `columns`.
     func lines(columns: Int) -> [String] {
         guard !isComplete else { return [] }
-        let empty = sources.filter { $0.combinationIndices.isEmpty }.map(\.path)
-        let facts = [
-            partialFact, empty.isEmpty ? nil : Fact("no runs in", empty.listed(atMost: 20)),
-            skippedText.map { Fact("caution", $0) },
-        ]
-        return facts.flatMap { $0?.lines(columns: columns) ?? [] }
-            + partial.flatMap { advice(for: $0, columns: columns) }
+
+        var facts: [Fact] = []
+        if let partialFact { facts.append(partialFact) }
+        let emptyPaths = files.filter(\.combinationIndices.isEmpty).map(\.path)
+        if !emptyPaths.isEmpty {
+            facts.append(Fact("no runs in", emptyPaths.listed(atMost: Self.maxListedEmptyFiles)))
+        }
+        if let skippedLinesText { facts.append(Fact("caution", skippedLinesText)) }
+
+        var lines = facts.flatMap { $0.lines(columns: columns) }
+        for sweep in partialSweeps { lines += advice(for: sweep, columns: columns) }
+        return lines
     }
 
-    private var skippedText: String? {
-        guard let source = sources.first(where: { $0.skipped.count > 0 }),
-            let first = source.skipped.firstInvalidLine
+    /// A text such as `line 2 of a.ndjson is not a whole run, and was skipped`.
+    private var skippedLinesText: String? {
+        guard let file = files.first(where: { $0.skipped.count > 0 }),
+            let firstLine = file.skipped.firstInvalidLine
         else { return nil }
-        let count = sources.reduce(0) { $0 + $1.skipped.count }
-        return SkippedLines.notice(count: count, first: first, in: source.path)
+
+        let count = files.reduce(0) { $0 + $1.skipped.count }
+        return SkippedLines.notice(count: count, first: firstLine, in: file.path)
     }
 
     // MARK: Advice
 
-    /// The paths of the files, in a form that is no option.
-    private var paths: [String] {
-        sources.map { $0.path.hasPrefix("-") && $0.path != "-" ? "./\($0.path)" : $0.path }
-    }
-
-    /// True if some lines cannot be read again.
-    private var isPiped: Bool {
-        paths.contains {
-            $0 == "-" || ["/dev/stdin", "/dev/fd/", "/proc/"].contains(where: $0.hasPrefix)
-        }
-    }
-
-    /// Returns the file for the missing runs of `sweep`, which has no runs of another sweep.
-    private func output(for sweep: StoredSweep) -> String {
-        let start = (isPiped ? "" : stem) + "missing"
-        let usual = "\(start).ndjson"
-        let isOwn = paths.firstIndex(of: usual).map(sweep.scannedFileIndices.contains) == true
-        let isFree = partial.count == 1 && (isOwn || !LineFile.exists(at: usual))
-        return isFree ? usual : "\(start)-\(sweep.outline.runSetKey.shortHash.prefix(6)).ndjson"
-    }
-
-    /// Returns the lines that say how to make the missing runs of `sweep`.
+    /// Returns the lines that say how to make the missing runs of `sweep`, by the first rule that
+    /// applies:
+    ///
+    /// 1. The same command has also made another sweep: a caution, and no command.
+    /// 2. The sweep is alone in a single `.ndjson` file, and no shard is known to be incomplete:
+    ///    resume that file.
+    /// 3. Otherwise, write the missing runs into a further file, and skip the stored runs.
     private func advice(for sweep: StoredSweep, columns: Int) -> [String] {
-        let shards = sweep.incompleteShards
         let outline = sweep.outline
-        if outlines.contains(where: { $0.arguments == outline.arguments && $0.id != outline.id }) {
+        let shards = sweep.incompleteShards
+
+        let hasCommandMadeOtherRuns = outlines.contains {
+            $0.arguments == outline.arguments && $0.id != outline.id
+        }
+        if hasCommandMadeOtherRuns {
             let text =
                 "the same command has made different runs, so an input file or the program has "
                 + "changed: restore it, or leave out the lines with the id \(outline.id)"
             return Fact("caution", text).lines(columns: columns)
         }
 
-        let start = outline.command(for: sweep.combinationIndices.sorted().map { combinations[$0] })
-        if hasOneSweep, shards.isEmpty, paths.count == 1, paths[0].hasSuffix(".ndjson") {
-            let command = start + ["--output", paths[0]]
-            return [Fact("to finish", command.shellCommand).line]
+        let ownCombinations = sweep.combinationIndices.sorted().map { combinations[$0] }
+        let sweepWords = outline.command(for: ownCombinations)
+        let isOneResumableFile = paths.all.count == 1 && paths.all[0].hasSuffix(".ndjson")
+        if hasOneSweep, shards.isEmpty, isOneResumableFile {
+            let resumeWords = sweepWords + ["--output", paths.all[0]]
+            return [Fact("to finish", resumeWords.shellCommand).line]
         }
 
-        let output = output(for: sweep)
-        let command =
-            (start + ["--output", output, "--skip"]).shellCommand + " "
-            + (isPiped ? "-" : pattern ?? paths.shellCommand)
-        let next =
-            (isPiped ? "pipe the same lines into that command, and " : "")
-            + "then report on \(output) as well"
-        let facts = shards.isEmpty ? [] : [Fact("shards", text(of: shards, in: sweep))]
-        return facts.flatMap { $0.lines(columns: columns) } + [Fact("to finish", command).line]
-            + Fact("", next).lines(columns: columns)
+        let output = outputPath(for: sweep)
+        let skipWords = sweepWords + ["--output", output, "--skip"]
+        let command = "\(skipWords.shellCommand) \(paths.shellArguments)"
+        let pipeStep = paths.isPiped ? "pipe the same lines into that command, and " : ""
+
+        var lines: [String] = []
+        if !shards.isEmpty {
+            lines += Fact("shards", text(ofIncomplete: shards, in: sweep)).lines(columns: columns)
+        }
+        lines.append(Fact("to finish", command).line)
+        lines += Fact("", "\(pipeStep)then report on \(output) as well").lines(columns: columns)
+        return lines
     }
 
-    /// Returns the numbers of `shards` as Slurm's `--array` takes them, and what to do.
-    private func text(of shards: [Shard], in sweep: StoredSweep) -> String {
-        let numbers = "\(RangeList(shards.map { UInt64($0.number) }))".replacing("..", with: "-")
-        let (verb, pronoun) = shards.count == 1 ? ("is", "it") : ("are", "them")
-        let choice = mayHaveFixedPercentage(sweep) ? "" : "run \(pronoun) again, or "
-        return "\(numbers) of \(shards[0].count) \(verb) incomplete: \(choice)use this command"
+    /// Returns the file for the missing runs of `sweep`, such as `shard-missing.ndjson`. If that
+    /// file may get or have runs of another sweep, the name includes a hash of `sweep`.
+    private func outputPath(for sweep: StoredSweep) -> String {
+        let start = (paths.isPiped ? "" : paths.stem) + "missing"
+        let plainPath = "\(start).ndjson"
+
+        if partialSweeps.count == 1 {
+            let fileIndex = paths.all.firstIndex(of: plainPath)
+            let hasRunsOfSweep = fileIndex.map(sweep.scannedFileIndices.contains) ?? false
+            if hasRunsOfSweep || !LineFile.exists(at: plainPath) { return plainPath }
+        }
+
+        let hash = sweep.outline.runSetKey.shortHash.prefix(Self.sweepHashLength)
+        return "\(start)-\(hash).ndjson"
+    }
+
+    /// Returns the numbers of `shards` as Slurm's `--array` takes them, and what to do:
+    /// `7-8,12 of 20 are incomplete: run them again, or use this command`.
+    private func text(ofIncomplete shards: [Shard], in sweep: StoredSweep) -> String {
+        let ranges = RangeList(shards.map { UInt64($0.number) })
+        let numbers = "\(ranges)".replacing("..", with: "-")
+        let totalCount = shards[0].count
+
+        let verb = shards.count == 1 ? "is" : "are"
+        let pronoun = shards.count == 1 ? "it" : "them"
+        let runAgain = mayHaveFixedPercentage(sweep) ? "" : "run \(pronoun) again, or "
+        return "\(numbers) of \(totalCount) \(verb) incomplete: \(runAgain)use this command"
     }
 
     /// Returns true if `--do` has a percentage, but the stored runs name their nodes, as up to
     /// version 0.11.0. A shard without stored runs would then begin another sweep.
     private func mayHaveFixedPercentage(_ sweep: StoredSweep) -> Bool {
-        sweep.outline.doArguments.contains { $0.contains("%") }
-            && sweep.combinationIndices.contains { combinations[$0].script?.dependsOnSeed == false }
-    }
+        let hasPercentage = sweep.outline.doArguments.contains { $0.contains("%") }
+        guard hasPercentage else { return false }
 
-    /// The start that all paths share, up to its last `/`, `-` or `_`. A file with this start
-    /// probably matches the pattern that the user has typed.
-    private var stem: String {
-        let common = paths.reduce(paths[0]) { String(zip($0, $1).prefix(while: ==).map(\.0)) }
-        return common.lastIndex(where: "/-_".contains).map { String(common[...$0]) } ?? ""
-    }
-
-    /// A pattern for the shell that matches exactly the files; nil if there is none, or if they
-    /// are few.
-    private var pattern: String? {
-        guard paths.count > Self.maxListedFiles else { return nil }
-        let stem = stem
-        let given = Set(paths)
-        let folder = stem.lastIndex(of: "/").map { String(stem[...$0]) } ?? ""
-        let ending = paths[0].lastIndex(of: ".").map { String(paths[0][$0...]) } ?? ""
-        let names = Folder.entries(of: folder.isEmpty ? "." : folder).map(\.name)
-        let visible = names.filter { !$0.hasPrefix(".") }.map { folder + $0 }
-        let matching = [ending, ""].first { ending in
-            Set(visible.filter { $0.hasPrefix(stem) && $0.hasSuffix(ending) }) == given
+        return sweep.combinationIndices.contains { index in
+            guard let script = combinations[index].script else { return false }
+            return !script.dependsOnSeed
         }
-        return matching.map { [stem, $0].map { $0.isEmpty ? "" : $0.shellQuoted } }?
-            .joined(separator: "*")
     }
 }

@@ -2,6 +2,13 @@ import Engine
 import Formats
 
 /// The values of the options in many scenarios. Only the options that differ take memory.
+///
+/// It is a table with a row for each scenario and a column for each option:
+///
+///     optionNames   node-count   topology   latency
+///     columns       (empty)      grid       50
+///                                grid       100
+///                                heap       50
 struct OptionColumns {
     /// The names of all options.
     private(set) var optionNames: [String] = []
@@ -10,17 +17,19 @@ struct OptionColumns {
 
     /// Creates the columns from `rows`, which all have the same options in the same order.
     init(_ rows: some Sequence<[Scenario.NamedValue]>) {
-        var first: [SettingValue] = []
-        for (count, row) in rows.enumerated() {
-            if count == 0 {
+        var firstValues: [SettingValue] = []
+        for (rowIndex, row) in rows.enumerated() {
+            if rowIndex == 0 {
                 optionNames = row.map(\.name)
-                first = row.map(\.value)
+                firstValues = row.map(\.value)
                 columns = row.map { _ in [] }
             }
+
             for (index, option) in row.enumerated() {
                 if columns[index].isEmpty {
-                    if option.value == first[index] { continue }
-                    columns[index] = Array(repeating: first[index], count: count)
+                    if option.value == firstValues[index] { continue }
+                    // This is the column's first difference, so fill in the rows above it.
+                    columns[index] = Array(repeating: firstValues[index], count: rowIndex)
                 }
                 columns[index].append(option.value)
             }
@@ -32,8 +41,10 @@ struct OptionColumns {
 
     /// Returns the number of different rows if they have only the options at `indices`.
     func distinctCount(of indices: [Int]) -> Int {
-        let chosen = indices.map { columns[$0] }.filter { !$0.isEmpty }
-        guard let rows = chosen.first?.indices else { return 1 }
-        return Set(rows.lazy.map { row in chosen.map { $0[row] } }).count
+        let differingColumns = indices.map { columns[$0] }.filter { !$0.isEmpty }
+        guard let rowIndices = differingColumns.first?.indices else { return 1 }
+
+        let rows = rowIndices.lazy.map { rowIndex in differingColumns.map { $0[rowIndex] } }
+        return Set(rows).count
     }
 }

@@ -8,6 +8,10 @@ import Text
 
 /// `gossip-lab report`: compares finished runs from files, as a sweep does with its own.
 ///
+/// For example, `gossip-lab report shard-*.ndjson` prints the table, the chart and the best
+/// combination of a sweep that ran in parts. Given the folder of a `gossip-lab test`, it prints the
+/// results of that test instead.
+///
 /// It never plans a sweep again from the stored options, because that would read the files that
 /// they name, and run their code. So a metric that is not in a run's JSON report, such as `detect`,
 /// is known only if the sweep had it as a goal or an axis when it made the run.
@@ -38,6 +42,8 @@ struct ReportCommand: ParsableCommand {
         case csv
     }
 
+    private static let maxListedEmptyFiles = 20
+
     @Argument(
         help: ArgumentHelp(
             "NDJSON files of runs, or the folder of a test; - is standard input.", valueName: "file"
@@ -54,6 +60,7 @@ struct ReportCommand: ParsableCommand {
 
     func validate() throws {
         try checkFilesDiffer(outputs: ["--svg": svg], inputs: files)
+
         if let table = files.first(where: { $0.hasSuffix(".csv") }) {
             throw ValidationError(
                 "'\(table)' is a table, and a report is made of lines of JSON: repeat the sweep "
@@ -62,119 +69,160 @@ struct ReportCommand: ParsableCommand {
     }
 
     func run() throws {
-        if let texts = try textsOfTests {
-            guard format == .text else {
-                throw InputFailure("'--format csv' is for simulated runs: leave it out for a test.")
-            }
-            return try StandardOutput.writeLine(texts.joined(separator: "\n\n"))
+        guard let texts = try textsOfTests else {
+            try reportOnSimulatedRuns()
+            return
         }
+
+        guard format == .text else {
+            throw InputFailure("'--format csv' is for simulated runs: leave it out for a test.")
+        }
+        try StandardOutput.writeLine(texts.joined(separator: "\n\n"))
+    }
+
+    // MARK: Tests
+
+    /// The results of each file as text; nil if the first one is not the log of a test.
+    var textsOfTests: [String]? {
+        get throws {
+            let progress = ProgressLine()
+            defer { progress.clear() }
+            progress.stopCatchingInterrupts()
+
+            var texts: [String] = []
+            for file in files {
+                guard var log = try TestLog.opened(at: file) else {
+                    if texts.isEmpty { return nil }
+                    throw InputFailure("'\(file)' is not the log of a test, as '\(files[0])' is.")
+                }
+                try log.read(showing: progress)
+                texts.append(log.record.reportText(logPath: file))
+            }
+            return texts.isEmpty ? nil : texts
+        }
+    }
+
+    // MARK: Simulated runs
+
+    private func reportOnSimulatedRuns() throws {
         if let svg { try SweepReport.checkChartIsWritable(at: svg) }
         let collection = try RunCollection(reading: files)
         try checkHasRuns(collection)
 
         let sweeps = collection.sweeps()
         let missing = MissingRuns(in: collection, of: sweeps)
-        let comparison = try comparison(of: sweeps)
-        let cautions = try cautions(on: comparison.requiredQuantities, in: collection)
-        let head = missing.lines(columns: SweepReport.outputColumnCount) + cautions
-        var report = collection.report.choosingAxes(x: comparison.xAxis, y: comparison.yAxis)
+        let criteria = try criteria(for: sweeps)
+        let cautions = try cautions(onUnmeasured: criteria.requiredQuantities, in: collection)
+        let openingLines = missing.lines(columns: SweepReport.outputColumnCount) + cautions
+
+        var report = collection.report.choosingAxes(x: criteria.xAxis, y: criteria.yAxis)
         report.isPartial = missing.partialFact != nil
 
-        Scenario.printWarnings([missing.skippedLinesNotice].compactMap(\.self))
+        if let notice = missing.skippedLinesNotice { Scenario.printWarnings([notice]) }
         switch format {
         case .text:
-            let text = report.text(columns: SweepReport.outputColumnCount, goals: comparison.goals)
-            // In a terminal, the first lines have scrolled away by now.
-            let tail = notes(on: collection) + [missing.partialFact?.line].compactMap(\.self)
-            let lines = (head.isEmpty ? [] : head + [""]) + [text] + tail
+            var lines = openingLines
+            if !lines.isEmpty { lines.append("") }
+            lines.append(report.text(columns: SweepReport.outputColumnCount, goals: criteria.goals))
+            lines += closingNotes(on: collection)
+            // Repeat the verdict, because in a terminal the first lines have scrolled away by now.
+            if let partial = missing.partialFact { lines.append(partial.line) }
             try StandardOutput.writeLine(lines.joined(separator: "\n"))
+
         case .csv:
-            try collection.printCSV(with: comparison.requiredQuantities)
-            for line in head + notes(on: collection) { StandardError.writeLine(line) }
+            try collection.printCSV(with: criteria.requiredQuantities)
+            for line in openingLines + closingNotes(on: collection) {
+                StandardError.writeLine(line)
+            }
         }
+
         if let svg { try report.drawChart(at: svg) }
     }
 
+    /// Throws if there is no run: about the first skipped line, or else that the files are empty.
     private func checkHasRuns(_ collection: RunCollection) throws {
         guard collection.runKeys.isEmpty else { return }
-        for source in collection.scannedFiles {
-            if let line = source.skipped.firstInvalidLine { throw line.failure(in: source.path) }
+
+        for file in collection.scannedFiles {
+            if let line = file.skipped.firstInvalidLine { throw line.failure(in: file.path) }
         }
-        let names = files.map { "'\($0)'" }.listed(atMost: 20, separator: ", ")
-        throw InputFailure(
-            "\(names) \(files.count == 1 ? "has no runs: it is" : "have no runs: they are") empty.")
+
+        let names = files.map { "'\($0)'" }.listed(
+            atMost: Self.maxListedEmptyFiles, separator: ", ")
+        let complaint =
+            files.count == 1 ? "has no runs: it is empty" : "have no runs: they are empty"
+        throw InputFailure("\(names) \(complaint).")
     }
 
     /// Returns the goals and axes that the user has given, or else those on which `sweeps` agree.
-    /// Prints a notice if the lines disagree.
-    private func comparison(of sweeps: [StoredSweep]) throws -> SweepCriteria {
-        let latest = Set(sweeps.map(\.outline.criteria))
-        let common = latest.count == 1 ? latest.first : nil
-        if axes.criteriaText.arguments.isEmpty,
-            common == nil || sweeps.contains(where: \.hasOtherGoals),
-            !sweeps.isEmpty
-        {
+    /// Prints a notice if the user has given none, and the stored lines disagree.
+    private func criteria(for sweeps: [StoredSweep]) throws -> SweepCriteria {
+        let given = axes.criteriaText
+        // Each sweep has the goals and axes of its last line.
+        let stored = Set(sweeps.map(\.outline.criteria))
+        let agreed = stored.count == 1 ? stored.first : nil
+
+        let doLinesDisagree = stored.count > 1 || sweeps.contains(where: \.hasOtherGoals)
+        if given.arguments.isEmpty, doLinesDisagree {
+            let used = agreed == nil ? "none" : "those of the last line"
             Scenario.printWarnings([
                 "the runs were stored with different goals or axes, so the report has "
-                    + "\(common == nil ? "none" : "those of the last line"): give it yours"
+                    + "\(used): give it yours"
             ])
         }
+
+        // The given options have been checked already, so only a stored one can be wrong.
         do {
             return try SweepCriteria(
-                parsing: axes.criteriaText.withDefaults(from: common ?? SweepCriteriaText()))
+                parsing: given.withDefaults(from: agreed ?? SweepCriteriaText()))
         } catch {
             throw InputFailure(
                 "a goal or an axis of the stored sweep is wrong, so give another: \(error)")
         }
     }
 
-    /// Returns the warnings about quantities that only some runs were measured for. Throws an
-    /// `InputFailure` about one that no run has.
-    private func cautions(on quantities: [Quantity], in collection: RunCollection) throws
+    /// Returns a caution for each quantity that only some runs were measured for, such as
+    /// `5 runs were stored without 'missing': …`. Throws an `InputFailure` about a quantity that no
+    /// run has.
+    private func cautions(onUnmeasured quantities: [Quantity], in collection: RunCollection) throws
         -> [String]
     {
         let advice =
             "give this axis or goal to 'gossip-lab sweep', which measures it, and with a new "
             + "'--output' also stores it"
-        var seen: Set<String> = []
-        return try quantities.filter { seen.insert($0.readingKey).inserted }.flatMap { quantity in
+
+        var lines: [String] = []
+        var seenKeys: Set<String> = []
+        for quantity in quantities {
+            guard seenKeys.insert(quantity.readingKey).inserted else { continue }
             guard collection.outcomes.contains(where: { $0.hasMeasured(quantity) }) else {
                 throw InputFailure("no stored run has '\(quantity.text)': \(advice).")
             }
-            let count = collection.outcomes.count { !$0.hasMeasured($0.quantityForGoal(quantity)) }
-            let subject = count.groupedWithNoun("run was", plural: "runs were")
-            let fact = Fact("caution", "\(subject) stored without '\(quantity.text)': \(advice)")
-            return count > 0 ? fact.lines(columns: SweepReport.outputColumnCount) : []
-        }
-    }
 
-    private func notes(on collection: RunCollection) -> [String] {
-        let count = collection.duplicateLineCount
-        let repetition =
-            count == 1
-            ? "1 line repeats a run and is not counted"
-            : "\(count) lines repeat a run and are not counted"
-        return [count > 0 ? repetition : nil, collection.mixedEnginesWarning].compactMap(\.self)
-    }
-}
-
-extension ReportCommand {
-    /// The results of each file as text; nil if the first one is not the log of a test.
-    var textsOfTests: [String]? {
-        get throws {
-            var texts: [String] = []
-            let line = ProgressLine()
-            defer { line.clear() }
-            line.stopCatchingInterrupts()
-            for file in files {
-                guard var log = try TestLog.opened(at: file) else {
-                    if texts.isEmpty { return nil }
-                    throw InputFailure("'\(file)' is not the log of a test, as '\(files[0])' is.")
-                }
-                try log.read(showing: line)
-                texts.append(log.record.reportText(logPath: file))
+            let unmeasuredCount = collection.outcomes.count { outcome in
+                !outcome.hasMeasured(outcome.quantityForGoal(quantity))
             }
-            return texts.isEmpty ? nil : texts
+            guard unmeasuredCount > 0 else { continue }
+
+            let subject = unmeasuredCount.groupedWithNoun("run was", plural: "runs were")
+            let fact = Fact("caution", "\(subject) stored without '\(quantity.text)': \(advice)")
+            lines += fact.lines(columns: SweepReport.outputColumnCount)
         }
+        return lines
+    }
+
+    /// Returns the notes on duplicate runs, and on runs from different versions of the engine.
+    private func closingNotes(on collection: RunCollection) -> [String] {
+        var notes: [String] = []
+
+        let duplicateCount = collection.duplicateLineCount
+        if duplicateCount == 1 {
+            notes.append("1 line repeats a run and is not counted")
+        } else if duplicateCount > 1 {
+            notes.append("\(duplicateCount) lines repeat a run and are not counted")
+        }
+
+        if let warning = collection.mixedEnginesWarning { notes.append(warning) }
+        return notes
     }
 }

@@ -3,6 +3,12 @@ import Files
 import Formats
 
 /// The runs in any number of files, each counted once.
+///
+/// `gossip-lab report` and `gossip-lab sweep --skip` read such files. Each line has one run as
+/// JSON, and may name the sweep that made it. A run is identified by its seed and its
+/// *combination*, which is its scenario apart from the seed. For example, the lines of
+/// `sweep --topology grid,heap --runs 20` give 2 `combinations`, 40 `runKeys` and one of the
+/// `namedSweeps`, in however many files they are.
 struct RunCollection {
     /// The identity of a run.
     struct RunKey: Hashable {
@@ -30,13 +36,19 @@ struct RunCollection {
     private(set) var duplicateLineCount = 0
 
     private var results: [RunKey: StoredRun] = [:]
+    /// The index in `combinations` for each scenario with seed 0. Scenarios whose scripts differ
+    /// only in their words share an index.
     private var combinationIndices: [Scenario: Int] = [:]
+    /// The index in `namedSweeps` for each `SweepOutline.runSetKey`.
     private var sweepIndices: [String: Int] = [:]
     /// The presets and the challenges that were named, by the indices of their combinations.
     private var presets: [Int: String] = [:]
     private var challenges: [Int: BroadcastChallenge] = [:]
+    /// The versions of the simulator that made the runs.
     private var engines: Set<EngineVersion> = []
-    private let scenarios = ScenarioReader()
+    private let scenarioReader = ScenarioReader()
+
+    // MARK: Reading
 
     /// Reads the files at `paths`; `-` is standard input. It takes no lock, so a file may be read
     /// while its sweep is still running.
@@ -57,49 +69,71 @@ struct RunCollection {
     private mutating func read(fileAt path: String) throws {
         var lines = try LineFile(path: path, for: .observing)
         scannedFiles.append(ScannedFile(path: path))
-        var skipped = try lines.readRuns(with: scenarios) { run, number throws(InvalidLine.Flaw) in
-            var stored = StoredRun(run, line: number, of: path)
+        let fileIndex = scannedFiles.count - 1
+
+        var skipped = try lines.readRuns(with: scenarioReader) {
+            run, lineNumber throws(InvalidLine.Flaw) in
+            var stored = StoredRun(run, line: lineNumber, of: path)
             stored.add(run.derivedReadings)
-            try add(run, as: stored)
+            try add(run, as: stored, fromFileAt: fileIndex)
         }
         skipped.countUnfinishedLine(number: lines.lineNumber)
-        scannedFiles[scannedFiles.count - 1].skipped = skipped
+        scannedFiles[fileIndex].skipped = skipped
     }
 
-    /// Adds a run of the last of the `sources`.
-    private mutating func add(_ run: RunLine, as stored: StoredRun) throws(InvalidLine.Flaw) {
-        let key = RunKey(
-            combinationIndex: index(of: run.scenario.seeded(0)), seed: run.scenario.seed)
-        if try results[key]?.merge(stored, of: run.scenario) == nil {
+    /// Adds a line of one of the `scannedFiles`. Throws if an earlier line has other results for
+    /// the same run.
+    private mutating func add(_ run: RunLine, as stored: StoredRun, fromFileAt fileIndex: Int)
+        throws(InvalidLine.Flaw)
+    {
+        let combinationIndex = register(combination: run.scenario.seeded(0))
+        let key = RunKey(combinationIndex: combinationIndex, seed: run.scenario.seed)
+        if results.keys.contains(key) {
+            try results[key]?.merge(stored, of: run.scenario)
+            duplicateLineCount += 1
+        } else {
             results[key] = stored
             runKeys.append(key)
-        } else {
-            duplicateLineCount += 1
         }
-        engines.insert(run.origin.engine)
-        scannedFiles[scannedFiles.count - 1].combinationIndices.insert(key.combinationIndex)
-        if let challenge = run.challenge { challenges[key.combinationIndex] = challenge }
 
+        engines.insert(run.origin.engine)
+        scannedFiles[fileIndex].combinationIndices.insert(combinationIndex)
+        if let challenge = run.challenge { challenges[combinationIndex] = challenge }
+
+        // Only a line that names its sweep has a job.
         guard let job = run.job else { return }
-        if let preset = job.preset { presets[key.combinationIndex] = preset }
-        let name = job.outline.runSetKey
-        let sweep = sweepIndices[name] ?? namedSweeps.count
-        if sweep == namedSweeps.count {
-            sweepIndices[name] = sweep
-            namedSweeps.append(StoredSweep(job.outline))
-        }
-        namedSweeps[sweep].add(job, for: key, from: scannedFiles.count - 1)
+        if let preset = job.preset { presets[combinationIndex] = preset }
+        let sweepIndex = register(sweep: job.outline)
+        namedSweeps[sweepIndex].add(job, for: key, from: fileIndex)
     }
 
-    private mutating func index(of combination: Scenario) -> Int {
+    /// Returns the index of `combination` in `combinations`, after adding it if it is new.
+    private mutating func register(combination: Scenario) -> Int {
         if let index = combinationIndices[combination] { return index }
 
-        // Earlier versions stored the same commands in other words.
+        // Earlier releases stored the same commands in other words.
         let comparable = combination.withComparableScript
-        let index = combinationIndices[comparable] ?? combinations.count
-        if index == combinations.count { combinations.append(combination) }
+        let index: Int
+        if let known = combinationIndices[comparable] {
+            index = known
+        } else {
+            index = combinations.count
+            combinations.append(combination)
+        }
+
         combinationIndices[combination] = index
         combinationIndices[comparable] = index
+        return index
+    }
+
+    /// Returns the index of a sweep in `namedSweeps`, after adding it if it is new.
+    private mutating func register(sweep outline: SweepOutline) -> Int {
+        let key = outline.runSetKey
+        if let index = sweepIndices[key] { return index }
+
+        let index = namedSweeps.count
+        namedSweeps.append(StoredSweep(outline))
+        sweepIndices[key] = index
         return index
     }
 
@@ -107,16 +141,14 @@ struct RunCollection {
 
     /// The stored run of `scenario`; nil if there is none.
     subscript(scenario: Scenario) -> StoredRun? {
-        combinationIndices[scenario.seeded(0)].flatMap {
-            results[RunKey(combinationIndex: $0, seed: scenario.seed)]
-        }
+        guard let index = combinationIndices[scenario.seeded(0)] else { return nil }
+        return results[RunKey(combinationIndex: index, seed: scenario.seed)]
     }
 
     /// Returns the combinations that have a line of the sweep with `outline`.
     func combinations(namedBy outline: SweepOutline) -> Set<Scenario> {
-        let indices =
-            sweepIndices[outline.runSetKey].map { namedSweeps[$0].combinationIndices } ?? []
-        return Set(indices.map { combinations[$0] })
+        guard let sweepIndex = sweepIndices[outline.runSetKey] else { return [] }
+        return Set(namedSweeps[sweepIndex].combinationIndices.map { combinations[$0] })
     }
 
     /// The outcomes of all runs, in no particular order.
@@ -124,10 +156,13 @@ struct RunCollection {
 
     /// The report on all runs, with the presets and the challenges of their sweeps.
     var report: SweepReport {
-        var outcomes: [[RunOutcome]] = combinations.map { _ in [] }
-        for (key, run) in results { outcomes[key.combinationIndex].append(run.outcome) }
+        var outcomesByCombination: [[RunOutcome]] = combinations.map { _ in [] }
+        for (key, run) in results {
+            outcomesByCombination[key.combinationIndex].append(run.outcome)
+        }
+
         var report = SweepReport(
-            sorting: zip(combinations, outcomes).map(SweepReport.Combination.init))
+            sorting: zip(combinations, outcomesByCombination).map(SweepReport.Combination.init))
         for (index, preset) in presets { report.chosenPresets[combinations[index]] = preset }
         for (index, challenge) in challenges {
             report.chosenChallenges[combinations[index]] = challenge
@@ -135,29 +170,43 @@ struct RunCollection {
         return report
     }
 
-    /// Prints the runs as CSV, with columns for `quantities`. The runs of a single sweep have its
-    /// order.
-    func printCSV(with quantities: [Quantity]) throws {
-        let names = Array(outcomes).protocolMetrics.filter { $0.unit == .real }.map(\.name)
-        let records = names.filter { $0.hasSuffix(".mean") }.map { String($0.prefix { $0 != "." }) }
-        let table = RunTable(recordedNames: records, quantities: quantities)
+    /// A warning if the runs come from engines that produce different events; otherwise nil.
+    var mixedEnginesWarning: String? {
+        guard let first = engines.first else { return nil }
+        if engines.allSatisfy(first.hasSameEvents) { return nil }
 
-        var rows = runKeys.map { (key: $0, number: results[$0]?.runNumber ?? 0) }
-        if Set(namedSweeps.map(\.outline.id)).count == 1 { rows.sort { $0.number < $1.number } }
+        let numbers = engines.map(\.number).sorted().map(String.init).joined(separator: " and ")
+        return "caution: the runs are from engines \(numbers), which may differ in details"
+    }
+
+    // MARK: CSV
+
+    /// Prints the runs as CSV, with columns for `quantities`.
+    func printCSV(with quantities: [Quantity]) throws {
+        let table = RunTable(recordedNames: recordedNames, quantities: quantities)
         try StandardOutput.writeRawLine(table.header)
-        for (key, _) in rows {
+
+        for key in runKeysInRowOrder {
             guard let run = results[key] else { continue }
             let scenario = combinations[key.combinationIndex].seeded(key.seed)
             try StandardOutput.writeRawLine(table.row(of: scenario, run.outcome, by: run.origin))
         }
     }
 
-    /// A warning if the runs come from engines that produce different events; otherwise nil.
-    var mixedEnginesWarning: String? {
-        guard let first = engines.first, !engines.allSatisfy(first.hasSameEvents) else {
-            return nil
-        }
-        let numbers = engines.map(\.number).sorted().map(String.init).joined(separator: " and ")
-        return "caution: the runs are from engines \(numbers), which may differ in details"
+    /// The names under which protocol files have recorded numbers, such as `delay` if a run has the
+    /// metric `delay.mean`.
+    private var recordedNames: [String] {
+        let metrics = Array(outcomes).protocolMetrics
+        let means = metrics.filter { $0.unit == .real && $0.name.hasSuffix(".mean") }
+        return means.map { mean in String(mean.name.prefix { $0 != "." }) }
+    }
+
+    /// The runs in the order of their sweep if there is only one, or else of their first lines.
+    private var runKeysInRowOrder: [RunKey] {
+        let sweepIDs = Set(namedSweeps.map(\.outline.id))
+        guard sweepIDs.count == 1 else { return runKeys }
+
+        let numberedRuns = runKeys.map { (key: $0, number: results[$0]?.runNumber ?? 0) }
+        return numberedRuns.sorted { $0.number < $1.number }.map(\.key)
     }
 }

@@ -1,0 +1,107 @@
+import Engine
+import Formats
+
+/// The options that all combinations of a sweep share, for the head of its report and the subtitle
+/// of its chart: `node-count 25, rate 100`.
+///
+/// The basic options, such as `node-count`, are listed with any value. The others are listed only
+/// if they differ from the default.
+struct CommonOptions {
+    private struct Option {
+        let name: String
+        let value: String
+    }
+
+    /// The defaults with which the options of a sweep are compared.
+    private struct Baseline {
+        var scenario = Scenario()
+        /// The options that stand for all values of `scenario`, such as `preset epidemic`.
+        var shorthands: [Option] = []
+        /// The options that are listed even if they have their value in `scenario`.
+        var basicNames: Set<String> = ["node-count", "topology", "rate", "time-limit", "latency"]
+    }
+
+    private let options: [Option]
+
+    /// Creates the list for `report`, whose combinations differ in the `differing` options.
+    init(of report: SweepReport, without differing: Set<String>) {
+        guard let first = report.combinations.first?.scenario else {
+            options = []
+            return
+        }
+
+        let baseline = Self.baseline(for: report, beginningWith: first)
+        let extraNames = [first].extraOptionNames
+        let actualOptions = first.reportedOptions(adding: extraNames)
+        let defaultOptions = baseline.scenario.reportedOptions(adding: extraNames)
+
+        var listed = baseline.shorthands
+        for (option, defaultOption) in zip(actualOptions, defaultOptions) {
+            guard !differing.contains(option.name), option.value != .absent else { continue }
+
+            let isBasic = baseline.basicNames.contains(option.name)
+            if isBasic || option.value != defaultOption.value {
+                let name = Setting.usualName(of: option.name)
+                listed.append(Option(name: name, value: option.value.text(of: option.name)))
+            }
+        }
+        options = listed
+    }
+
+    /// Returns the defaults that suit the kind of sweep, whose first combination is `first`.
+    private static func baseline(for report: SweepReport, beginningWith first: Scenario) -> Baseline
+    {
+        var baseline = Baseline()
+
+        if report.endsAtConvergence {
+            baseline.scenario = NamedScenario.epidemic.scenario
+            baseline.shorthands = [Option(name: "preset", value: "epidemic")]
+            baseline.basicNames = ["node-count", "topology", "gossip-mode"]
+        }
+
+        // Textbook gossip, such as `push-pull`, is one name for several options.
+        if !report.isEpidemic, let gossipName = first.textbookGossipName {
+            baseline.scenario = baseline.scenario.adoptingProtocol(called: gossipName)
+            if report.combinations.allSatisfy({ $0.scenario.protocolName == gossipName }) {
+                baseline.shorthands.append(Option(name: "protocol", value: gossipName))
+            }
+        }
+
+        // If the rule brings its own defaults, list the rule in place of them.
+        let ruleName = first.broadcastProtocol.rule.name
+        if report.isAboutDeliveries, first.broadcastProtocol.traits.tuning.hasOwnDefaults,
+            let rule = DisseminationRule.all.first(where: { $0.name == ruleName })
+        {
+            baseline.scenario.broadcastProtocol.switchRule(rule)
+            baseline.basicNames.insert("dissemination")
+        }
+
+        if first.workload.valueInterval != nil { baseline.basicNames.remove("rate") }
+        if !first.network.hasSingleMeanLatency { baseline.basicNames.remove("latency") }
+        return baseline
+    }
+
+    /// The options with their names: `node-count 25, rate 100`.
+    var text: String { options.map { "\($0.name) \($0.value)" }.joined(separator: ", ") }
+
+    /// The options, with units in place of the most usual names: `25 nodes, 100 op/s`.
+    var textWithUnits: String {
+        let units = [
+            "node-count": " nodes", "latency": " ms apart", "rate": " op/s", "time-limit": " s",
+            "topology": "",
+        ]
+        let phrases = options.map { option in
+            guard let unit = units[option.name] else { return "\(option.name) \(option.value)" }
+            return option.value + unit
+        }
+        return phrases.joined(separator: ", ")
+    }
+}
+
+extension SweepReport {
+    /// True if all combinations are variants of the preset `epidemic`, whose kinds of gossip are
+    /// chosen with `--gossip-mode`.
+    var isEpidemic: Bool {
+        endsAtConvergence && combinations.allSatisfy(\.scenario.broadcastProtocol.rule.sendsNothing)
+    }
+}

@@ -1,0 +1,76 @@
+import Files
+import Formats
+import Text
+
+/// The paths of the files that a report has read, for use in a command that it suggests.
+///
+/// For example, the files `shard-1.ndjson` to `shard-20.ndjson` have the `stem` `shard-`, and the
+/// command may name them as `shard-*.ndjson`.
+struct RunFilePaths {
+    /// The largest number of files that a command names one by one, if a pattern would do.
+    private static let maxListedFiles = 4
+
+    /// The paths, with `./` before those that would look like an option.
+    let all: [String]
+
+    init(_ paths: [String]) {
+        all = paths.map { path in
+            let looksLikeOption = path.hasPrefix("-") && path != "-"
+            return looksLikeOption ? "./\(path)" : path
+        }
+    }
+
+    /// True if some lines came from a pipe, and so cannot be read again.
+    var isPiped: Bool {
+        let pipePrefixes = ["/dev/stdin", "/dev/fd/", "/proc/"]
+        return all.contains { path in path == "-" || pipePrefixes.contains(where: path.hasPrefix) }
+    }
+
+    /// The arguments for the shell that name the files: `-` for piped lines, or else a pattern or a
+    /// list.
+    var shellArguments: String {
+        if isPiped { return "-" }
+        return pattern ?? all.shellCommand
+    }
+
+    /// The start that all paths share, up to its last `/`, `-` or `_`. A file with this start
+    /// probably matches the pattern that the user has typed.
+    var stem: String {
+        var shared = all[0]
+        for path in all {
+            let equalPairs = zip(shared, path).prefix(while: ==)
+            shared = String(equalPairs.map { character, _ in character })
+        }
+
+        guard let separator = shared.lastIndex(where: "/-_".contains) else { return "" }
+        return String(shared[...separator])
+    }
+
+    /// A pattern for the shell that matches exactly the files, such as `shard-*.ndjson` or else
+    /// `shard-*`; nil if there is none, or if the files are few.
+    private var pattern: String? {
+        guard all.count > Self.maxListedFiles else { return nil }
+
+        let stem = stem
+        let pathsWithStem = Self.existingPaths(beginningWith: stem)
+        let first = all[0]
+        let fileExtension = first.lastIndex(of: ".").map { String(first[$0...]) } ?? ""
+
+        for ending in [fileExtension, ""] {
+            let matches = pathsWithStem.filter { $0.hasSuffix(ending) }
+            if Set(matches) == Set(all) { return "\(Self.quoted(stem))*\(Self.quoted(ending))" }
+        }
+        return nil
+    }
+
+    /// Returns the paths in the folder of `stem` that begin with it, except hidden files.
+    private static func existingPaths(beginningWith stem: String) -> [String] {
+        let folder = stem.lastIndex(of: "/").map { String(stem[...$0]) } ?? ""
+        let names = Folder.entries(of: folder.isEmpty ? "." : folder).map(\.name)
+        let visiblePaths = names.filter { !$0.hasPrefix(".") }.map { folder + $0 }
+        return visiblePaths.filter { $0.hasPrefix(stem) }
+    }
+
+    /// Returns one side of a pattern for the shell. An empty side gets no quotes.
+    private static func quoted(_ text: String) -> String { text.isEmpty ? "" : text.shellQuoted }
+}
