@@ -1,10 +1,10 @@
 import Engine
 import Formats
 
-/// A file from which a scenario was made. Stored runs may have several versions under one name.
+/// A file from which a scenario was made: a protocol file, a graph or a latency map.
 ///
-/// A report gives each version of a protocol file, a graph or a latency map its own rows, and
-/// prints a caution.
+/// If the user edits `p.py` between two sweeps, the stored runs have two versions under one name.
+/// A report then gives each version its own rows, and prints a caution.
 struct ScenarioInputFile {
     /// The option that names the file, without `--`.
     let option: String
@@ -14,42 +14,50 @@ struct ScenarioInputFile {
     /// Returns a hash of the contents that is the same on every machine. That may be slow.
     let hash: () -> String
 
-    /// The name of the column that tells the versions apart.
+    /// The name of the column that tells the versions apart, such as `protocol-hash`.
     var hashColumnName: String { "\(option)-hash" }
 }
 
 extension Scenario {
     /// The files with the scenario's protocol, topology and latencies.
     var inputFiles: [ScenarioInputFile] {
-        let code = protocolFile.map { file in
-            ScenarioInputFile(option: "protocol", name: file.path, contents: file.hash) {
-                file.hash
-            }
+        var files: [ScenarioInputFile] = []
+        if let protocolFile {
+            files.append(
+                ScenarioInputFile(
+                    option: "protocol", name: protocolFile.path, contents: protocolFile.hash,
+                    hash: { protocolFile.hash }))
         }
-        let topology = overlay.givenGraph.map { graph, name in
-            ScenarioInputFile(option: "topology", name: name, contents: graph) {
-                overlay.base.text.shortHash
-            }
+        if let given = overlay.givenGraph {
+            files.append(
+                ScenarioInputFile(
+                    option: "topology", name: given.name, contents: given.graph,
+                    hash: { overlay.base.text.shortHash }))
         }
-        let map = network.latencyMap.map { map in
-            ScenarioInputFile(option: "latency-map", name: map.name, contents: map) {
-                "\(map)".shortHash
-            }
+        if let map = network.latencyMap {
+            files.append(
+                ScenarioInputFile(
+                    option: "latency-map", name: map.name, contents: map,
+                    hash: { "\(map)".shortHash }))
         }
-        let links = network.linkLatencies.map { latencies in
+        if let latencies = network.linkLatencies {
             let name = "\(text(of: "link-latency")) in \(overlay.name)"
-            return ScenarioInputFile(option: "link-latency", name: name, contents: latencies) {
-                latencies.text.shortHash
-            }
+            files.append(
+                ScenarioInputFile(
+                    option: "link-latency", name: name, contents: latencies,
+                    hash: { latencies.text.shortHash }))
         }
-        return [code, topology, map, links].compactMap(\.self)
+        return files
     }
 }
 
 extension Sequence<Scenario> {
-    /// The files of which there are several versions, with their numbers.
+    /// The files whose contents differ between the scenarios, each with its number of versions.
     var filesWithSeveralVersions: [(file: ScenarioInputFile, versionCount: Int)] {
-        flatMap(\.inputFiles).grouped { "\($0.option) \($0.name)" }
-            .map { ($1[0], Set($1.map(\.contents)).count) }.filter { $0.1 > 1 }
+        let groups = flatMap(\.inputFiles).grouped { "\($0.option) \($0.name)" }
+        return groups.compactMap { _, files in
+            let versionCount = Set(files.map(\.contents)).count
+            return versionCount > 1 ? (files[0], versionCount) : nil
+        }
     }
 }

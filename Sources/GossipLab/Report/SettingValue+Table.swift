@@ -2,8 +2,9 @@ import Engine
 import Formats
 import Text
 
+/// The value of a command-line option in the tables of a report: its text, and its sort order.
 extension SettingValue {
-    /// The value as tables show it.
+    /// The value as tables show it; `-` for an option that does not apply.
     var tableText: String {
         switch self {
         case .flag(let isSet): isSet ? "yes" : "no"
@@ -13,21 +14,27 @@ extension SettingValue {
         }
     }
 
-    /// Returns the value of the option `name` on one line, a round value size with its unit.
+    /// Returns the value of the option `name` on one line. A round `value-size` gets a unit, so
+    /// that 128000 becomes `128kB`.
     func text(of name: String) -> String {
-        guard name == "value-size", case .integer(let size) = self, size > 0, size % 1_000 == 0
-        else { return text.onOneLine }
-        return size % 1_000_000 == 0 ? "\(size / 1_000_000)MB" : "\(size / 1_000)kB"
+        if name == "value-size", case .integer(let bytes) = self, bytes > 0 {
+            if bytes.isMultiple(of: 1_000_000) { return "\(bytes / 1_000_000)MB" }
+            if bytes.isMultiple(of: 1_000) { return "\(bytes / 1_000)kB" }
+        }
+        return text.onOneLine
     }
 
-    /// Returns true if this value sorts before `other`, another value of the same option.
+    /// Returns true if this value sorts before `other`, another value of the same option. Numbers
+    /// are compared by size, so `50ms` comes before `100ms`.
     func comesBefore(_ other: SettingValue) -> Bool {
-        if let numericValue, let other = other.numericValue { return numericValue < other }
+        if let number = numericValue, let otherNumber = other.numericValue {
+            return number < otherNumber
+        }
         return text < other.text
     }
 
-    /// The value as a number, a duration in microseconds, a bandwidth in bits per second; nil for
-    /// anything else.
+    /// The value as a number: a duration in microseconds, and a bandwidth such as `38Mbit` in bits
+    /// per second. Nil for a value that is not numeric.
     var numericValue: Double? {
         switch self {
         case .integer(let integer): Double(integer)

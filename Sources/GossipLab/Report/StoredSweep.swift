@@ -1,11 +1,16 @@
 import Engine
 
-/// A sweep that stored lines have named, and those of its runs that are there.
+/// A sweep as its stored runs describe it, from which a report learns how many runs are missing.
 ///
-/// Runs are counted by scenario and not by number, because a sweep may have continued the file of a
-/// smaller sweep, whose lines have other numbers, or of a version whose lines name no sweep. A run
-/// belongs to the sweep if it has one of the sweep's seeds and one of its combinations. A
-/// combination is known to belong to the sweep in three cases:
+/// A sweep runs each *combination* of its options with each seed, and stores a line for each run.
+/// The line names the sweep by an `outline`. If that says `--topology grid,heap --runs 20`, and the
+/// files have 37 of these runs, then 3 are missing. `RunCollection` calls `add` for each line that
+/// names the sweep, and `RunCollection.sweeps()` then counts the runs.
+///
+/// A sweep may have *continued* a file, and kept the runs that were there. Their lines have the run
+/// numbers of a smaller sweep, or come from a version whose lines name no sweep. So runs are
+/// counted by scenario and not by number: a run belongs to the sweep if it has one of the sweep's
+/// seeds and one of its combinations. A combination is known to belong to it in three cases:
 ///
 /// - A line with that combination names the sweep.
 /// - The hash of all stored combinations is the sweep's `id`.
@@ -15,11 +20,13 @@ struct StoredSweep {
     private(set) var outline: SweepOutline
     /// True if an earlier line has other goals or axes.
     private(set) var hasOtherGoals = false
-    /// The runs whose lines name the sweep, with the shards that made them.
+    /// The runs whose lines name the sweep, each with the shard that made it, if any. A *shard* is
+    /// a part of a sweep that runs separately, as with `--shard 3/20`.
     private var ownRuns: [RunCollection.RunKey: Shard?] = [:]
-    /// The indices of the files with those lines.
+    /// The files with those lines, as indices in `RunCollection.scannedFiles`.
     private(set) var scannedFileIndices: Set<Int> = []
-    /// The indices of the combinations that are known to belong to the sweep.
+    /// The combinations that are known to belong to the sweep, as indices in
+    /// `RunCollection.combinations`.
     private(set) var combinationIndices: Set<Int> = []
     /// The number of its runs in the collection; 0 before `countRuns`.
     private(set) var storedCount = 0
@@ -29,71 +36,102 @@ struct StoredSweep {
 
     init(_ outline: SweepOutline) { self.outline = outline }
 
-    /// Adds a line of the file with the index `source`.
-    mutating func add(_ job: SweepJob, for run: RunCollection.RunKey, from source: Int) {
-        hasOtherGoals = hasOtherGoals || job.outline.criteria != outline.criteria
+    /// Adds a line that names the sweep.
+    mutating func add(_ job: SweepJob, for run: RunCollection.RunKey, from fileIndex: Int) {
+        if job.outline.criteria != outline.criteria { hasOtherGoals = true }
         outline = job.outline
         ownRuns.updateValue(job.shard, forKey: run)
-        scannedFileIndices.insert(source)
+        scannedFileIndices.insert(fileIndex)
         combinationIndices.insert(run.combinationIndex)
     }
 
     var missingCount: Int { max(0, outline.runCount - storedCount) }
 
-    /// The shards that lack runs; empty unless they explain all that are missing.
+    /// The shards that lack runs; empty unless they explain all that are missing. For that, every
+    /// stored run must come from a shard, and all shards from the same split of the sweep.
     var incompleteShards: [Shard] {
-        let counts = Dictionary(ownRuns.values.map { ($0, 1) }, uniquingKeysWith: +)
-        let isAccountedFor = ownRuns.count == storedCount && counts[nil] == nil
-        guard isAccountedFor, Set(counts.keys.map { $0?.count }).count == 1,
-            case let shard?? = counts.keys.first
-        else { return [] }
-        return shard.siblings.filter {
-            counts[$0] ?? 0 < $0.dealtPositions(among: outline.runCount).count
+        guard ownRuns.count == storedCount else { return [] }
+
+        var storedCounts: [Shard: Int] = [:]
+        for shard in ownRuns.values {
+            guard let shard else { return [] }
+            storedCounts[shard, default: 0] += 1
+        }
+
+        guard let anyShard = storedCounts.keys.first else { return [] }
+        let isOneSplit = storedCounts.keys.allSatisfy { $0.count == anyShard.count }
+        guard isOneSplit else { return [] }
+
+        return anyShard.siblings.filter { shard in
+            let expectedCount = shard.dealtPositions(among: outline.runCount).count
+            return storedCounts[shard, default: 0] < expectedCount
         }
     }
+
+    // MARK: Counting
 
     private func includes(_ run: RunCollection.RunKey) -> Bool {
         combinationIndices.contains(run.combinationIndex) && outline.seeds.contains(run.seed)
     }
 
-    fileprivate mutating func countRuns(in collection: RunCollection) {
-        let ofOwnFiles = Set(
-            scannedFileIndices.flatMap { collection.scannedFiles[$0].combinationIndices })
-        // The id shows whether the other combinations of its files, or of all files, are its own.
-        if combinationIndices.count < outline.combinationCount {
-            let candidates = [ofOwnFiles, Set(collection.combinations.indices)]
-            let whole = candidates.first { indices in
-                indices.count == outline.combinationCount
-                    && SweepOutline.id(of: indices.map { collection.combinations[$0] })
-                        == outline.id
-            }
-            combinationIndices = whole ?? withCombinationsOfSmallerSweeps(in: collection)
-        }
-        storedCount = collection.runKeys.count(where: includes)
-        isCountExact =
-            combinationIndices.count >= outline.combinationCount
-            || ofOwnFiles.isSubset(of: combinationIndices)
+    private var areAllCombinationsKnown: Bool {
+        combinationIndices.count >= outline.combinationCount
     }
 
-    /// Returns the known combinations, and those of the sweeps whose files this sweep has continued
-    /// with longer lists. It has written no line for the runs that were there.
-    private func withCombinationsOfSmallerSweeps(in collection: RunCollection) -> Set<Int> {
-        let smaller = collection.namedSweeps.filter {
-            !$0.scannedFileIndices.isDisjoint(with: scannedFileIndices)
-                && outline.extends($0.outline)
+    /// Looks for further combinations of the sweep, and sets `storedCount` and `isCountExact`.
+    fileprivate mutating func countRuns(in collection: RunCollection) {
+        let inOwnFiles = Set(
+            scannedFileIndices.flatMap { collection.scannedFiles[$0].combinationIndices })
+
+        if !areAllCombinationsKnown {
+            let inAllFiles = Set(collection.combinations.indices)
+            if matchesID(inOwnFiles, in: collection) {
+                combinationIndices = inOwnFiles
+            } else if matchesID(inAllFiles, in: collection) {
+                combinationIndices = inAllFiles
+            } else {
+                addCombinationsOfSmallerSweeps(in: collection)
+            }
         }
-        let all = combinationIndices.union(smaller.flatMap(\.combinationIndices))
-        // If all were its own, the id would have matched.
-        let isPlausible =
-            all.count < outline.combinationCount
-            && all.map { collection.combinations[$0] }.filesWithSeveralVersions.isEmpty
-        return isPlausible ? all : combinationIndices
+
+        storedCount = collection.runKeys.count(where: includes)
+        isCountExact = areAllCombinationsKnown || inOwnFiles.isSubset(of: combinationIndices)
+    }
+
+    /// Returns true if the combinations at `indices` are exactly those of the sweep, whose `id` is
+    /// their hash.
+    private func matchesID(_ indices: Set<Int>, in collection: RunCollection) -> Bool {
+        guard indices.count == outline.combinationCount else { return false }
+        return SweepOutline.id(of: indices.map { collection.combinations[$0] }) == outline.id
+    }
+
+    /// Adds the combinations of the sweeps whose files this sweep has continued with longer lists,
+    /// such as `--topology grid,heap` after `--topology grid`. It has written no line for the runs
+    /// that were there.
+    private mutating func addCombinationsOfSmallerSweeps(in collection: RunCollection) {
+        let smallerSweeps = collection.namedSweeps.filter { other in
+            let sharesFile = !other.scannedFileIndices.isDisjoint(with: scannedFileIndices)
+            return sharesFile && outline.extends(other.outline)
+        }
+        let candidates = combinationIndices.union(smallerSweeps.flatMap(\.combinationIndices))
+
+        // If these were all of the sweep's combinations, the id would have matched.
+        guard candidates.count < outline.combinationCount else { return }
+
+        // The same options name other combinations once an input file has been edited.
+        let scenarios = candidates.map { collection.combinations[$0] }
+        guard scenarios.filesWithSeveralVersions.isEmpty else { return }
+
+        combinationIndices = candidates
     }
 
     /// Returns true if the sweep has taken over the runs of `other`, and not made them all again.
+    /// No sweep continues itself.
     fileprivate func continues(_ other: StoredSweep) -> Bool {
-        other.ownRuns.keys.allSatisfy(includes)
-            && !other.ownRuns.keys.allSatisfy(ownRuns.keys.contains)
+        let otherRuns = other.ownRuns.keys
+        guard otherRuns.allSatisfy(includes) else { return false }
+        let hasRepeatedAll = otherRuns.allSatisfy(ownRuns.keys.contains)
+        return !hasRepeatedAll
     }
 }
 
@@ -103,12 +141,15 @@ extension RunCollection {
         var sweeps = namedSweeps
         for index in sweeps.indices { sweeps[index].countRuns(in: self) }
 
-        // If two sweeps could have continued each other, the more complete one stays.
-        var kept = Array(sweeps.indices)
-        for index in kept.sorted(by: { sweeps[$0].missingCount > sweeps[$1].missingCount })
-        where kept.contains(where: { sweeps[$0].continues(sweeps[index]) }) {
-            kept.removeAll { $0 == index }
+        // If two sweeps could have continued each other, the more complete one must stay.
+        let leastCompleteFirst = sweeps.indices.sorted {
+            sweeps[$0].missingCount > sweeps[$1].missingCount
         }
-        return kept.map { sweeps[$0] }
+        var keptIndices = Array(sweeps.indices)
+        for index in leastCompleteFirst {
+            let isContinued = keptIndices.contains { sweeps[$0].continues(sweeps[index]) }
+            if isContinued { keptIndices.removeAll { $0 == index } }
+        }
+        return keptIndices.map { sweeps[$0] }
     }
 }

@@ -1,7 +1,19 @@
 import Engine
 import Formats
 
-/// The choice of the metrics by which a sweep compares its combinations.
+/// The choice of the two quantities, or *axes*, by which a sweep compares its combinations of
+/// options, and the best combinations on them.
+///
+/// The user can choose the axes, as in `--x-axis d --y-axis bytes`. Otherwise the runs decide:
+///
+///     the runs                x                       y
+///     have no clients         see `axesWithoutClients`
+///     are about deliveries    duplicates per node     mean delivery latency
+///     any others              maximum latency         messages per operation
+///
+/// The first two pairs are stored in `chosenAxes`, like a choice of the user. On chosen axes, only
+/// combinations with the same conditions, such as the same value size, compete with each other.
+/// Such a group is a *task*.
 extension SweepReport {
     private static let deliveryAxes = Axes(
         x: Quantity(.duplicatesPerNode), y: Quantity(.meanDeliveryLatency))
@@ -9,23 +21,16 @@ extension SweepReport {
     /// The largest number of tasks that each get an answer.
     static let maxAnsweredTasks = 8
 
+    // MARK: Kinds of sweeps
+
     /// True if the question is the latency per delivery, and its cost in duplicates and bytes.
-    ///
-    /// Under a bandwidth limit, the number of messages is a poor measure, because a message of 100
-    /// bytes and a message of 100 kB would count alike. Rounds and the challenges' cluster without
-    /// a value size keep their own measures, and so do stored runs that lack the metrics of
-    /// deliveries.
     var isAboutDeliveries: Bool {
-        let isAsked = combinations.lazy.map(\.scenario).contains { scenario in
-            let isChallenge =
-                ChallengeLimits.areMeant(for: scenario) && scenario.workload.valueSize == 0
-            return scenario.workload.valueInterval != nil
-                || scenario.network.hasBandwidthLimit && !isChallenge
-        }
-        return isAsked && !(endsAtConvergence && hasRounds)
-            && combinations.lazy.flatMap(\.outcomes).allSatisfy {
-                Metric.duplicatesPerNode.value(in: $0) != nil
-            }
+        guard combinations.contains(where: \.scenario.callsForDeliveryMetrics) else { return false }
+        guard !isMeasuredInRounds else { return false }
+
+        // Stored runs may lack the metrics of deliveries.
+        let runs = combinations.lazy.flatMap(\.outcomes)
+        return runs.allSatisfy { Metric.duplicatesPerNode.value(in: $0) != nil }
     }
 
     /// False if no run has clients, so that only messages and a protocol's own metrics count.
@@ -33,20 +38,29 @@ extension SweepReport {
         combinations.isEmpty || combinations.contains(where: \.scenario.hasClients)
     }
 
-    /// The metrics of protocol files that any run has.
+    /// The metrics that the user's protocol files define in any run, such as `estimate.mean`.
     var fileMetrics: [Metric] {
         combinations.flatMap(\.outcomes).protocolMetrics.filter { $0.unit == .real }
     }
 
-    /// The messages along a numeric option or, failing that, the first recorded mean by messages.
+    // MARK: Axes
+
+    /// The default axes of runs without clients: the messages against a numeric option that varies.
+    /// Without such an option, the first mean that a protocol file records, or else the bytes,
+    /// against the messages.
     var axesWithoutClients: Axes {
-        if let name = CombinationNames(SweepReport(combinations)).lineOption,
-            let option = try? Quantity(parsing: "--\(name)")
-        {
+        let names = CombinationNames(SweepReport(combinations))
+        if let name = names.lineOption, let option = try? Quantity(parsing: "--\(name)") {
             return Axes(x: option, y: Quantity(.messages))
         }
-        let mean = fileMetrics.first { $0.name.hasSuffix(".mean") }
-        return Axes(x: Quantity(.messages), y: Quantity(mean ?? .bytes))
+
+        let recordedMean = fileMetrics.first { $0.name.hasSuffix(".mean") }
+        return Axes(x: Quantity(.messages), y: Quantity(recordedMean ?? .bytes))
+    }
+
+    private var defaultAxes: Axes {
+        if !hasClients { return axesWithoutClients }
+        return isAboutDeliveries ? Self.deliveryAxes : axes
     }
 
     /// Returns the report with the axes that the user has chosen, and default axes for those that
@@ -54,48 +68,92 @@ extension SweepReport {
     func choosingAxes(x: Quantity? = nil, y: Quantity? = nil) -> SweepReport {
         var report = self
         if x == nil && y == nil && hasClients {
+            // A sweep over the node count gets its growth chart only while `chosenAxes` is nil.
             if isAboutDeliveries, !CombinationNames(self).isNodeCountSweep {
                 report.chosenAxes = Self.deliveryAxes
             }
             return report
         }
-        let usual = !hasClients ? axesWithoutClients : isAboutDeliveries ? Self.deliveryAxes : axes
-        // A default that the user has taken for the other axis changes places.
-        report.chosenAxes = Axes(
-            x: x ?? (y?.metric == usual.x.metric ? usual.y : usual.x),
-            y: y ?? (x?.metric == usual.y.metric ? usual.x : usual.y))
+
+        // If the user has taken one axis's default for the other axis, the defaults change places.
+        let defaults = defaultAxes
+        let defaultX = y?.metric == defaults.x.metric ? defaults.y : defaults.x
+        let defaultY = x?.metric == defaults.y.metric ? defaults.x : defaults.y
+        report.chosenAxes = Axes(x: x ?? defaultX, y: y ?? defaultY)
         return report
     }
 
-    /// Returns the Pareto front of each task; none if there is nothing to compare, or if less is
-    /// not better on an axis.
+    // MARK: The best combinations
+
+    /// Returns the Pareto front of each task: the indices of the combinations that no other beats
+    /// on both axes, by ascending x. On chosen axes, there are no fronts if there is nothing to
+    /// compare, or if less is not better on an axis.
     func paretoFronts(_ names: CombinationNames) -> [[Int]] {
         guard let chosenAxes else { return [front] }
+        guard hasClients, chosenAxes.x.metric.isCost, chosenAxes.y.metric.isCost else { return [] }
+
         let tasks = names.tasks(of: self)
-        let areCosts = [chosenAxes.x, chosenAxes.y].allSatisfy {
-            hasClients && $0.metric.subject != .settings && $0.metric.unit != .real
-                && !$0.metric.name.hasPrefix("reached")
-        }
-        return areCosts && tasks.count < combinations.count ? tasks.map(front(among:)) : []
+        let hasCompetitors = tasks.count < combinations.count
+        return hasCompetitors ? tasks.map(front(among:)) : []
     }
 
-    /// Returns the lowest combination of each task on each of the chosen axes.
+    /// Returns the lowest combination of each task on each of the chosen axes:
+    ///
+    ///     lowest y     tree4: messages 1,440, max 508 ms
+    ///     lowest x     tree4: messages 1,440, max 508 ms
     func lowestOnAxesFacts(_ names: CombinationNames) -> [Fact] {
-        let (fronts, axes) = (paretoFronts(names), axes)
+        let fronts = paretoFronts(names)
         guard fronts.count <= Self.maxAnsweredTasks else { return [] }
-        let titles =
-            axes == Self.deliveryAxes ? ["fastest", "cheapest"] : ["lowest y", "lowest x"]
-        let ends = [fronts.compactMap(\.last), fronts.compactMap(\.first)]
-        return zip(titles, ends).flatMap { title, indices in
-            indices.map { index in
-                let values = [axes.y, axes.x].map { quantity in
-                    let mean = combinations[index].mean(of: quantity).mean
-                    return "\(quantity.text) \(quantity.metric.text(of: mean))"
-                }
-                return Fact(
-                    index == indices[0] ? title : "",
-                    "\(names.name(of: combinations[index])): \(values.joined(separator: ", "))")
-            }
+
+        // Along a front, x rises and y falls.
+        let lowestY = fronts.compactMap(\.last)
+        let lowestX = fronts.compactMap(\.first)
+
+        let hasDeliveryAxes = axes == Self.deliveryAxes
+        return facts(titled: hasDeliveryAxes ? "fastest" : "lowest y", on: lowestY, names)
+            + facts(titled: hasDeliveryAxes ? "cheapest" : "lowest x", on: lowestX, names)
+    }
+
+    /// Returns a fact for each of the combinations at `indices`, with its means on both axes. Only
+    /// the first fact has the `title`.
+    private func facts(titled title: String, on indices: [Int], _ names: CombinationNames) -> [Fact]
+    {
+        let axes = axes
+        return indices.enumerated().map { position, index in
+            let combination = combinations[index]
+            let y = combination.meanText(of: axes.y)
+            let x = combination.meanText(of: axes.x)
+            return Fact(position == 0 ? title : "", "\(names.name(of: combination)): \(y), \(x)")
         }
+    }
+}
+
+extension SweepReport.Combination {
+    /// Returns the name of `quantity` with its mean: `max 508 ms`.
+    fileprivate func meanText(of quantity: Quantity) -> String {
+        "\(quantity.text) \(quantity.metric.text(of: mean(of: quantity).mean))"
+    }
+}
+
+extension Scenario {
+    /// True if values are sent at an interval, or if the bandwidth is limited.
+    ///
+    /// Under a bandwidth limit, the number of messages is a poor measure, because a message of 100
+    /// bytes and a message of 100 kB would count alike. The cluster of the Gossip Glomers
+    /// challenges keeps its own measures, unless its values have a size.
+    fileprivate var callsForDeliveryMetrics: Bool {
+        if workload.valueInterval != nil { return true }
+        let isChallenge = ChallengeLimits.areMeant(for: self) && workload.valueSize == 0
+        return network.hasBandwidthLimit && !isChallenge
+    }
+}
+
+extension Metric {
+    /// True if less counts as better.
+    fileprivate var isCost: Bool {
+        let isOption = subject == .settings
+        let isArbitraryNumber = unit == .real
+        let isReach = name.hasPrefix("reached")
+        return !isOption && !isArbitraryNumber && !isReach
     }
 }

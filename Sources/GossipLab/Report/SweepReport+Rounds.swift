@@ -2,50 +2,77 @@ import Engine
 import Formats
 import Text
 
-/// Sweeps over gossip in rounds.
+/// The parts of a sweep's report that concern gossip in rounds, and runs until convergence.
+///
+/// A run *converges* when its single value has reached every live node, or when its protocol has
+/// met its own goal, such as an estimate of a mean. `--preset epidemic` makes such runs.
 extension SweepReport {
     /// True if some combination gossips in rounds.
     var hasRounds: Bool {
         combinations.contains { $0.scenario.broadcastProtocol.intervalIfOnlyRounds != nil }
     }
 
-    /// True if every run spreads a single value, or pursues its own goal, until it converges.
+    /// True if every run is meant to end when it converges.
     var endsAtConvergence: Bool {
         !combinations.isEmpty && combinations.allSatisfy(\.scenario.endsAtConvergence)
     }
 
+    /// True if the number of rounds until convergence takes the place of the latency.
+    var isMeasuredInRounds: Bool { endsAtConvergence && hasRounds }
+
     /// The number of runs that did not converge, with the possible reasons; nil if all did.
+    ///
+    ///     unconverged  5 runs died out before all nodes had the value, or reached the
+    ///                  limit of 50000 rounds
     var unconvergedFact: Fact? {
         let failing = combinations.filter { !$0.isValid }
-        guard let scenario = failing.first?.scenario else { return nil }
-        let count = failing.reduce(0) { $0 + $1.outcomes.count { !$0.isValid } }
-        let time = scenario.workload.timeLimit ?? .zero
-        let rounds = scenario.broadcastProtocol.intervalIfOnlyRounds.map {
-            "\(time.microseconds / $0.microseconds) rounds"
-        }
-        let hasGoals = failing.map { $0.scenario.broadcastProtocol.traits.goal != nil }
-        let hasFaults = failing.contains(where: \.scenario.hasFaults)
-        let failure = [
-            (hasGoals.contains(true), "settled on a wrong value"),
-            (
-                hasGoals.contains(false),
-                "died out before all \(hasFaults ? "live " : "")nodes had the value"
-            ), (hasFaults, "had nodes cut off by faults"),
-        ].filter(\.0).map(\.1).joined(separator: ", ")
+        guard let first = failing.first else { return nil }
+
+        let runCount = failing.flatMap(\.outcomes).count { !$0.isValid }
+        let reasons = Self.reasonsNotToConverge(in: failing.map(\.scenario)).joined(separator: ", ")
+        let limit = Self.timeLimitText(of: first.scenario)
         return Fact(
             "unconverged",
-            "\(count.withNoun("run")) \(failure), or reached the limit of \(rounds ?? time.spaced)")
+            "\(runCount.withNoun("run")) \(reasons), or reached the limit of \(limit)")
+    }
+
+    /// Returns what may keep the runs of `scenarios` from converging, apart from the time limit.
+    private static func reasonsNotToConverge(in scenarios: [Scenario]) -> [String] {
+        let hasOwnGoal = scenarios.contains { $0.broadcastProtocol.traits.goal != nil }
+        let spreadsValue = scenarios.contains { $0.broadcastProtocol.traits.goal == nil }
+        let hasFaults = scenarios.contains(where: \.hasFaults)
+
+        var reasons: [String] = []
+        if hasOwnGoal { reasons.append("settled on a wrong value") }
+        if spreadsValue {
+            let nodes = hasFaults ? "live nodes" : "nodes"
+            reasons.append("died out before all \(nodes) had the value")
+        }
+        if hasFaults { reasons.append("had nodes cut off by faults") }
+        return reasons
+    }
+
+    /// Returns the time limit, as a number of rounds if the protocol has rounds.
+    private static func timeLimitText(of scenario: Scenario) -> String {
+        let limit = scenario.workload.timeLimit ?? .zero
+        guard let roundLength = scenario.broadcastProtocol.intervalIfOnlyRounds else {
+            return limit.spaced
+        }
+        return "\(limit.microseconds / roundLength.microseconds) rounds"
     }
 }
 
 extension SweepReport.Combination {
     /// The mean number of messages per live node.
     var messagesPerNode: MeanEstimate {
-        MeanEstimate(
-            of: outcomes.compactMap { outcome in
-                let liveCount = Double(scenario.nodeCount) - (Metric.down.value(in: outcome) ?? 0)
-                return liveCount > 0
-                    ? Metric.messages.value(in: outcome).map { $0 / liveCount } : nil
-            })
+        let sample = outcomes.compactMap { outcome -> Double? in
+            let downCount = Metric.down.value(in: outcome) ?? 0
+            let liveCount = Double(scenario.nodeCount) - downCount
+            guard liveCount > 0, let messages = Metric.messages.value(in: outcome) else {
+                return nil
+            }
+            return messages / liveCount
+        }
+        return MeanEstimate(of: sample)
     }
 }

@@ -4,222 +4,185 @@ import Files
 import Formats
 import Text
 
+/// The report of a sweep as text. A sweep runs each *combination* of its options with each seed.
+///
+/// The report has up to four sections: the facts about all runs, a `SweepTable`, a chart, and the
+/// best combination. This file writes the first section, and joins all four:
+///
+///     common       node-count 25, rate 100, time-limit 20, latency 100
+///     seeds        2 for each, from 42 to 43
+///
+/// Warnings follow these two lines. Their word "front" means the Pareto front: the combinations
+/// that no other beats on both axes of the chart.
 extension SweepReport {
     /// The width of a report on standard output, in characters.
     static var outputColumnCount: Int {
-        let columns = StandardOutput.isTerminal ? StandardOutput.columns ?? 80 : 80
+        guard StandardOutput.isTerminal, let columns = StandardOutput.columns else { return 80 }
         return min(max(columns, 60), 200)
     }
 
-    /// Returns the report as text: common facts, a table, the chart, and the best combination. Only
-    /// names and commands may be wider than `columns`.
+    /// Returns the report as text. Only names and commands may be wider than `columns`.
     func text(
         columns: Int, goals: [Goal] = [], isUTF8: Bool = CharacterEncoding.isUTF8
     ) -> String {
         let names = CombinationNames(self)
-        let goals = GoalEvaluation(goals: goals, report: self, names: names)
-        // A single value has no trade-off between latency and messages per operation.
-        let hasTradeOff =
-            hasClients
-            ? !endsAtConvergence || chosenAxes != nil
-            : axes != axesWithoutClients || axes.x.metric.subject == .settings
-        let chart =
-            GrowthChart(self, names)?.text(isUTF8: isUTF8)
-            ?? (hasTradeOff
-                ? TradeOffChart(self, names).text(columns: columns, isUTF8: isUTF8) : nil)
-        let parts: [[String]] = [
-            head(names).flatMap { $0.lines(columns: columns) }
-                + Fact.cautionLines(on: series, columns: columns) + explanationLines,
-            SweepTable(self, names, goals, isUTF8: isUTF8).lines(columns: columns),
-            chart.map { [$0] } ?? [],
-            goals.goals.isEmpty ? answer(names, columns: columns) : goals.facts.map(\.line),
+        let evaluation = GoalEvaluation(goals: goals, report: self, names: names)
+
+        let sections: [[String]] = [
+            openingLines(names, columns: columns),
+            SweepTable(self, names, evaluation, isUTF8: isUTF8).lines(columns: columns),
+            chartSection(names, columns: columns, isUTF8: isUTF8),
+            goals.isEmpty ? answerLines(names, columns: columns) : evaluation.facts.map(\.line),
         ]
-        return parts.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
-            .joined(separator: "\n\n")
+        let paragraphs = sections.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
+        return paragraphs.joined(separator: "\n\n")
     }
 
-    // MARK: Common facts
+    // MARK: Chart
+
+    /// Returns the text of the chart as a single element; empty if the report has no chart.
+    private func chartSection(_ names: CombinationNames, columns: Int, isUTF8: Bool) -> [String] {
+        if let growth = GrowthChart(self, names) { return [growth.text(isUTF8: isUTF8)] }
+        guard hasTradeOffChart else { return [] }
+        return [TradeOffChart(self, names).text(columns: columns, isUTF8: isUTF8)]
+    }
+
+    private var hasTradeOffChart: Bool {
+        if hasClients {
+            // A single value has no trade-off between latency and messages per operation.
+            return chosenAxes != nil || !endsAtConvergence
+        }
+        let hasOptionOnXAxis = axes.x.metric.subject == .settings
+        return hasOptionOnXAxis || axes != axesWithoutClients
+    }
+
+    // MARK: Facts about all runs
 
     private var series: [RunSeries] { combinations.map { ($0.scenario, $0.outcomes) } }
 
-    private func head(_ names: CombinationNames) -> [Fact] {
-        let runs = combinations.flatMap(\.outcomes)
-        let invalidCount = runs.count { !$0.isValid }
-        let axes = axes
-        let unmeasuredCount =
-            runs.count - combinations.reduce(0) { $0 + $1.measuredCount(by: axes) }
-        let unequal = names.conditionOptions.filter {
-            $0 != "node-count" || !names.isNodeCountSweep
-        }
+    private func openingLines(_ names: CombinationNames, columns: Int) -> [String] {
+        var lines = openingFacts(names).flatMap { $0.lines(columns: columns) }
+        lines += Fact.cautionLines(on: series, columns: columns)
+        if let explanationFact { lines.append(explanationFact.line) }
+        return lines
+    }
+
+    private func openingFacts(_ names: CombinationNames) -> [Fact] {
         var facts = [Fact("common", names.commonText), Fact("seeds", seedsText)]
-            .filter { !$0.text.isEmpty }
-        if names.variedOptions.contains("topology"),
-            let remark = combinations.lazy.compactMap(\.scenario.unusedTopologyRemark).first
-        {
-            facts.append(Fact("caution", remark))
-        }
-        facts += combinations.map(\.scenario).filesWithSeveralVersions.map {
-            Fact(
-                "caution",
-                "the runs have \($0.versionCount) versions of \($0.file.name), which the column "
-                    + "\($0.file.hashColumnName) keeps apart"
-            )
-        }
+        facts.removeAll(where: \.text.isEmpty)
+        facts += inputCautions(names)
         if let earlyEnds = Fact(earlyEndsIn: series) { facts.append(earlyEnds) }
-        if runs.contains(where: \.hasStoppedValues), !endsAtConvergence {
-            facts.append(Fact("", "combinations with such a value are not on the front"))
-        }
+
+        let runs = combinations.flatMap(\.outcomes)
         if endsAtConvergence {
-            return facts + [Fact(downNodesOf: runs), unconvergedFact].compactMap(\.self)
-        }
-        if invalidCount > 0 {
-            facts.append(
-                Fact(
-                    "invalid",
-                    "\(invalidCount.withNoun("run")) lost a value or left it missing: such "
-                        + "combinations are not on the front"))
-        }
-        if unmeasuredCount > 0 {
-            let lack = chosenAxes == nil ? "latency to measure" : "finite value on an axis"
-            facts.append(
-                Fact(
-                    "unmeasured",
-                    "\(unmeasuredCount.withNoun("run")) had no \(lack): such "
-                        + "combinations are not on the front, and their means are over the other "
-                        + "runs"))
-        }
-        if !unequal.isEmpty, chosenAxes == nil {
-            facts.append(
-                Fact(
-                    "caution",
-                    "the conditions differ in \(unequal.joined(separator: ", ")): the "
-                        + "front compares unequal tasks"))
+            if let downNodes = Fact(downNodesOf: runs) { facts.append(downNodes) }
+            if let unconvergedFact { facts.append(unconvergedFact) }
+        } else {
+            facts += exclusionsFromFront(among: runs)
+            if let caution = unequalConditionsCaution(names) { facts.append(caution) }
         }
         return facts
     }
 
-    /// The command that explains the first run that has failed; empty if there is none.
-    private var explanationLines: [String] {
-        guard let failed = combinations.first(where: { $0.outcomes.contains(where: \.hasFailed) }),
-            let outcome = failed.outcomes.first(where: \.hasFailed)
-        else { return [] }
-        let preset = chosenPresets[failed.scenario.seeded(0)]
-        let fact = Fact(explaining: failed.scenario.seeded(outcome.seed), preset: preset)
-        return fact.map { [$0.line] } ?? []
+    /// Returns the cautions about a varied topology that has no effect, and about input files that
+    /// have changed between runs.
+    private func inputCautions(_ names: CombinationNames) -> [Fact] {
+        var cautions: [Fact] = []
+        if names.variedOptions.contains("topology"),
+            let remark = combinations.lazy.compactMap(\.scenario.unusedTopologyRemark).first
+        {
+            cautions.append(Fact("caution", remark))
+        }
+
+        for (file, versionCount) in combinations.map(\.scenario).filesWithSeveralVersions {
+            let text =
+                "the runs have \(versionCount) versions of \(file.name), which the column "
+                + "\(file.hashColumnName) keeps apart"
+            cautions.append(Fact("caution", text))
+        }
+        return cautions
     }
 
-    private var seedsText: String {
+    /// Returns a fact for each reason why some of the `runs` keep their combinations off the front.
+    private func exclusionsFromFront(among runs: [RunOutcome]) -> [Fact] {
+        var facts: [Fact] = []
+
+        // This has no name, because it continues the fact about runs that ended early.
+        if runs.contains(where: \.hasStoppedValues) {
+            facts.append(Fact("", "combinations with such a value are not on the front"))
+        }
+
+        let invalidCount = runs.count { !$0.isValid }
+        if invalidCount > 0 {
+            let text =
+                "\(invalidCount.withNoun("run")) lost a value or left it missing: "
+                + "such combinations are not on the front"
+            facts.append(Fact("invalid", text))
+        }
+
+        let axes = axes
+        let measuredCount = combinations.reduce(0) { $0 + $1.measuredCount(by: axes) }
+        let unmeasuredCount = runs.count - measuredCount
+        if unmeasuredCount > 0 {
+            let lack = chosenAxes == nil ? "latency to measure" : "finite value on an axis"
+            let text =
+                "\(unmeasuredCount.withNoun("run")) had no \(lack): such combinations are not on "
+                + "the front, and their means are over the other runs"
+            facts.append(Fact("unmeasured", text))
+        }
+        return facts
+    }
+
+    /// Returns a caution if one front compares easy and hard conditions, as with `--loss 0,0.3`.
+    private func unequalConditionsCaution(_ names: CombinationNames) -> Fact? {
+        // On chosen axes, each set of conditions has its own front.
+        guard chosenAxes == nil else { return nil }
+
+        var conditions = names.conditionOptions
+        if names.isNodeCountSweep { conditions.removeAll { $0 == "node-count" } }
+        guard !conditions.isEmpty else { return nil }
+
+        let list = conditions.joined(separator: ", ")
+        return Fact("caution", "the conditions differ in \(list): the front compares unequal tasks")
+    }
+
+    /// The command that explains the first run that has failed; nil if there is none.
+    private var explanationFact: Fact? {
+        for combination in combinations {
+            guard let failedRun = combination.outcomes.first(where: \.hasFailed) else { continue }
+            let preset = chosenPresets[combination.scenario.seeded(0)]
+            return Fact(explaining: combination.scenario.seeded(failedRun.seed), preset: preset)
+        }
+        return nil
+    }
+
+    // MARK: Seeds
+
+    /// True if some combination has more than one run.
+    var hasSeveralSeeds: Bool { combinations.contains { $0.outcomes.count > 1 } }
+
+    /// The number of seeds per combination: `20`, or `1 to 3` if they differ in that.
+    var seedCountText: String {
         let counts = combinations.map(\.outcomes.count)
-        guard let fewest = counts.min(), let most = counts.max() else { return "" }
-        let seeds = combinations.flatMap { $0.outcomes.map(\.seed) }
-        guard let first = seeds.min(), let last = seeds.max(), first < last else {
-            return "\(seeds.first ?? 0)"
-        }
-        let count = fewest == most ? "\(most)" : "\(fewest) to \(most)"
-        let range =
-            UInt64(most - 1) == last - first
-            ? "from \(first) to \(last)" : "between \(first) and \(last)"
-        let areEqual = Set(combinations.map { $0.outcomes.map(\.seed) }).count == 1
-        return "\(count) for each, \(range)"
-            + (areEqual ? "" : "; they differ, so not all are compared fairly")
+        let fewest = counts.min() ?? 0
+        let most = counts.max() ?? 0
+        return fewest == most ? "\(most)" : "\(fewest) to \(most)"
     }
 
-    // MARK: The best combination
+    /// The seeds of the runs: `42`, or `3 for each, from 42 to 44`, or, if no combination has the
+    /// whole range, `2 for each, between 42 and 44`.
+    private var seedsText: String {
+        let seedLists = combinations.map { $0.outcomes.map(\.seed) }
+        guard let longestCount = seedLists.map(\.count).max() else { return "" }
 
-    /// Returns the best combination for each challenge and for both, and the command that repeats
-    /// the last. If no run could be judged, it begins with the two ends of the Pareto front.
-    private func answer(_ names: CombinationNames, columns: Int) -> [String] {
-        guard !challenges.isEmpty else { return extremes(names).map(\.line) }
-        var lines: [String] = []
-        let verdicts = combinations.flatMap { challenges.map($0.result).map(\.overallVerdict) }
-        if !isChallenge || (!verdicts.contains(.passed) && verdicts.contains { !$0.gaps.isEmpty }) {
-            lines = extremes(names).map(\.line)
-        }
+        let first = seedLists.joined().min() ?? 0
+        let last = seedLists.joined().max() ?? 0
+        guard first < last else { return "\(first)" }
 
-        lines.append("fewest messages per operation among the combinations that pass:")
-        for question in challengeSets {
-            lines += answer(to: question, names, columns: columns)
-        }
-        let line = challengeSets.last.flatMap { cheapest(passing: $0.challenges) }.flatMap(
-            repeatCommand(of:))
-        return lines + (line.map { [Fact("repeat", $0).line] } ?? [])
-    }
-
-    private func extremes(_ names: CombinationNames) -> [Fact] {
-        if chosenAxes != nil { return lowestOnAxesFacts(names) }
-        // The cluster size is a given, not a setting to optimize.
-        return names.isNodeCountSweep || endsAtConvergence ? [] : ends(names)
-    }
-
-    private func ends(_ names: CombinationNames) -> [Fact] {
-        guard let fastest = front.first, let cheapest = front.last else {
-            return [Fact("front", "empty: no combination has only valid runs")]
-        }
-        return [
-            Fact("fastest", description(of: combinations[fastest], names)),
-            Fact("cheapest", description(of: combinations[cheapest], names)),
-        ]
-    }
-
-    private func answer(
-        to question: (name: String, challenges: [BroadcastChallenge]), _ names: CombinationNames,
-        columns: Int
-    ) -> [String] {
-        guard let best = cheapest(passing: question.challenges) else {
-            return Fact(question.name, shortfall(in: question.challenges, names)).lines(
-                columns: columns)
-        }
-        let provisos =
-            question.challenges.count == 1
-            ? question.challenges.compactMap { best.result(in: $0).proviso } : []
-        return [Fact(question.name, description(of: best, names)).line]
-            + provisos.map { Fact("", "passed \($0)").line }
-    }
-
-    /// Returns the reason why no combination passes all `challenges`.
-    private func shortfall(in challenges: [BroadcastChallenge], _ names: CombinationNames) -> String
-    {
-        let combinations = combinations.filter { combination in
-            challenges.allSatisfy { takesPart(combination, in: $0) }
-        }
-        let results: [[ChallengeResult]] = combinations.map { challenges.map($0.result) }
-        let unrefuted = results.first { $0.allSatisfy(\.overallVerdict.failures.isEmpty) }
-        if let open = unrefuted?.first(where: { $0.overallVerdict != .passed }) {
-            return open.verdictText
-        }
-
-        let counts = zip(combinations, results).map { combination, results in
-            combination.outcomes.indices.count { run in
-                results.allSatisfy { $0.verdicts[run] == .passed }
-            }
-        }
-        guard let most = counts.max(), most > 0, let index = counts.firstIndex(of: most) else {
-            return "none, in no run"
-        }
-        let nearest = combinations[index]
-        return "none; nearest is \(names.name(of: nearest)), in \(most) of "
-            + "\(nearest.outcomes.count) runs"
-    }
-
-    private func description(of combination: Combination, _ names: CombinationNames) -> String {
-        let latencies: [Metric] =
-            isChallenge
-            ? [.stableLatency(0.5), .stableLatency(1)]
-            : [.latency(0.5), .latency(1)]
-        let means = ([.messagesPerOperation] + latencies).map {
-            combination.outcomes.mean(of: $0).mean.map($0.tableCellText) ?? "-"
-        }
-        return "\(names.name(of: combination)): \(means[0]) msgs/op, "
-            + "\(isChallenge ? "stable " : "")\(means[1]) / \(means[2]) ms (median / max)"
-    }
-
-    /// Returns the command that repeats the runs of `combination`; nil if their seeds have gaps.
-    func repeatCommand(of combination: Combination) -> String? {
-        let seeds = combination.outcomes.map(\.seed)
-        guard zip(seeds, seeds.dropFirst()).allSatisfy({ $1 - $0 == 1 }) else { return nil }
-        let key = combination.scenario.seeded(0)
-        return combination.scenario.command(
-            extraOptions: ["--runs", "\(seeds.count)"], preset: chosenPresets[key],
-            challenge: chosenChallenges[key])
+        let hasWholeRange = UInt64(longestCount - 1) == last - first
+        let range = hasWholeRange ? "from \(first) to \(last)" : "between \(first) and \(last)"
+        let haveSameSeeds = Set(seedLists).count == 1
+        let warning = haveSameSeeds ? "" : "; they differ, so not all are compared fairly"
+        return "\(seedCountText) for each, \(range)\(warning)"
     }
 }

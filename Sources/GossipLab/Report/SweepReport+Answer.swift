@@ -1,0 +1,154 @@
+import Engine
+import Formats
+import Text
+
+/// The last lines of a sweep's report if the user has set no goals: which combination of options
+/// is the best.
+///
+/// In a *challenge*, a Gossip Glomers exercise such as 3d, that is the cheapest one that passes:
+///
+///     fewest messages per operation among the combinations that pass:
+///     challenge 3d tree4: 12.41 msgs/op, stable 357 / 502 ms (median / max)
+///                  passed without partitions
+///     challenge 3e tree4: 12.41 msgs/op, stable 357 / 502 ms (median / max)
+///     both         tree4: 12.41 msgs/op, stable 357 / 502 ms (median / max)
+///     repeat       gossip-lab run --runs 2 --topology tree4 --seed 42
+///
+/// Otherwise the answer is the two ends of the *Pareto front*, the combinations that no other beats
+/// in both latency and cost.
+extension SweepReport {
+    /// Returns the best combination for each challenge and for both, and the command that repeats
+    /// the last. It begins with the ends of the Pareto front if the limits of 3d and 3e do not
+    /// apply, or if the challenges are undecided.
+    func answerLines(_ names: CombinationNames, columns: Int) -> [String] {
+        guard !challenges.isEmpty else { return frontEndFacts(names).map(\.line) }
+
+        var lines: [String] = []
+        if !isChallenge || areChallengesUndecided { lines = frontEndFacts(names).map(\.line) }
+
+        lines.append("fewest messages per operation among the combinations that pass:")
+        for set in challengeSets {
+            lines += winnerLines(titled: set.name, in: set.challenges, names, columns: columns)
+        }
+
+        if let lastSet = challengeSets.last, let winner = cheapest(passing: lastSet.challenges),
+            let command = repeatCommand(of: winner)
+        {
+            lines.append(Fact("repeat", command).line)
+        }
+        return lines
+    }
+
+    /// Returns the command that repeats the runs of `combination`; nil if their seeds have gaps.
+    func repeatCommand(of combination: Combination) -> String? {
+        let seeds = combination.outcomes.map(\.seed)
+        let areConsecutive = zip(seeds, seeds.dropFirst()).allSatisfy { seed, next in
+            next - seed == 1
+        }
+        guard areConsecutive else { return nil }
+
+        let unseeded = combination.scenario.seeded(0)
+        return combination.scenario.command(
+            extraOptions: ["--runs", "\(seeds.count)"], preset: chosenPresets[unseeded],
+            challenge: chosenChallenges[unseeded])
+    }
+
+    /// Returns the fastest and the cheapest combination or, on chosen axes, the lowest on each.
+    private func frontEndFacts(_ names: CombinationNames) -> [Fact] {
+        if chosenAxes != nil { return lowestOnAxesFacts(names) }
+
+        // The cluster size is a given, not a setting to optimize.
+        if names.isNodeCountSweep { return [] }
+        // A single value has no trade-off between latency and messages per operation.
+        if endsAtConvergence { return [] }
+
+        guard let fastest = front.first, let cheapest = front.last else {
+            return [Fact("front", "empty: no combination has only valid runs")]
+        }
+        return [
+            Fact("fastest", description(of: combinations[fastest], names)),
+            Fact("cheapest", description(of: combinations[cheapest], names)),
+        ]
+    }
+
+    /// Returns the name of `combination` with its means:
+    /// `tree4: 12.41 msgs/op, stable 357 / 502 ms (median / max)`.
+    private func description(of combination: Combination, _ names: CombinationNames) -> String {
+        func meanText(of metric: Metric) -> String {
+            combination.outcomes.mean(of: metric).mean.map(metric.tableCellText) ?? "-"
+        }
+
+        // The challenges limit the *stable* latency, which is estimated from the clients' reads.
+        let isStable = isChallenge
+        let median = meanText(of: isStable ? .stableLatency(0.5) : .latency(0.5))
+        let maximum = meanText(of: isStable ? .stableLatency(1) : .latency(1))
+        let latencies = "\(isStable ? "stable " : "")\(median) / \(maximum) ms (median / max)"
+
+        let cost = meanText(of: .messagesPerOperation)
+        return "\(names.name(of: combination)): \(cost) msgs/op, \(latencies)"
+    }
+
+    // MARK: Challenges
+
+    /// True if no combination has passed a challenge, and some could not be judged.
+    private var areChallengesUndecided: Bool {
+        let verdicts = combinations.flatMap { combination in
+            challenges.map { combination.result(in: $0).overallVerdict }
+        }
+        return !verdicts.contains(.passed) && verdicts.contains { !$0.gaps.isEmpty }
+    }
+
+    /// Returns the cheapest combination that passes all `challenges`, or the reason why none does.
+    private func winnerLines(
+        titled title: String, in challenges: [BroadcastChallenge], _ names: CombinationNames,
+        columns: Int
+    ) -> [String] {
+        guard let winner = cheapest(passing: challenges) else {
+            return Fact(title, reasonWhyNonePasses(challenges, names)).lines(columns: columns)
+        }
+
+        var lines = [Fact(title, description(of: winner, names)).line]
+        if challenges.count == 1, let proviso = winner.result(in: challenges[0]).proviso {
+            lines.append(Fact("", "passed \(proviso)").line)
+        }
+        return lines
+    }
+
+    /// Returns the reason why no combination passes all `challenges`, by the first rule that
+    /// applies:
+    ///
+    /// 1. A combination has failed nothing: `not judged: it needs --time-limit 20, …`.
+    /// 2. Some runs have passed: `none; nearest is heap, in 2 of 3 runs`.
+    /// 3. Otherwise: `none, in no run`.
+    private func reasonWhyNonePasses(
+        _ challenges: [BroadcastChallenge], _ names: CombinationNames
+    ) -> String {
+        let entrants = combinations.filter { combination in
+            challenges.allSatisfy { takesPart(combination, in: $0) }
+        }
+        let resultsByEntrant: [[ChallengeResult]] = entrants.map { challenges.map($0.result) }
+
+        let resultsWithoutFailure = resultsByEntrant.first { results in
+            results.allSatisfy(\.overallVerdict.failures.isEmpty)
+        }
+        if let notJudged = resultsWithoutFailure?.first(where: { $0.overallVerdict != .passed }) {
+            return notJudged.verdictText
+        }
+
+        var nearest: Combination?
+        var mostPassedRuns = 0
+        for (entrant, results) in zip(entrants, resultsByEntrant) {
+            let passedRuns = entrant.outcomes.indices.count { run in
+                results.allSatisfy { $0.verdicts[run] == .passed }
+            }
+            if passedRuns > mostPassedRuns {
+                nearest = entrant
+                mostPassedRuns = passedRuns
+            }
+        }
+        guard let nearest else { return "none, in no run" }
+
+        let share = "\(mostPassedRuns) of \(nearest.outcomes.count) runs"
+        return "none; nearest is \(names.name(of: nearest)), in \(share)"
+    }
+}
