@@ -1,72 +1,108 @@
 import JSON
 
-/// Latencies in JSON, converted to a table with two groups and a latency per row.
+/// Latencies in JSON, converted to CSV with two groups and a latency per row, so that the reader of
+/// tables can read them.
 ///
 /// cloudping.co publishes the first form, and used to publish the second:
 ///
 ///     {"data": {"fra": {"fra": 1.2, "iad": 45}, "iad": {"fra": 45, "iad": 0.9}}}
 ///     [{"region": "fra", "averages": [{"regionTo": "iad", "average": 45}]}]
 ///     [{"from": "fra", "to": "iad", "ms": 45}]
+///
+/// The last form becomes the lines `from,to,ms` and `fra,iad,45`.
 enum LatencyJSON {
-    private typealias Row = [(key: String, text: String)]
+    private struct Cell {
+        let heading: String
+        let text: String
+    }
 
-    /// Returns the lines for `text`; nil if it does not begin like JSON.
+    private typealias Row = [Cell]
+
+    /// Returns the lines for `text`, the header first; nil if it does not begin like JSON.
     ///
     /// Throws if it cannot be read, or has no latencies.
     static func csvLines(from text: String) throws -> [String]? {
-        let first = text.unicodeScalars.first { !$0.properties.isWhitespace }
-        guard first == "{" || first == "[" else { return nil }
+        let opening = text.unicodeScalars.first { !$0.properties.isWhitespace }
+        guard opening == "{" || opening == "[" else { return nil }
+
+        // The first row determines the columns: at least two groups and a latency.
         let rows = rows(in: try JSONValue(parsing: Array(text.utf8)[...]))
-        guard let head = rows.first, head.count > 2 else {
+        guard let firstRow = rows.first, firstRow.count >= 3 else {
             throw LatencyMapError(
                 "this JSON has no latencies between groups, such as {\"eu\": {\"us\": 80}}")
         }
-        let keys = head.map(\.key)
-        let cells = rows.map { row in
-            keys.map { key in row.first { $0.key == key }?.text ?? "" }
+        let headings = firstRow.map(\.heading)
+
+        var lines = [headings.csvRow]
+        for row in rows {
+            let texts = headings.map { heading in row.first { $0.heading == heading }?.text ?? "" }
+            lines.append(texts.csvRow)
         }
-        return ([keys] + cells).map(\.csvRow)
+        return lines
     }
 
+    /// Returns the rows of a matrix or of an array of records; none for any other shape.
     private static func rows(in value: JSONValue) -> [Row] {
-        switch value {
-        case .array(let elements): elements.flatMap(records)
-        case .object(let object):
-            // The latencies may be nested next to metadata.
-            matrix(object) ?? object.members.lazy.map { rows(in: $0.value) }.first { !$0.isEmpty }
-                ?? []
-        default: []
+        if case .array(let records) = value { return records.flatMap(rows(ofRecord:)) }
+        guard case .object(let object) = value else { return [] }
+        if let matrixRows = rows(ofMatrix: object) { return matrixRows }
+
+        // The latencies may be nested next to metadata: `{"metadata": …, "data": …}`.
+        for member in object.members {
+            let nestedRows = rows(in: member.value)
+            if !nestedRows.isEmpty { return nestedRows }
         }
+        return []
     }
 
     /// Returns the rows of an object that has an object per sender; nil for any other shape.
-    private static func matrix(_ object: JSONObject) -> [Row]? {
+    ///
+    ///     {"fra": {"fra": 1.2, "iad": 45}, "iad": {"fra": null, "iad": 0.9}}
+    private static func rows(ofMatrix object: JSONObject) -> [Row]? {
         var rows: [Row] = []
         for sender in object.members {
             guard case .object(let latencies) = sender.value else { return nil }
+
             for receiver in latencies.members {
+                // A matrix contains only numbers and nulls.
                 if case .string = receiver.value { return nil }
-                guard let text = text(of: receiver.value) else { return nil }
-                rows.append([("from", sender.key), ("to", receiver.key), ("ms", text)])
+                guard let latency = cellText(of: receiver.value) else { return nil }
+
+                rows.append([
+                    Cell(heading: "from", text: sender.key),
+                    Cell(heading: "to", text: receiver.key),
+                    Cell(heading: "ms", text: latency),
+                ])
             }
         }
         return rows.isEmpty ? nil : rows
     }
 
-    /// Returns the rows of an object with a latency, or with a list of them.
-    private static func records(of value: JSONValue) -> [Row] {
-        guard case .object(let object) = value else { return [] }
-        let own = object.members.compactMap { member in
-            text(of: member.value).map { (key: member.key, text: $0) }
+    /// Returns the row of an object with a latency. If the object has lists of records instead,
+    /// returns their rows, each preceded by the object's own cells.
+    ///
+    ///     {"from": "fra", "to": "iad", "ms": 45}
+    ///     {"region": "fra", "averages": [{"regionTo": "iad", "average": 45}]}
+    private static func rows(ofRecord record: JSONValue) -> [Row] {
+        guard case .object(let object) = record else { return [] }
+
+        var ownCells: [Cell] = []
+        var lists: [[JSONValue]] = []
+        for member in object.members {
+            if case .array(let elements) = member.value {
+                lists.append(elements)
+            } else if let text = cellText(of: member.value) {
+                ownCells.append(Cell(heading: member.key, text: text))
+            }
         }
-        let lists = object.members.compactMap { member -> [JSONValue]? in
-            if case .array(let elements) = member.value { elements } else { nil }
-        }
-        return lists.isEmpty ? [own] : lists.joined().flatMap(records).map { own + $0 }
+        guard !lists.isEmpty else { return [ownCells] }
+
+        let nestedRows = lists.joined().flatMap(rows(ofRecord:))
+        return nestedRows.map { ownCells + $0 }
     }
 
-    /// Returns the text or the number; nil for other values.
-    private static func text(of value: JSONValue) -> String? {
+    /// Returns the text of a string or a number, an empty text for null, and nil for other values.
+    private static func cellText(of value: JSONValue) -> String? {
         switch value {
         case .string(let text): text
         case .number(let number): number.text

@@ -1,19 +1,19 @@
 import Text
 
 /// A line of a latency map, both as words and as spreadsheet cells.
+///
+/// The parser needs both views. A list of nodes is read word by word, whereas a table depends on
+/// its empty cells, and may have spaces in a name:
+///
+///     line                    words                  cells
+///     us n9-n16, n18          us  n9-n16  n18        us-n9-n16  n18
+///     Sao Paulo;;146          Sao  Paulo  146        Sao-Paulo  (empty)  146
 struct LatencyMapLine {
-    /// Lines for nodes and the rows of a table may have different separators. Quoted text is one
-    /// word, unless it names nodes.
+    /// The syntax of the file. Lines for nodes and the rows of a table may have different
+    /// separators.
     static let dialect = TableDialect(
         separators: [";", "\t", "|", ","], hasSeparatorPerRow: true, comments: .anywhere,
-        expectsStrayQuotes: true,
-        inlineQuoteTransform: { text in
-            text[...].split(atScalars: { $0 == "\"" }).map { part in
-                let words = part.split(atScalars: isBetweenWords)
-                return words.contains(where: NodeRangeText.looksLikeNodes)
-                    ? words.joined(separator: " ") : String(word(part))
-            }.joined()
-        })
+        expectsStrayQuotes: true, inlineQuoteTransform: { replacement(forQuoted: $0) })
 
     /// The line number, counted from 1; 0 for a line that was converted from JSON.
     let number: Int
@@ -26,85 +26,142 @@ struct LatencyMapLine {
     let cells: [Substring]
 
     init(_ row: TableRow, number: Int) {
-        self.number = number
-        separator = row.separator
-        var (words, cells) = ([Substring](), [Substring]())
+        var words: [Substring] = []
+        var cells: [Substring] = []
         for field in row.fields {
             // Most cells are plain numbers, of which a table may have a million.
-            if field.utf8.allSatisfy({ $0.ascii >= "-" && $0.ascii <= "_" && $0.ascii != ";" }) {
+            if field.utf8.allSatisfy({ Self.isPlain($0) }) {
                 if !field.isEmpty { words.append(field[...]) }
                 cells.append(field[...])
                 continue
             }
+
             // Strip Markdown's emphasis and code marks.
             let text = String(field.unicodeScalars.filter { $0 != "*" && $0 != "`" })[...]
             words += Self.words(of: text, hasDecimalComma: row.separator == ";")
-            cells.append(Self.word(text))
+            cells.append(Self.asOneWord(text))
         }
-        self.words = separator == nil && words.count > 3 ? Self.plain(words) : words
-        self.cells = separator == nil ? self.words : cells
+
+        if row.separator == nil {
+            words = Self.compactLatency(in: words) ?? words
+            cells = words
+        }
+
+        self.number = number
+        self.separator = row.separator
+        self.words = words
+        self.cells = cells
     }
 
     /// The cells of the line up to the last one that is not empty.
     var filledCells: [Substring] { Array(cells.prefix(cells.countToLastFilledCell)) }
 
-    /// Returns the original spelling of the cell that became `word`, in line `number` of `text`.
-    static func originalSpelling(of word: Substring, inLine number: Int, of text: [UInt8]) -> String
-    {
+    /// Returns the original spelling of the cell that became `word`, in line `number` of `text`:
+    /// `about 45` for `about-45`.
+    static func originalSpelling(
+        of word: Substring, inLine number: Int, of text: [UInt8]
+    ) -> String {
         var verbatim = dialect
         verbatim.inlineQuoteTransform = { $0 }
-        let row = TableReader(text, dialect: verbatim).rows(separatedBy: nil).first {
-            $0.line == number
-        }
-        return row?.fields.first { Self.word($0[...]) == word }
-            ?? LatencyNumber.withoutStandIns(word)
+        let rows = TableReader(text, dialect: verbatim).rows(separatedBy: nil)
+
+        let row = rows.first { $0.line == number }
+        let field = row?.fields.first { asOneWord($0[...]) == word }
+        return field ?? LatencyNumber.withoutStandIns(word)
     }
 
-    /// Returns the words of a cell, split at white space and at the other separators.
-    private static func words(of cell: Substring, hasDecimalComma: Bool) -> [Substring] {
-        let words = cell.split(atScalars: { $0 == "|" || $0 != "," && isBetweenWords($0) })
-        guard cell.utf8.contains(UInt8(ascii: ",")) else { return words }
-        return words.flatMap { word in
-            hasDecimalComma && word.first?.isNumber ?? false
-                ? [
-                    String(word).replacingBytes(of: ",", with: String(LatencyNumber.commaStandIn))[
-                        ...]
-                ]
-                : word.split(atScalars: { $0 == "," })
-        }
+    // MARK: Splitting
+
+    /// Returns true for digits, capitals and some signs, such as the point. None of them separates
+    /// words or is stripped as Markdown.
+    private static func isPlain(_ byte: UInt8) -> Bool {
+        byte.ascii >= "-" && byte.ascii <= "_" && byte.ascii != ";"
     }
 
-    /// Returns the words of a latency without arrows or dashes: `fra iad 45ms` for
-    /// `fra -> iad 45 ms`.
-    private static func plain(_ words: [Substring]) -> [Substring] {
-        let signs: Set<Substring> = ["->", "→", "<->", "↔", "-", "–", "to"]
-        var plain = words
-        if signs.contains(words[1]), words[2].first?.isLetter ?? false { plain.remove(at: 1) }
-        guard plain.count == 4, plain[2].first?.isNumber ?? false,
-            plain[3].first?.isLetter ?? false
-        else { return plain.count == 3 ? plain : words }
-        plain[2] += plain.removeLast()
-        return plain
-    }
-
+    /// Returns true for white space, a comma or a semicolon.
     private static func isBetweenWords(_ scalar: Unicode.Scalar) -> Bool {
-        scalar == " " || scalar == "," || scalar == ";"
-            || (scalar < " " || !scalar.isASCII) && scalar.properties.isWhitespace
+        if scalar == " " || scalar == "," || scalar == ";" { return true }
+
+        let mayBeOtherWhiteSpace = scalar < " " || !scalar.isASCII
+        return mayBeOtherWhiteSpace && scalar.properties.isWhitespace
     }
 
-    /// Joins the parts of a cell: a number with its separators and its unit, or a name.
-    private static func word(_ cell: Substring) -> Substring {
+    /// Returns the words of a cell such as `n3, n4`, split at white space and at the other
+    /// separators. With `hasDecimalComma`, a number such as `80,2` stays one word.
+    private static func words(of cell: Substring, hasDecimalComma: Bool) -> [Substring] {
+        let parts = cell.split(atScalars: { $0 == "|" || ($0 != "," && isBetweenWords($0)) })
+        guard cell.utf8.contains(UInt8(ascii: ",")) else { return parts }
+
+        var words: [Substring] = []
+        for part in parts {
+            if hasDecimalComma && part.beginsWithNumeral {
+                let standIn = String(LatencyNumber.commaStandIn)
+                let number = String(part).replacingBytes(of: ",", with: standIn)
+                words.append(number[...])
+            } else {
+                words += part.split(atScalars: { $0 == "," })
+            }
+        }
+        return words
+    }
+
+    // MARK: Joining
+
+    /// Returns the three words of a latency that has an arrow or a separate unit: `fra iad 45ms`
+    /// for `fra -> iad 45 ms`. Returns nil if `words` cannot be shortened to three in this way.
+    private static func compactLatency(in words: [Substring]) -> [Substring]? {
+        guard words.count > 3 else { return nil }
+        var compact = words
+
+        let arrows: Set<Substring> = ["->", "→", "<->", "↔", "-", "–", "to"]
+        let hasArrow = arrows.contains(words[1]) && words[2].beginsWithLetter
+        if hasArrow { compact.remove(at: 1) }
+
+        let hasSeparateUnit =
+            compact.count == 4 && compact[2].beginsWithNumeral && compact[3].beginsWithLetter
+        if hasSeparateUnit {
+            let unit = compact.removeLast()
+            compact[2] += unit
+        }
+        return compact.count == 3 ? compact : nil
+    }
+
+    /// Returns quoted text as one word, unless it names nodes: `Sao-Paulo` for `"Sao Paulo"`, but
+    /// `n0 n1` for `"n0, n1"`. Quotation marks within the text are dropped.
+    private static func replacement(forQuoted text: String) -> String {
+        let parts = text[...].split(atScalars: { $0 == "\"" })
+        let replacements = parts.map { part in
+            let words = part.split(atScalars: isBetweenWords)
+            let namesNodes = words.contains(where: NodeRangeText.looksLikeNodes)
+            return namesNodes ? words.joined(separator: " ") : String(asOneWord(part))
+        }
+        return replacements.joined()
+    }
+
+    /// Joins the parts of a cell: a name with hyphens, as in `Sao-Paulo`, or a number with its
+    /// separators and its unit, as in `1 160 ms`.
+    private static func asOneWord(_ cell: Substring) -> Substring {
         let parts = cell.split(atScalars: isBetweenWords)
-        guard parts.count > 1, let first = parts.first else { return parts.first ?? "" }
-        guard first.first?.isNumber ?? false else { return Substring(parts.joined(separator: "-")) }
-        return zip(parts, parts.dropFirst()).reduce(into: first) { word, pair in
-            if pair.1.first?.isNumber ?? false {
-                let gap = cell.unicodeScalars[pair.0.endIndex..<pair.1.startIndex]
-                word += gap.map {
-                    $0 == "," ? LatencyNumber.commaStandIn : LatencyNumber.spaceStandIn
+        guard let first = parts.first else { return "" }
+        guard parts.count > 1 else { return first }
+        guard first.beginsWithNumeral else { return Substring(parts.joined(separator: "-")) }
+
+        var number = first
+        for (previous, part) in zip(parts, parts.dropFirst()) {
+            // `LatencyNumber` needs the separators between digits, but not the space before a unit.
+            if part.beginsWithNumeral {
+                let gap = cell.unicodeScalars[previous.endIndex..<part.startIndex]
+                number += gap.map { scalar in
+                    scalar == "," ? LatencyNumber.commaStandIn : LatencyNumber.spaceStandIn
                 }
             }
-            word += pair.1
+            number += part
         }
+        return number
     }
+}
+
+extension Substring {
+    /// True if the first character is a number, in any script.
+    fileprivate var beginsWithNumeral: Bool { first?.isNumber ?? false }
 }

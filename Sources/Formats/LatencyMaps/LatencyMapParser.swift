@@ -16,203 +16,241 @@ import Text
 /// second. The latency applies in both directions unless another line gives the latency in the
 /// opposite direction. A `LatencyTable` may replace the latencies. Without lines for nodes, the
 /// groups share the nodes evenly. In both cases, a latency within a group may be missing, and is
-/// then 0. Published tables have gaps, so two groups without a latency take the fastest path
-/// through other groups.
+/// then 0. `GaplessLatencies` fills in the missing latencies between groups.
+///
+/// `readLines` reads groups and single latencies, and sets the lines of a table aside. `makeMap`
+/// then does what needs the whole file, such as reading that table.
 struct LatencyMapParser {
-    /// The content of a line, and the line's number counted from 1.
-    private struct Entry<Content> {
-        let content: Content
-        let line: Int
-    }
-
-    /// The names of two groups.
+    /// The names of a sending and a receiving group.
     private struct Direction: Hashable {
         let from: Substring
         let to: Substring
     }
 
-    private static let maximumGroupCount = 1_000
+    /// A mean latency, and the number of the line that gives it.
+    private struct Mean {
+        let milliseconds: Int
+        let line: Int
+    }
 
-    /// The groups with nodes, and the index of each.
-    private var groups: [Substring] = []
-    private var indices: [Substring: Int] = [:]
-    /// The lines of the table, starting at the first line that is neither a group nor a latency.
-    private var table: [LatencyMapLine] = []
-    /// `groupOfNode[i]` holds the index in `groups` of node i's group; nil if no line has named the
-    /// node yet.
-    private var groupOfNode: [Entry<Int>?] = []
-    private var means: [Direction: Entry<Int>] = [:]
-    /// The keys of `means` in the order of their lines, so that the first mistake is reported.
-    private var directions: [Direction] = []
-    /// The ambiguous latencies, such as `1,160`, which the notation of the whole file resolves.
-    private var ambiguous: [(direction: Direction, word: Substring, number: LatencyNumber)] = []
-    private var notation: LatencyNotation
+    /// A node's group as an index in `groups`, and the number of the line that assigns it.
+    private struct Membership {
+        let group: Int
+        let line: Int
+    }
+
+    /// A latency such as `1,160`, which only the notation of the whole file can resolve.
+    private struct AmbiguousLatency {
+        let direction: Direction
+        let word: Substring
+        let number: LatencyNumber
+    }
+
+    static var maximumGroupCount: Int { 1_000 }
+
     /// The file, or the table that its JSON has become.
     private let text: [UInt8]
     /// False for JSON, in which the table's line numbers mean nothing.
     private let hasLineNumbers: Bool
 
+    /// The names of the groups with nodes.
+    private var groups: [Substring] = []
+    /// The index in `groups` of each name.
+    private var groupIndices: [Substring: Int] = [:]
+    /// `memberships[i]` is nil if no line has named node i yet.
+    private var memberships: [Membership?] = []
+
+    private var means: [Direction: Mean] = [:]
+    /// The keys of `means` in the order of their lines, so that the first mistake is reported.
+    private var directions: [Direction] = []
+    private var ambiguousLatencies: [AmbiguousLatency] = []
+    private var notation: LatencyNotation
+
+    /// The lines of the table, starting at the first line that is neither a group nor a latency.
+    private var tableLines: [LatencyMapLine] = []
+
     private init(_ source: String) throws {
-        let converted = try LatencyJSON.csvLines(from: source)?.joined(separator: "\n")
-        text = Array((converted ?? source).utf8).withPlainLineBreaks
-        hasLineNumbers = converted == nil
-        let hasSemicolons = text.split(separator: 0x0A).contains { line in
-            line.first { $0.ascii == ";" || $0.ascii == "#" }?.ascii == ";"
-        }
-        notation = LatencyNotation(hasSemicolons: hasSemicolons)
+        let csv = try LatencyJSON.csvLines(from: source)?.joined(separator: "\n")
+        text = Array((csv ?? source).utf8).withPlainLineBreaks
+        hasLineNumbers = csv == nil
+        notation = LatencyNotation(hasSemicolons: Self.hasSemicolonOutsideComments(text))
     }
 
-    /// Reads the latency map in the file at `path`.
+    private static func hasSemicolonOutsideComments(_ text: [UInt8]) -> Bool {
+        text.split(separator: UInt8.lineFeed).contains { line in
+            let semicolonOrComment = line.first { $0.ascii == ";" || $0.ascii == "#" }
+            return semicolonOrComment?.ascii == ";"
+        }
+    }
+
+    /// Reads the latency map in the file at `path`, which may also be an `InlineFile`.
     static func readMap(fromFileAt path: String) throws -> LatencyMap {
         guard !path.isEmpty else { throw ValidationError("it must be the path of a file") }
         if let file = InlineFile(word: path) {
             return try parseMap(from: file.contents, fileName: file.name)
         }
+
         do {
-            return try parseMap(
-                from: TextFile(path: FileScope.current.path(of: path)).text, fileName: path)
+            let text = try TextFile(path: FileScope.current.path(of: path)).text
+            return try parseMap(from: text, fileName: path)
         } catch let failure as SystemFailure {
             throw ValidationError("\(path): \(failure)")
         }
     }
 
-    /// Parses `text`, the contents of `file`. The map has no nodes if the groups share the
-    /// cluster's nodes evenly.
-    static func parseMap(from text: String, fileName file: String) throws -> LatencyMap {
+    /// Parses the contents of a file. The map has no nodes if the groups share the cluster's nodes
+    /// evenly.
+    static func parseMap(from text: String, fileName: String) throws -> LatencyMap {
         do {
             var parser = try LatencyMapParser(text)
             try parser.readLines()
-            return try parser.map(called: file)
+            return try parser.makeMap(fileName: fileName)
         } catch let failure as LatencyMapError {
             let line = failure.line > 0 ? ":\(failure.line)" : ""
-            throw ValidationError("\(file)\(line): \(failure.problem)")
+            throw ValidationError("\(fileName)\(line): \(failure.problem)")
         } catch {
-            throw ValidationError("\(file): \(error)")
+            throw ValidationError("\(fileName): \(error)")
         }
     }
+
+    // MARK: Lines
 
     private mutating func readLines() throws {
         var reader = TableReader(text, dialect: LatencyMapLine.dialect)
         while let row = reader.next() {
-            let line = try self.line(of: row)
-            if isEmpty, UnlabeledMatrix.canBegin(with: line),
-                let matrix = UnlabeledMatrix.addingLabels(
-                    try [line] + reader.rows(separatedBy: nil).map(self.line(of:)))
-            {
-                for line in matrix { try read(line) }
-                return
+            let line = try makeLine(from: row)
+
+            // A first line such as `0 45 116` may begin a matrix. Only the other lines can tell.
+            let isAtStart = groups.isEmpty && means.isEmpty && tableLines.isEmpty
+            if isAtStart && UnlabeledMatrix.canBegin(with: line) {
+                let otherLines = try reader.rows(separatedBy: nil).map(makeLine(from:))
+                if let labeledLines = UnlabeledMatrix.addingLabels([line] + otherLines) {
+                    for labeledLine in labeledLines { try read(labeledLine) }
+                    return
+                }
             }
+
             try read(line)
         }
     }
 
-    private func line(of row: TableRow) throws -> LatencyMapLine {
+    /// Splits `row` into words and cells. Throws if it contains an error such as `#REF!`.
+    private func makeLine(from row: TableRow) throws -> LatencyMapLine {
         let number = hasLineNumbers ? row.line : 0
+
         // Any other '#' has begun a comment.
         for field in row.fields where field.utf8.contains(UInt8(ascii: "#")) {
-            guard let word = TableRow.spreadsheetErrors.first(where: field.contains) else {
-                continue
+            if let error = TableRow.spreadsheetErrors.first(where: field.contains) {
+                throw LatencyMapError(
+                    "'\(error)' is an error of the spreadsheet: correct the cell there",
+                    line: number)
             }
-            throw LatencyMapError(
-                "'\(word)' is an error of the spreadsheet: correct the cell there", line: number)
         }
         return LatencyMapLine(row, number: number)
     }
 
-    /// True before the first line with a group.
-    private var isEmpty: Bool { groups.isEmpty && means.isEmpty && table.isEmpty }
-
-    // MARK: Lines
-
-    private mutating func read(_ text: LatencyMapLine) throws {
-        let (words, line) = (text.words, text.number)
+    /// Reads a line by the first rule that applies:
+    ///
+    /// 1. It names nodes, as in `eu n0-n8`: it is a group.
+    /// 2. No table has begun, and it looks like `eu us 80`: it is a latency.
+    /// 3. No latency has been read: it belongs to a table, like `ms,eu,us`.
+    /// 4. It has a latency's three cells, as in `eu,us,about 80`: it is read as a latency, so that
+    ///    an error can name the wrong cell.
+    private mutating func read(_ line: LatencyMapLine) throws {
         // A pasted sheet may name its separator in any line, as in 'sep=;'.
-        guard let first = words.first, first != "sep=" else { return }
-        guard !NodeRangeText.looksLikeNodes(first) else {
-            throw LatencyMapError(
-                "'\(first)' needs the group's name before it, as in 'eu \(first)'", line: line)
-        }
-        if let firstNode = words.firstIndex(where: NodeRangeText.looksLikeNodes) {
-            // Only a cell of its own can have a name of several words.
-            let name = words[..<firstNode].joined(separator: "-")
-            guard firstNode == 1 || text.cells.first.map({ $0 == name }) ?? false,
-                words[firstNode...].allSatisfy(NodeRangeText.looksLikeNodes)
-            else { throw LatencyMapError.unrecognizedLine(line: line) }
-            let group = try index(ofGroup: Substring(name), line: line)
-            for word in words[firstNode...] { try assign(word, to: group, line: line) }
-        } else if table.isEmpty,
-            let latency = [words, text.filledCells].first(where: Self.isLatency)
-        {
-            try readLatency(Direction(from: latency[0], to: latency[1]), latency[2], line: line)
+        guard let firstWord = line.words.first, firstWord != "sep=" else { return }
+
+        if let nodesStart = line.words.firstIndex(where: NodeRangeText.looksLikeNodes) {
+            try readGroup(in: line, nodesStart: nodesStart)
+        } else if tableLines.isEmpty, let parts = Self.latencyParts(of: line) {
+            try readLatency(
+                parts[2], for: Direction(from: parts[0], to: parts[1]), line: line.number)
+        } else if means.isEmpty {
+            try appendToTable(line)
         } else {
-            guard means.isEmpty else {
-                let cells = text.filledCells
-                guard text.separator != nil, cells.count == 3, cells[1].isNameCell else {
-                    throw LatencyMapError.unrecognizedLine(line: line)
-                }
-                return try readLatency(
-                    Direction(from: cells[0], to: cells[1]), cells[2], line: line)
+            let cells = line.filledCells
+            guard line.separator != nil, cells.count == 3, cells[1].isNameCell else {
+                throw LatencyMapError.unrecognizedLine(line: line.number)
             }
-            // Reject an oversized table early, before parsing all its rows. Allow for two columns
-            // of names and a title.
-            guard table.count > 9 || text.filledCells.count <= Self.maximumGroupCount + 2 else {
-                throw tooManyGroups(line)
-            }
-            table.append(text)
+            try readLatency(
+                cells[2], for: Direction(from: cells[0], to: cells[1]), line: line.number)
         }
     }
 
-    /// Returns true for two group names and a number, which may still be invalid.
-    private static func isLatency(_ words: [Substring]) -> Bool {
-        words.count == 3 && !words[0].isEmpty && words[2].first?.isLetter == false
-            && words[2].contains(where: \.isNumber)
+    // MARK: Groups
+
+    /// Reads a line such as `us n9-n16 n18`, whose words name nodes from index `nodesStart` on.
+    private mutating func readGroup(in line: LatencyMapLine, nodesStart: Int) throws {
+        let nodeWords = line.words[nodesStart...]
+        guard nodesStart > 0 else {
+            let nodes = line.words[0]
+            throw LatencyMapError(
+                "'\(nodes)' needs the group's name before it, as in 'eu \(nodes)'",
+                line: line.number)
+        }
+
+        // Only a cell of its own can have a name of several words: `Sao Paulo;n0;n1`.
+        let name = Substring(line.words[..<nodesStart].joined(separator: "-"))
+        let isOneName = nodesStart == 1 || line.cells.first == name
+        guard isOneName, nodeWords.allSatisfy(NodeRangeText.looksLikeNodes) else {
+            throw LatencyMapError.unrecognizedLine(line: line.number)
+        }
+
+        let group = try addGroup(name, line: line.number)
+        for word in nodeWords { try assignNodes(word, to: group, line: line.number) }
     }
 
-    private func tooManyGroups(_ line: Int) -> LatencyMapError {
+    /// Adds a group unless it exists, and returns its index in `groups`.
+    @discardableResult
+    private mutating func addGroup(_ name: Substring, line: Int = 0) throws -> Int {
+        if let index = groupIndices[name] { return index }
+        guard groups.count < Self.maximumGroupCount else { throw tooManyGroups(line: line) }
+
+        let index = groups.count
+        groupIndices[name] = index
+        groups.append(name)
+        return index
+    }
+
+    private func tooManyGroups(line: Int) -> LatencyMapError {
         LatencyMapError("there may be at most \(Self.maximumGroupCount) groups", line: line)
     }
 
-    /// Returns the index of a group in `groups`, adding it if it is new.
-    private mutating func index(ofGroup name: Substring, line: Int = 0) throws -> Int {
-        if let index = indices[name] { return index }
-        guard groups.count < Self.maximumGroupCount else { throw tooManyGroups(line) }
-        indices[name] = groups.count
-        groups.append(name)
-        return groups.count - 1
-    }
-
-    private mutating func assign(_ word: Substring, to group: Int, line: Int) throws {
+    /// Puts the nodes in a word such as `n9-n16` into the group with the index `group`.
+    private mutating func assignNodes(_ word: Substring, to group: Int, line: Int) throws {
         let nodes: ClosedRange<Int>
         do {
             nodes = try NodeRangeText(word).nodeIndices
         } catch {
             throw LatencyMapError("\(error)", line: line)
         }
-        let missing = nodes.upperBound + 1 - groupOfNode.count
-        if missing > 0 { groupOfNode += Array(repeating: nil, count: missing) }
+
+        let missingCount = nodes.upperBound + 1 - memberships.count
+        if missingCount > 0 { memberships += Array(repeating: nil, count: missingCount) }
+
         for node in nodes {
-            if let other = groupOfNode[node] {
+            if let other = memberships[node] {
                 throw LatencyMapError(
-                    "n\(node) is already in group '\(groups[other.content])', see line "
+                    "n\(node) is already in group '\(groups[other.group])', see line "
                         + "\(other.line): remove it from one of them", line: line)
             }
-            groupOfNode[node] = Entry(content: group, line: line)
+            memberships[node] = Membership(group: group, line: line)
         }
     }
 
-    private mutating func readTable() throws {
-        guard !table.isEmpty else { return }
-        let table = try LatencyTable(table)
-        for entry in table.entries {
-            try readLatency(
-                Direction(from: entry.from, to: entry.to), entry.latency, line: entry.line)
-        }
-        if groups.isEmpty {
-            for group in table.groups { _ = try index(ofGroup: group) }
+    // MARK: Latencies
+
+    /// Returns two group names and a number, which may still be invalid; nil for any other line.
+    /// They are the words of `eu us 80`, or else the cells of `Sao Paulo;Dallas 1;146`.
+    private static func latencyParts(of line: LatencyMapLine) -> [Substring]? {
+        [line.words, line.filledCells].first { parts in
+            parts.count == 3 && !parts[0].isEmpty && parts[2].looksNumeric
         }
     }
 
-    private mutating func readLatency(_ direction: Direction, _ word: Substring, line: Int) throws {
+    /// Records a word such as `80` or `0.08s` as the latency in `direction`.
+    private mutating func readLatency(_ word: Substring, for direction: Direction, line: Int) throws
+    {
         let number: LatencyNumber
         do {
             number = try LatencyNumber(word)
@@ -220,135 +258,136 @@ struct LatencyMapParser {
             throw LatencyMapError(
                 "'\(spelling(of: word, line: line))' is not a latency: \(error)", line: line)
         }
+
         notation.observe(number)
-        if number.latencyIfThousands != nil { ambiguous.append((direction, word, number)) }
+        if number.isAmbiguous {
+            ambiguousLatencies.append(
+                AmbiguousLatency(direction: direction, word: word, number: number))
+        }
+
         if let other = means[direction] {
             throw LatencyMapError(
                 "the latency from '\(direction.from)' to '\(direction.to)' is already in line "
                     + "\(other.line): remove one of them", line: line)
         }
-        means[direction] = Entry(content: number.milliseconds, line: line)
+        means[direction] = Mean(milliseconds: number.milliseconds, line: line)
         directions.append(direction)
     }
 
-    private mutating func decideAmbiguous() throws {
-        for (direction, word, number) in ambiguous {
-            let line = means[direction]?.line ?? 0
-            guard let mean = notation.latency(of: number) else {
-                throw LatencyMapError(
-                    "'\(spelling(of: word, line: line))' \(LatencyNumber.ambiguityMessage(for: word))",
-                    line: line)
+    /// Replaces each ambiguous latency by the reading that the file's notation supports.
+    private mutating func resolveAmbiguousLatencies() throws {
+        for ambiguous in ambiguousLatencies {
+            let line = means[ambiguous.direction]?.line ?? 0
+            guard let latency = notation.latency(of: ambiguous.number) else {
+                let cell = spelling(of: ambiguous.word, line: line)
+                let readings = LatencyNumber.ambiguityMessage(for: ambiguous.word)
+                throw LatencyMapError("'\(cell)' \(readings)", line: line)
             }
-            means[direction] = Entry(content: Int(mean.microseconds / 1_000), line: line)
+
+            let milliseconds = Int(latency.microseconds / 1_000)
+            means[ambiguous.direction] = Mean(milliseconds: milliseconds, line: line)
         }
     }
 
+    /// Returns `word` as the file spells it, for an error message.
     private func spelling(of word: Substring, line: Int) -> String {
         LatencyMapLine.originalSpelling(of: word, inLine: line, of: text)
     }
 
+    // MARK: Tables
+
+    private mutating func appendToTable(_ line: LatencyMapLine) throws {
+        // Reject an oversized table early, before parsing all its rows. Allow for two columns of
+        // names and a title.
+        let isNearTop = tableLines.count < 10
+        if isNearTop && line.filledCells.count > Self.maximumGroupCount + 2 {
+            throw tooManyGroups(line: line.number)
+        }
+        tableLines.append(line)
+    }
+
+    private mutating func readTable() throws {
+        guard !tableLines.isEmpty else { return }
+
+        let table = try LatencyTable(tableLines)
+        for entry in table.entries {
+            let direction = Direction(from: entry.from, to: entry.to)
+            try readLatency(entry.latency, for: direction, line: entry.line)
+        }
+        if groups.isEmpty {
+            for name in table.groups { try addGroup(name) }
+        }
+    }
+
     // MARK: Result
 
-    private mutating func map(called file: String) throws -> LatencyMap {
+    private mutating func makeMap(fileName: String) throws -> LatencyMap {
         try readTable()
-        try decideAmbiguous()
-        if groups.isEmpty {
-            for name in directions.flatMap({ [$0.from, $0.to] }) { _ = try index(ofGroup: name) }
-        }
-        guard !groups.isEmpty else {
-            throw LatencyMapError("there is no group: add one with a line such as 'eu n0-n8'")
-        }
-        for direction in directions {
-            for name in [direction.from, direction.to] where indices[name] == nil {
-                let suggestion = String(name).didYouMeanSuffix(among: groups.map { String($0) })
-                throw LatencyMapError(
-                    "there is no group '\(name)': add it with a line such as '\(name) n0-n8'\(suggestion)",
-                    line: means[direction]?.line ?? 0)
-            }
-        }
-        if !table.isEmpty || groupOfNode.isEmpty {
-            for group in groups {
-                let own = Direction(from: group, to: group)
-                means[own] = means[own] ?? Entry(content: 0, line: 0)
-            }
-        }
-        let groupIndices = groupOfNode.compactMap { $0?.content }
-        if let node = groupOfNode.firstIndex(where: { $0 == nil }) {
-            throw LatencyMapError(
-                "n\(node) is in no group, but n\(groupOfNode.count - 1) is: add n\(node) to one")
-        }
+        try resolveAmbiguousLatencies()
 
-        let (means, gaps) = try meansWithoutGaps()
+        if groups.isEmpty { try addGroupsOfLatencies() }
+        try checkGroups()
+        let groupOfNode = try groupOfEachNode()
+
+        let hasTable = !tableLines.isEmpty
+        if hasTable || groupOfNode.isEmpty { defaultToZeroWithinGroups() }
+        let latencies = try GaplessLatencies(givenMeans(), groups: groups, hasTable: hasTable)
+
         var map = LatencyMap(
-            name: file, groups: groups.map(String.init), groupOfNode: groupIndices, means: means)
-        map.warning = gaps.first.map { gap in
-            let others =
-                gaps.count > 1 ? ", nor for \((gaps.count - 1).groupedWithNoun("other pair"))" : ""
-            return "\(file): there is no latency between '\(gap.from)' and '\(gap.to)'\(others); "
-                + "such messages take the fastest path through other groups"
-        }
+            name: fileName, groups: groups.map(String.init), groupOfNode: groupOfNode,
+            means: latencies.means)
+        map.warning = latencies.warning(fileName: fileName)
         return map
     }
 
-    /// Returns the latency from each group to each group, and the pairs that the file lacks.
-    private func meansWithoutGaps() throws -> (means: [[Int]], gaps: [Direction]) {
-        let given = groups.map { from in groups.map { to in givenMean(from: from, to: to) } }
-        let arcs = given.map { row in
-            row.enumerated().compactMap { index, mean in mean.map { (NodeID(index), Int64($0)) } }
+    /// Adds the groups that the latencies name, in the order of their first mention.
+    private mutating func addGroupsOfLatencies() throws {
+        for direction in directions {
+            try addGroup(direction.from)
+            try addGroup(direction.to)
+        }
+    }
+
+    /// Throws if there is no group, or if a latency names an unknown group.
+    private func checkGroups() throws {
+        guard !groups.isEmpty else {
+            throw LatencyMapError("there is no group: add one with a line such as 'eu n0-n8'")
         }
 
-        var gaps: [Direction] = []
-        let means = try groups.indices.map { from in
-            // Only a row with a gap needs the search for the fastest paths.
-            var paths: [Int64] = []
-            if given[from].contains(nil) {
-                paths = RouteCache.times(from: NodeID(from), nodeCount: groups.count) {
-                    group, relax in
-                    for (target, mean) in arcs[group.index] { relax(target, mean) }
-                }
-            }
-            return try groups.indices.map { to in
-                if let mean = given[from][to] { return mean }
-
-                let gap = Direction(from: groups[from], to: groups[to])
-                guard from != to, paths[to] < .max else { throw missingLatency(gap) }
-                if from < to { gaps.append(gap) }
-                return Int(paths[to])
+        for direction in directions {
+            for name in [direction.from, direction.to] where groupIndices[name] == nil {
+                let suggestion = String(name).didYouMeanSuffix(among: groups.map { String($0) })
+                throw LatencyMapError(
+                    "there is no group '\(name)': add it with a line such as '\(name) n0-n8'"
+                        + suggestion, line: means[direction]?.line ?? 0)
             }
         }
-        return (means, gaps)
     }
 
-    private func givenMean(from: Substring, to: Substring) -> Int? {
-        (means[Direction(from: from, to: to)] ?? means[Direction(from: to, to: from)])?.content
+    /// Returns the index of each node's group. Throws if the lines for nodes skip a node.
+    private func groupOfEachNode() throws -> [Int] {
+        if let node = memberships.firstIndex(where: { $0 == nil }) {
+            throw LatencyMapError(
+                "n\(node) is in no group, but n\(memberships.count - 1) is: add n\(node) to one")
+        }
+        return memberships.compactMap { $0?.group }
     }
 
-    private func missingLatency(_ gap: Direction) -> LatencyMapError {
-        let link =
-            gap.from == gap.to
-            ? "within '\(gap.from)'"
-            : "between '\(gap.from)' and '\(gap.to)', and no path through other groups"
-        // A line below a table would be read as one of its rows.
-        let advice =
-            table.isEmpty ? "add a line such as '\(gap.from) \(gap.to) 80'" : "add it to the table"
-        return LatencyMapError("there is no latency \(link): \(advice)")
-    }
-}
-
-/// An error about a latency map, or one of its lines.
-struct LatencyMapError: Error {
-    let problem: String
-    /// The line number; 0 if the error is not about a single line.
-    let line: Int
-
-    init(_ problem: String, line: Int = 0) {
-        (self.problem, self.line) = (problem, line)
+    private mutating func defaultToZeroWithinGroups() {
+        for group in groups {
+            let within = Direction(from: group, to: group)
+            if means[within] == nil { means[within] = Mean(milliseconds: 0, line: 0) }
+        }
     }
 
-    /// Returns the error about a line that has none of the known forms.
-    static func unrecognizedLine(line: Int) -> LatencyMapError {
-        LatencyMapError(
-            "a line must be a group with its nodes, such as 'eu n0-n8', or a latency in "
-                + "milliseconds, such as 'eu us 80'", line: line)
+    /// Returns the latency from each group to each group; nil where neither direction is given.
+    private func givenMeans() -> [[Int?]] {
+        groups.map { from in
+            groups.map { to in
+                let mean =
+                    means[Direction(from: from, to: to)] ?? means[Direction(from: to, to: from)]
+                return mean?.milliseconds
+            }
+        }
     }
 }

@@ -1,106 +1,140 @@
-/// A row of a table with latencies.
+/// A row of a table with latencies, such as `fra,1,45,-`.
+///
+/// The shape of a table is guessed from the kinds of its cells: a *name* such as `fra`, a *latency*
+/// such as `45`, or an *empty* cell such as `-`. The extension of `Substring` below defines them.
 struct LatencyTableRow {
     /// All cells, which may be empty.
     let cells: [Substring]
     /// The number of the row's line, counted from 1.
     let line: Int
 
-    /// Returns the rows of the table in `lines`, without empty rows and columns.
-    static func rows(in lines: [LatencyMapLine]) -> [LatencyTableRow] {
-        let hasSeparators = lines.contains { $0.separator != nil }
-        var cells = lines.map { line in
-            // Among rows with separators, a line without one is a title.
-            hasSeparators && line.separator == nil
-                ? [Substring(line.words.joined(separator: "-"))] : line.cells
-        }
-        // Tabs may just align columns. Then all lines have the same number of words, but not of
-        // cells.
-        let areAligned =
-            lines.contains { $0.separator == "\t" }
-            && Set(cells.map(\.countToLastFilledCell)).count > 1
-            && Set(lines.map(\.words.count)).count == 1
-        if areAligned { cells = lines.map(\.words) }
-        let width = cells.map(\.count).max() ?? 0
-        let empty = (0..<width).filter { column in
-            cells.allSatisfy { $0.count <= column || $0[column].isEmpty }
-        }
-        for column in empty.reversed() {
-            for row in cells.indices where cells[row].count > column {
-                cells[row].remove(at: column)
-            }
-        }
-        return zip(lines, cells).map { LatencyTableRow(cells: $1, line: $0.number) }
-            .filter { row in !row.cells.allSatisfy(\.isEmptyCell) }
-    }
-
     /// The names at the start of the row, before the first latency or empty cell.
     var leadingNames: ArraySlice<Substring> { cells.prefix(while: \.isNameCell) }
 
-    /// The number of names.
+    /// The number of names anywhere in the row.
     var nameCount: Int { cells.count(where: \.isNameCell) }
 
-    /// True if one of the cells is a latency.
     var hasLatency: Bool { cells.contains(where: \.isLatencyCell) }
 
-    /// True if the row has one or two names, and only empty cells after them.
+    /// True if the row has one or two names, and only empty cells after them: `fra,fra,`.
     var isWithoutLatencies: Bool {
         let names = leadingNames
-        return (1...2).contains(names.count) && cells.count > names.count
-            && cells[names.endIndex...].allSatisfy(\.isEmptyCell)
+        let rest = cells[names.endIndex...]
+        return (1...2).contains(names.count) && !rest.isEmpty && rest.allSatisfy(\.isEmptyCell)
     }
 
-    /// True if the row has nothing but units, such as `ms` or `%`, in all cells but the first.
+    /// True if the row has nothing but units in all cells but the first: `unit,ms,ms,%`.
     var hasOnlyUnits: Bool {
-        cells.count > 1
-            && cells.dropFirst().allSatisfy {
-                $0.isEmptyCell || $0 == "%" || OptionText.Unit(ofLatency: $0) != nil
+        guard cells.count > 1 else { return false }
+        return cells.dropFirst().allSatisfy { cell in
+            cell.isEmptyCell || cell == "%" || OptionText.Unit(ofLatency: cell) != nil
+        }
+    }
+
+    // MARK: Rows from lines
+
+    /// Returns the rows of the table in `lines`, without empty rows and columns.
+    static func rows(in lines: [LatencyMapLine]) -> [LatencyTableRow] {
+        var grid = grid(of: lines)
+        removeEmptyColumns(from: &grid)
+
+        let rows = zip(lines, grid).map { line, cells in
+            LatencyTableRow(cells: cells, line: line.number)
+        }
+        return rows.filter { row in !row.cells.allSatisfy(\.isEmptyCell) }
+    }
+
+    /// Returns the cells of each line, as the table as a whole suggests.
+    private static func grid(of lines: [LatencyMapLine]) -> [[Substring]] {
+        // Among rows with separators, a line without one is a title: `Latency of our regions`.
+        let hasSeparators = lines.contains { $0.separator != nil }
+        let grid = lines.map { line in
+            let isTitle = hasSeparators && line.separator == nil
+            return isTitle ? [Substring(line.words.joined(separator: "-"))] : line.cells
+        }
+
+        // Tabs may just align columns. Then all lines have the same number of words, but not of
+        // cells.
+        guard lines.contains(where: { $0.separator == "\t" }) else { return grid }
+        let cellCounts = Set(grid.map(\.countToLastFilledCell))
+        let tabsOnlyAlign = cellCounts.count > 1 && Set(lines.map(\.words.count)).count == 1
+        return tabsOnlyAlign ? lines.map(\.words) : grid
+    }
+
+    private static func removeEmptyColumns(from grid: inout [[Substring]]) {
+        let width = grid.map(\.count).max() ?? 0
+        let emptyColumns = (0..<width).filter { column in
+            grid.allSatisfy { cells in cells.count <= column || cells[column].isEmpty }
+        }
+
+        for column in emptyColumns.reversed() {
+            for row in grid.indices where grid[row].count > column {
+                grid[row].remove(at: column)
             }
+        }
     }
 }
 
 extension [Substring] {
-    /// The number of cells up to the last one that is not empty.
-    var countToLastFilledCell: Int { (lastIndex { !$0.isEmpty } ?? -1) + 1 }
+    /// The number of cells up to the last one that is not empty: 3 for `a,,c,,`.
+    var countToLastFilledCell: Int {
+        guard let lastFilled = lastIndex(where: { !$0.isEmpty }) else { return 0 }
+        return lastFilled + 1
+    }
 }
 
+/// The kinds of cells in a table with latencies, and the units that cells name.
 extension Substring {
-    /// True for a cell without content: a dash, `n/a`, or nothing at all.
+    /// True for a cell without content: a dash, Markdown's `:---:`, `n/a`, or nothing at all.
     var isEmptyCell: Bool {
-        !beginsWithDigit && (allSatisfy { "-–—:".contains($0) } || lowercased() == "n/a")
+        if beginsWithDigit { return false }
+        return allSatisfy { "-–—:".contains($0) } || lowercased() == "n/a"
     }
 
-    /// True for a cell with a number that is not a percentage.
+    /// True for a cell with a number that is not a percentage. The number may be invalid, like `-1`
+    /// or `NaN`.
     var isLatencyCell: Bool {
         guard utf8.last != UInt8(ascii: "%") else { return false }
-        return beginsWithDigit || first?.isLetter == false && contains(where: \.isNumber)
-            || isFailedNumber
+        return beginsWithDigit || looksNumeric || isFailedNumber
+    }
+
+    /// True for a cell with text, such as `fra` or `Dallas-1`.
+    var isNameCell: Bool { beginsWithLetter && lowercased() != "n/a" && !isFailedNumber }
+
+    /// True for text with a digit that does not begin with a letter: `45ms` or `.5`, but not `x2`.
+    var looksNumeric: Bool { !beginsWithLetter && contains(where: \.isNumber) }
+
+    var beginsWithLetter: Bool { first?.isLetter ?? false }
+
+    /// A shortcut for plain numbers, of which a table may have a million.
+    private var beginsWithDigit: Bool {
+        guard let byte = utf8.first else { return false }
+        return byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9")
     }
 
     /// True for NaN or infinity. In capitals, `NAN` and `INF` are airport codes.
     private var isFailedNumber: Bool { ["NaN", "nan", "Inf", "inf", "Infinity"].contains(self) }
 
-    /// Most cells are plain numbers, of which a table may have a million.
-    private var beginsWithDigit: Bool {
-        utf8.first.map { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) } ?? false
-    }
-
-    /// True for a cell with text.
-    var isNameCell: Bool { first?.isLetter ?? false && lowercased() != "n/a" && !isFailedNumber }
-
     /// The unit that the cell names, as in `Latency (ms)`, `rtt_ms` or `seconds`; nil for none.
     var latencyUnit: OptionText.Unit? {
         if let unit = OptionText.Unit(ofLatency: self) { return unit }
-        return split { !$0.isLetter }.dropFirst().lazy.compactMap { word in
-            let mark = self[index(before: word.startIndex)]
-            // Elsewhere, 's' and 'us' may be parts of other words.
-            return "([_".contains(mark) || mark == "-" && word.utf8.count > 2
-                ? OptionText.Unit(ofLatency: word) : nil
-        }.first
+
+        let words = split { !$0.isLetter }
+        for word in words.dropFirst() {
+            // Elsewhere, 's' and 'us' may be parts of other words. A hyphen, which a space in the
+            // cell has become, therefore counts only before a longer word: `Latency-in-seconds`.
+            let preceding = self[index(before: word.startIndex)]
+            let mayBeUnit = "([_".contains(preceding) || (preceding == "-" && word.utf8.count > 2)
+            if mayBeUnit, let unit = OptionText.Unit(ofLatency: word) { return unit }
+        }
+        return nil
     }
 
-    /// Returns the latency with `unit` appended, unless it already has a unit.
+    /// Returns the latency with `unit` appended, unless it already has a unit: `0.045s` for
+    /// `0.045`. Milliseconds are the default, and are left out.
     func appendingUnit(_ unit: OptionText.Unit?) -> Substring {
-        guard let unit, unit != .milliseconds, last?.isNumber ?? false else { return self }
+        guard let unit, unit != .milliseconds else { return self }
+        guard let last, last.isNumber else { return self }
         return self + unit.rawValue
     }
 }

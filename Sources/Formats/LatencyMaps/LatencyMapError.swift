@@ -1,0 +1,20 @@
+/// An error about a latency map, or one of its lines.
+///
+/// `LatencyMapParser` adds the name of the file: `dc.map:3: there may be at most 1000 groups`.
+struct LatencyMapError: Error {
+    let problem: String
+    /// The line number; 0 if the error is not about a single line.
+    let line: Int
+
+    init(_ problem: String, line: Int = 0) {
+        self.problem = problem
+        self.line = line
+    }
+
+    /// Returns the error about a line that has none of the known forms.
+    static func unrecognizedLine(line: Int) -> LatencyMapError {
+        LatencyMapError(
+            "a line must be a group with its nodes, such as 'eu n0-n8', or a latency in "
+                + "milliseconds, such as 'eu us 80'", line: line)
+    }
+}

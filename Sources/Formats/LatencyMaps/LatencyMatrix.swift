@@ -1,0 +1,188 @@
+/// A matrix of latencies, with receivers in its header and a sender at the start of every other
+/// row. The upper or lower triangle is enough:
+///
+///     ms,fra,iad,nrt          ms,fra,iad,nrt
+///     fra,1,45,116            fra,1
+///     iad,1,78                iad,45,1
+///     nrt,1                   nrt,116,78,1
+///
+/// A group may have two names. If the first two columns both name the groups, as in
+/// `Tokyo,nrt,116,78,1`, the name that also occurs in the header is used. An *alias row*, such as
+/// `,Frankfurt,Virginia,Tokyo`, gives other names by which a row may call its sender.
+struct LatencyMatrix {
+    /// A row with the latencies from one group.
+    private struct Sender {
+        /// The index of the group in `groups`.
+        let index: Int
+        let latencies: ArraySlice<Substring>
+        let line: Int
+    }
+
+    /// The groups in the header.
+    let groups: [Substring]
+    private(set) var entries: [LatencyTable.Entry] = []
+
+    private let header: LatencyTableRow
+    /// The number of columns with names of senders.
+    private let nameColumnCount: Int
+    /// The index in `groups` for each name of a group.
+    private let indexByName: [Substring: Int]
+
+    /// Reads the matrix in `rows`, of which `topRows` are the titles and headers.
+    init(_ rows: [LatencyTableRow], topRows: [LatencyTableRow], nameColumnCount: Int) throws {
+        // The header has more names than a title.
+        guard let header = topRows.max(by: { $0.nameCount < $1.nameCount }) else {
+            throw LatencyMapError.unrecognizedLine(line: rows[0].line)
+        }
+        let aliasRows = topRows.filter { $0.line != header.line && $0.nameCount > nameColumnCount }
+        let body = rows.filter { row in
+            row.line > header.line && !aliasRows.contains { $0.line == row.line }
+        }
+
+        let start = Self.firstReceiverColumn(
+            of: header, above: body, nameColumnCount: nameColumnCount)
+        let receivers = header.cells[..<header.cells.countToLastFilledCell].dropFirst(start)
+        let areDistinct = Set(receivers).count == receivers.count
+        guard !receivers.isEmpty, receivers.allSatisfy(\.isNameCell), areDistinct else {
+            throw LatencyMapError.unrecognizedLine(line: header.line)
+        }
+        let aliases = aliasRows.map { $0.cells.dropFirst(start).prefix(receivers.count) }
+
+        self.header = header
+        self.nameColumnCount = nameColumnCount
+        groups = Array(receivers)
+        indexByName = Self.indexByName(in: [receivers] + aliases)
+
+        let senders = try body.compactMap(sender(in:))
+        try addEntries(of: senders, in: unit(in: topRows))
+        try checkForMissingRows(among: senders)
+    }
+
+    // MARK: Header
+
+    /// Returns the column of the first receiver. The header may have no cells above the names of
+    /// senders: it is 1 in `ms fra iad`, but 0 in `fra iad`.
+    private static func firstReceiverColumn(
+        of header: LatencyTableRow, above body: [LatencyTableRow], nameColumnCount: Int
+    ) -> Int {
+        let beginsWithSender = body.contains { row in
+            row.cells.prefix(nameColumnCount).contains(header.cells[0])
+        }
+        if beginsWithSender { return 0 }
+
+        // The cells that a short header lacks are those at its start.
+        let bodyWidth = body.filter(\.hasLatency).map(\.cells.countToLastFilledCell).max() ?? 0
+        let missingCellCount = max(0, bodyWidth - header.cells.countToLastFilledCell)
+        return max(0, nameColumnCount - missingCellCount)
+    }
+
+    /// Returns the position of each name within its row. Names also match in lowercase, but an
+    /// exact spelling takes precedence.
+    private static func indexByName(in nameRows: [ArraySlice<Substring>]) -> [Substring: Int] {
+        let lowercaseRows = nameRows.map { names in
+            ArraySlice(names.map { Substring($0.lowercased()) })
+        }
+
+        var indexByName: [Substring: Int] = [:]
+        for names in nameRows + lowercaseRows {
+            for (index, name) in names.enumerated() where name.isNameCell {
+                if indexByName[name] == nil { indexByName[name] = index }
+            }
+        }
+        return indexByName
+    }
+
+    /// Returns the first unit that a cell such as `Latency (s)` names; nil if there is none. The
+    /// name of a group, such as `us`, is not a unit.
+    private func unit(in topRows: [LatencyTableRow]) -> OptionText.Unit? {
+        for row in topRows {
+            for cell in row.cells where indexByName[cell] == nil {
+                if let unit = cell.latencyUnit { return unit }
+            }
+        }
+        return nil
+    }
+
+    // MARK: Rows
+
+    /// Reads a row such as `fra,1,45,116`; nil if it has units or a note in place of latencies.
+    private func sender(in row: LatencyTableRow) throws -> Sender? {
+        let names = row.cells.prefix(nameColumnCount)
+        guard let index = names.lazy.compactMap(index(ofGroup:)).first else {
+            guard row.hasLatency else { return nil }
+            guard let name = names.first, name.isNameCell else {
+                throw incompleteRow(line: row.line)
+            }
+            throw LatencyMapError(
+                "'\(name)' is not one of the groups in line \(header.line): add it there, or "
+                    + "delete this line", line: row.line)
+        }
+
+        // Only empty cells may follow the column of the last receiver.
+        let cells = row.cells.dropFirst(nameColumnCount)
+        guard cells.dropFirst(groups.count).allSatisfy(\.isEmpty) else {
+            throw incompleteRow(line: row.line)
+        }
+        return Sender(index: index, latencies: cells.prefix(groups.count), line: row.line)
+    }
+
+    private func index(ofGroup name: Substring) -> Int? {
+        indexByName[name] ?? indexByName[Substring(name.lowercased())]
+    }
+
+    private mutating func addEntries(of senders: [Sender], in unit: OptionText.Unit?) throws {
+        let isUpperTriangle = try isUpperTriangle(senders)
+        for sender in senders {
+            let firstReceiver = isUpperTriangle ? groups.count - sender.latencies.count : 0
+            for (receiver, cell) in zip(firstReceiver..., sender.latencies) where !cell.isEmptyCell
+            {
+                entries.append(
+                    LatencyTable.Entry(
+                        from: groups[sender.index], to: groups[receiver],
+                        latency: cell.appendingUnit(unit), line: sender.line))
+            }
+        }
+    }
+
+    /// Returns true if short rows end with the last receiver, and false if they begin with the
+    /// first. Throws if they may be either, or form no triangle.
+    private func isUpperTriangle(_ senders: [Sender]) throws -> Bool {
+        let shortRows = senders.filter { $0.latencies.count < groups.count }
+        guard let firstShortRow = shortRows.first else { return false }
+
+        // A row has the cells on one side of the diagonal, with or without the diagonal.
+        let fitsUpper = shortRows.allSatisfy { row in
+            let countAfterDiagonal = groups.count - row.index - 1
+            return row.latencies.count == countAfterDiagonal
+                || row.latencies.count == countAfterDiagonal + 1
+        }
+        let fitsLower = shortRows.allSatisfy { row in
+            row.latencies.count == row.index || row.latencies.count == row.index + 1
+        }
+        guard fitsUpper != fitsLower else { throw incompleteRow(line: firstShortRow.line) }
+        return fitsUpper
+    }
+
+    /// Throws if a group of the header has no row. Call it after `addEntries`.
+    private func checkForMissingRows(among senders: [Sender]) throws {
+        let groupsWithRow = Set(senders.map(\.index))
+        let missing = groups.indices.filter { !groupsWithRow.contains($0) }
+        guard let firstMissing = missing.first else { return }
+
+        // A triangular matrix without a diagonal may lack one row, which would be empty.
+        let mayLackRow = missing.count == 1 && !entries.contains { $0.from == $0.to }
+        guard mayLackRow else {
+            throw LatencyMapError(
+                "'\(groups[firstMissing])' needs a line of its own with latencies: add it below, "
+                    + "or delete the column", line: header.line)
+        }
+    }
+
+    /// Returns an error such as
+    /// `the line below 'ms eu us' must have a group and a latency for each of these`.
+    private func incompleteRow(line: Int) -> LatencyMapError {
+        LatencyMapError(
+            "the line below '\(header.cells.joined(separator: " "))' must have a group and a "
+                + "latency for each of these", line: line)
+    }
+}
