@@ -2,7 +2,10 @@ import Engine
 import Search
 import Synchronization
 
-/// Runs of a plan, some of which may already be complete.
+/// The runs of a sweep and their outcomes so far. It executes the runs that have no outcome yet.
+///
+/// A *sweep* runs every combination of some options with several seeds; `SweepPlan` lists those
+/// runs. If a sweep of 12 runs resumes from a file that has 8, `runMissing` executes the other 4.
 struct Sweep {
     /// The runs, in execution order.
     let runs: [Scenario]
@@ -10,9 +13,9 @@ struct Sweep {
     private(set) var outcomes: [RunOutcome?]
     /// The number of complete runs.
     private(set) var completedCount: Int
-    /// The outcomes that `runMissing` has added last.
+    /// The outcomes that the latest call of `runMissing` has added.
     private(set) var newOutcomes: [RunOutcome] = []
-    /// The quantities that the goals and the axes need.
+    /// The quantities to measure in each run, for the user's goals and the axes of the chart.
     var quantities: [Quantity] = []
     /// The maximum number of runs at a time, which never exceeds the number of cores; nil for one
     /// run per core.
@@ -39,33 +42,43 @@ struct Sweep {
         while shouldContinue: @escaping @Sendable (_ progress: () -> RunPool.Progress) -> Bool,
         keep: @escaping @Sendable (Int, RunPool.Results) throws -> Void
     ) throws {
-        let missing = missingRunIndices
-        let made = Mutex<[RunOutcome]>([])
+        let missingIndices = missingRunIndices
+        let keptOutcomes = Mutex<[RunOutcome]>([])
+
+        // The runs that were kept count even if a later one throws.
         defer {
-            newOutcomes = made.withLock(\.self)
-            for (index, outcome) in zip(missing, newOutcomes) { outcomes[index] = outcome }
+            newOutcomes = keptOutcomes.withLock(\.self)
+            for (index, outcome) in zip(missingIndices, newOutcomes) { outcomes[index] = outcome }
             completedCount += newOutcomes.count
         }
+
         let pool = RunPool(
-            scenarios: missing.map { runs[$0] }, workerCount: workerCount, quantities: quantities)
-        try pool.run(while: shouldContinue) { index, results in
-            try keep(missing[index], results)
-            made.withLock { $0.append(results.outcome) }
+            scenarios: missingIndices.map { runs[$0] }, workerCount: workerCount,
+            quantities: quantities)
+        try pool.run(while: shouldContinue) { indexInPool, results in
+            try keep(missingIndices[indexInPool], results)
+            keptOutcomes.withLock { $0.append(results.outcome) }
         }
     }
 
     /// Adds the `quantities` to those outcomes of a complete sweep that were stored without them.
-    /// Returns false if `isWanted` has.
+    /// Returns false, and changes nothing, if `isWanted` returns false.
     mutating func measureQuantities(while isWanted: @Sendable () -> Bool) -> Bool {
-        let known = outcomes.compactMap(\.self)
-        guard let all = known.adding(quantities, of: runs, while: isWanted) else { return false }
-        outcomes = all
+        let stored = outcomes.compactMap(\.self)
+        guard let measured = stored.adding(quantities, of: runs, while: isWanted) else {
+            return false
+        }
+        outcomes = measured
         return true
     }
 
     /// The report on the complete runs.
     var report: SweepReport {
-        SweepReport(
-            of: zip(runs, outcomes).lazy.compactMap { run, outcome in outcome.map { (run, $0) } })
+        let completeRuns = zip(runs, outcomes).lazy.compactMap {
+            run, outcome -> (scenario: Scenario, outcome: RunOutcome)? in
+            guard let outcome else { return nil }
+            return (run, outcome)
+        }
+        return SweepReport(of: completeRuns)
     }
 }

@@ -7,42 +7,27 @@ import Search
 import Text
 
 /// Making the runs of a sweep, and reporting on them.
+///
+/// Each finished run is appended to the file of `--output`, or is printed at once if `printsRuns`.
+/// Unless the runs were printed, a summary or a table may follow at the end, and notes such as
+/// `8 of 12 runs were in runs.ndjson before`.
 extension SweepCommand {
-    /// True if each run is printed as soon as it has finished.
-    private var printsRuns: Bool {
-        // A table has the stored runs, too, so it comes at the end.
-        guard output == nil, skip.isEmpty || format != .csv else { return false }
-        return format.map { $0 != .text } ?? (shard != nil || !StandardOutput.isTerminal)
-    }
-
-    /// True if the output is the summary of the whole sweep.
-    private var printsSummary: Bool { !printsRuns && !listJobs && shard == nil && format != .csv }
-
-    /// The maximum number of runs at a time; nil for one per core. Slurm does not always confine a
-    /// task to the cores that it has granted.
-    private var workerCount: Int? {
-        let granted = ["SLURM_CPUS_PER_TASK", "SLURM_CPUS_ON_NODE"].lazy
-            .compactMap { Environment.value(of: $0).flatMap { Int($0) } }.first { $0 > 0 }
-        return parallel ?? granted
-    }
-
     /// Lists or executes the runs of `plan` that are not stored yet, and reports on all runs.
     func runSweep(_ plan: SweepPlan) throws {
         if let svg { try SweepReport.checkChartIsWritable(at: svg) }
-        let comparison = try SweepCriteria(parsing: axes.criteriaText)
-        var work = try SweepWork(self, plan: plan)
-        work.sweep.quantities = comparison.requiredQuantities
-        work.sweep.workerCount = workerCount
-        work.printWarnings()
-        if !printsSummary, work.plan.legacyModels.isEmpty {
-            LegacyNotice(on: plan.combinations).printWarnings()
-        }
-        if plan.givenSettings.contains("topology") {
-            Scenario.warnAboutUnusedTopology(in: plan.combinations)
-        }
-        if listJobs { return try work.listJobs() }
+        let criteria = try SweepCriteria(parsing: axes.criteriaText)
 
-        let countBefore = work.sweep.completedCount
+        var work = try SweepWork(self, plan: plan)
+        work.sweep.quantities = criteria.requiredQuantities
+        work.sweep.workerCount = workerCount
+        printWarnings(about: work, typedPlan: plan)
+
+        if listJobs {
+            try work.listJobs()
+            return
+        }
+
+        let storedCount = work.sweep.completedCount
         CombinationNames.labelProtocolOutput(of: plan.combinations)
         do {
             try makeRuns(of: &work)
@@ -53,112 +38,217 @@ extension SweepCommand {
         }
         Scenario.warnAboutUnusedCommands(in: work.sweep.newOutcomes)
 
-        if work.sweep.isComplete { try measureQuantities(in: &work.sweep) }
-        try report(on: work, by: comparison, countBefore: countBefore)
+        if work.sweep.isComplete, shard == nil { try measureQuantities(in: &work.sweep) }
+        try presentSummaryAndChart(of: work, by: criteria)
+        if !printsRuns { try printTableOrNotes(of: work, storedCount: storedCount) }
         if !work.sweep.isComplete { throw ExitCode.interrupted }
     }
 
+    // MARK: Choosing the output
+
+    /// True if each run is printed as soon as it has finished.
+    private var printsRuns: Bool {
+        if output != nil { return false }
+
+        // A table has the stored runs, too, so it comes at the end.
+        if format == .csv, !skip.isEmpty { return false }
+
+        if let format { return format != .text }
+        return shard != nil || !StandardOutput.isTerminal
+    }
+
+    /// True if the output is the summary of the whole sweep.
+    private var printsSummary: Bool { !printsRuns && !listJobs && shard == nil && format != .csv }
+
+    // MARK: Making the runs
+
+    /// The maximum number of runs at a time; nil for one per core.
+    private var workerCount: Int? {
+        if let parallel { return parallel }
+
+        // Slurm does not always confine a task to the cores that it has granted.
+        for variable in ["SLURM_CPUS_PER_TASK", "SLURM_CPUS_ON_NODE"] {
+            if let text = Environment.value(of: variable), let count = Int(text), count > 0 {
+                return count
+            }
+        }
+        return nil
+    }
+
+    /// Prints the warnings that precede the runs. `typedPlan` is the plan of the command line,
+    /// without any earlier models from the files.
+    private func printWarnings(about work: SweepWork, typedPlan: SweepPlan) {
+        work.printWarnings()
+
+        // A summary contains this notice, and `work` has warned of the models from its files.
+        if !printsSummary, work.plan.legacyModels.isEmpty {
+            LegacyNotice(on: typedPlan.combinations).printWarnings()
+        }
+        if typedPlan.givenSettings.contains("topology") {
+            Scenario.warnAboutUnusedTopology(in: typedPlan.combinations)
+        }
+    }
+
+    /// Executes the missing runs. Stops early after Ctrl-C, or if another program changes the file.
     private func makeRuns(of work: inout SweepWork) throws {
         let file = work.file
-        let job = work.jobForRun
-        let isCSV = file.map { $0.format == .csv } ?? (printsRuns && format == .csv)
-        let table = isCSV ? work.table : nil
-        let write = { @Sendable (line: String) throws in
-            if let file { return try file.append(line) }
-            try isCSV ? StandardOutput.writeRawLine(line) : StandardOutput.writeJSON(line)
-        }
-        if let table { try write(table.header) }
+        let writer = makeWriter(for: work)
+        try writer?.writeHeader()
 
-        let count = work.sweep.runs.count
-        let countBefore = work.sweep.completedCount
-        let keepsRuns = printsRuns || file != nil
-        let line = ProgressLine(isVisible: !(printsRuns && StandardOutput.isTerminal))
-        defer { line.clear() }
+        let totalCount = work.sweep.runs.count
+        let storedCount = work.sweep.completedCount
+        let progressLine = ProgressLine(isVisible: !(printsRuns && StandardOutput.isTerminal))
+        defer { progressLine.clear() }
+
         try work.sweep.runMissing { progress in
-            line.update { progress().text(totalCount: count, storedCount: countBefore) }
-                && file?.isUntouched != false
+            let shouldContinue = progressLine.update {
+                progress().text(totalCount: totalCount, storedCount: storedCount)
+            }
+            return shouldContinue && (file?.isUntouched ?? true)
         } keep: { index, results in
-            guard keepsRuns else { return }
-            let (report, outcome) = results
-            try write(
-                table?.row(of: report.scenario, outcome)
-                    ?? job(index).line(of: report, outcome).description)
+            try writer?.write(results, ofRunAt: index)
         }
         try file?.synchronize()
     }
 
-    /// Measures what the goals and the axes need in runs that were stored without it. These runs
-    /// are simulated again, but their lines in the file are not rewritten.
-    private func measureQuantities(in sweep: inout Sweep) throws {
-        guard shard == nil else { return }
-        let line = ProgressLine()
-        defer { line.clear() }
-        guard sweep.measureQuantities(while: { line.update { "measuring the metrics" } }) else {
-            StandardError.writeLine("gossip-lab: ended before the metrics were measured")
-            throw ExitCode.interrupted
+    /// Returns the writer for the finished runs; nil if they are neither stored nor printed.
+    private func makeWriter(for work: SweepWork) -> RunWriter? {
+        let isCSV: Bool
+        if let file = work.file {
+            isCSV = file.format == .csv
+        } else if printsRuns {
+            isCSV = format == .csv
+        } else {
+            return nil
         }
-        let known = sweep.outcomes.compactMap(\.self).protocolMetrics
-        for metric in sweep.quantities.map(\.metric)
-        where metric.unit == .real && !known.contains(metric) {
-            StandardError.writeLine(
-                "gossip-lab: no run ends with '\(metric.name)'"
-                    + metric.name.didYouMeanSuffix(among: known.map(\.name)))
-        }
+        return RunWriter(file: work.file, table: isCSV ? work.table : nil, job: work.jobForRun)
     }
 
+    /// Returns the sentence that says how to continue after the file could not be written.
     private func advice(for failure: SystemFailure, after work: SweepWork) -> String {
-        let isContinued = work.file?.format == .ndjson
+        let canResume = work.file?.format == .ndjson
         if failure.isExternalChange {
-            return isContinued
+            return canResume
                 ? "Restore it if you can, and repeat the command, which runs whatever is missing."
                 : "Delete what is left of it, and repeat the command."
         }
-        return "It has \(work.sweep.completedCount) of \(work.sweep.runs.count) runs: make room"
-            + (isContinued
-                ? " and repeat the command, which resumes from there."
-                : ", delete it and repeat the command.")
+
+        let state = "It has \(work.sweep.completedCount) of \(work.sweep.runs.count) runs"
+        return canResume
+            ? "\(state): make room and repeat the command, which resumes from there."
+            : "\(state): make room, delete it and repeat the command."
     }
 
-    /// Prints the summary or the table, and draws the chart.
-    private func report(on work: SweepWork, by comparison: SweepCriteria, countBefore: Int) throws {
-        let sweep = work.sweep
-        if printsSummary || (svg != nil && sweep.isComplete) {
-            var report = sweep.report.choosingAxes(x: comparison.xAxis, y: comparison.yAxis)
-            report.chosenChallenges = work.plan.challenges
-            report.chosenPresets = work.plan.presets
-            if printsSummary, sweep.completedCount > 0 {
-                try StandardOutput.writeLine(
-                    report.text(columns: SweepReport.outputColumnCount, goals: comparison.goals))
-            }
-            if let svg, sweep.isComplete { try report.drawChart(at: svg) }
+    // MARK: Reporting
+
+    /// Measures what the goals and the axes need in runs that were stored without it. These runs
+    /// are simulated again, but their lines in the file are not rewritten.
+    private func measureQuantities(in sweep: inout Sweep) throws {
+        let progressLine = ProgressLine()
+        defer { progressLine.clear() }
+
+        let isFinished = sweep.measureQuantities { progressLine.update { "measuring the metrics" } }
+        guard isFinished else {
+            StandardError.writeLine("gossip-lab: ended before the metrics were measured")
+            throw ExitCode.interrupted
         }
-        guard !printsRuns else { return }
-
-        let notes = notes(on: sweep, countBefore: countBefore)
-        guard format == .csv else { return try notes.forEach(StandardOutput.writeLine) }
-        try work.printTable()
-        if !sweep.isComplete { Scenario.printWarnings(notes) }
+        warnAboutUnrecordedMetrics(in: sweep)
     }
 
-    /// Returns the lines that say which runs there are.
-    private func notes(on sweep: Sweep, countBefore: Int) -> [String] {
+    /// Warns of each number that a goal or an axis expects from a protocol, but that no run has.
+    private func warnAboutUnrecordedMetrics(in sweep: Sweep) {
+        let recorded = sweep.outcomes.compactMap(\.self).protocolMetrics
+        for metric in sweep.quantities.map(\.metric) {
+            guard metric.unit == .real, !recorded.contains(metric) else { continue }
+            let suggestion = metric.name.didYouMeanSuffix(among: recorded.map(\.name))
+            StandardError.writeLine("gossip-lab: no run ends with '\(metric.name)'" + suggestion)
+        }
+    }
+
+    /// Prints the summary and draws the chart, if they are wanted. A chart needs all runs.
+    private func presentSummaryAndChart(of work: SweepWork, by criteria: SweepCriteria) throws {
+        let chartPath = work.sweep.isComplete ? svg : nil
+        guard printsSummary || chartPath != nil else { return }
+
+        var report = work.sweep.report.choosingAxes(x: criteria.xAxis, y: criteria.yAxis)
+        report.chosenChallenges = work.plan.challenges
+        report.chosenPresets = work.plan.presets
+
+        if printsSummary, work.sweep.completedCount > 0 {
+            try StandardOutput.writeLine(
+                report.text(columns: SweepReport.outputColumnCount, goals: criteria.goals))
+        }
+        if let chartPath { try report.drawChart(at: chartPath) }
+    }
+
+    /// Prints the table of `--format csv`, or else the notes. The notes on an incomplete table go
+    /// to standard error.
+    private func printTableOrNotes(of work: SweepWork, storedCount: Int) throws {
+        let notes = notes(on: work.sweep, storedCount: storedCount)
+        if format == .csv {
+            try work.printTable()
+            if !work.sweep.isComplete { Scenario.printWarnings(notes) }
+        } else {
+            for note in notes { try StandardOutput.writeLine(note) }
+        }
+    }
+
+    /// Returns the lines that say which runs exist, such as `PARTIAL  ended after 5 of 12 runs`.
+    /// `storedCount` runs were in the files before this command.
+    private func notes(on sweep: Sweep, storedCount: Int) -> [String] {
         let count = sweep.runs.count
-        let completedCount = sweep.completedCount
         var notes: [String] = []
-        if let shard, let output, completedCount == count {
+
+        if let shard, let output, sweep.isComplete {
             notes.append("shard \(shard) is complete, with \(count.withNoun("run")) in \(output)")
         }
-        if countBefore > 0 {
-            let place = skip.isEmpty ? output : nil
-            notes.append("\(countBefore) of \(count) runs were in \(place ?? "the files") before")
-        }
-        if completedCount < count {
-            let isContinued = output?.hasSuffix(".ndjson") == true
+
+        if storedCount > 0 {
+            let onlyFile = skip.isEmpty ? output : nil
             notes.append(
-                "PARTIAL  ended after \(completedCount) of \(count) runs"
-                    + (isContinued ? "; repeat the command to resume" : "")
-                    + (svg.map { "\n         \($0) is drawn only for a complete sweep" } ?? ""))
+                "\(storedCount) of \(count) runs were in \(onlyFile ?? "the files") before")
+        }
+
+        if !sweep.isComplete {
+            var note = "PARTIAL  ended after \(sweep.completedCount) of \(count) runs"
+            if let output, output.hasSuffix(".ndjson") { note += "; repeat the command to resume" }
+            if let svg { note += "\n         \(svg) is drawn only for a complete sweep" }
+            notes.append(note)
         }
         return notes
+    }
+}
+
+/// Writes each finished run as one line of JSON or CSV.
+private struct RunWriter: Sendable {
+    /// The file of `--output`; nil for standard output.
+    let file: SweepFile?
+    /// The columns of the CSV; nil for JSON.
+    let table: RunTable?
+    /// Returns the place in the sweep of the run at an index, which its JSON records.
+    let job: @Sendable (Int) -> SweepJob
+
+    /// Writes the header of a table. Lines of JSON have none.
+    func writeHeader() throws {
+        if let table { try write(line: table.header) }
+    }
+
+    func write(_ results: RunPool.Results, ofRunAt index: Int) throws {
+        let (report, outcome) = results
+        if let table {
+            try write(line: table.row(of: report.scenario, outcome))
+        } else {
+            try write(line: job(index).line(of: report, outcome).description)
+        }
+    }
+
+    private func write(line: String) throws {
+        if let file {
+            try file.append(line)
+        } else if table != nil {
+            try StandardOutput.writeRawLine(line)
+        } else {
+            try StandardOutput.writeJSON(line)
+        }
     }
 }

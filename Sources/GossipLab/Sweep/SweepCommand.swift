@@ -4,6 +4,11 @@ import Files
 import Formats
 
 /// `gossip-lab sweep`: runs every combination of options with many seeds, and compares them.
+///
+///     gossip-lab sweep --topology grid,heap --batch-interval 0ms..500ms/50ms --runs 20
+///
+/// This file declares and checks the options. The scenario options become a `SweepPlan`, which
+/// `runSweep` executes.
 struct SweepCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sweep",
@@ -80,6 +85,7 @@ struct SweepCommand: ParsableCommand {
     /// The runs that the scenario options describe; nil before they are validated.
     private var plan: SweepPlan?
 
+    /// The properties that the argument parser decodes: all but `plan`.
     private enum CodingKeys: String, CodingKey {
         case seeds, output, parallel, svg, axes, commands, format, shard, skip, listJobs, arguments
     }
@@ -87,9 +93,10 @@ struct SweepCommand: ParsableCommand {
     mutating func validate() throws {
         try checkOutputs()
         let plan = try SweepPlan(arguments: arguments, seedCount: seeds, commands: commands)
-        try checkFilesDiffer(
-            outputs: ["--output": output, "--svg": svg],
-            inputs: Set(plan.combinations.compactMap(\.network.latencyMap?.name)).sorted())
+
+        let latencyMaps = Set(plan.combinations.compactMap(\.network.latencyMap?.name)).sorted()
+        try checkFilesDiffer(outputs: ["--output": output, "--svg": svg], inputs: latencyMaps)
+        // `--output` may be among the files of `--skip`, since a pattern for those may match it.
         try checkFilesDiffer(outputs: ["--svg": svg], inputs: skip)
         self.plan = plan
     }
@@ -97,28 +104,52 @@ struct SweepCommand: ParsableCommand {
     /// Throws a `ValidationError` if the options ask for outputs that exclude each other.
     private func checkOutputs() throws {
         let isTableFile = try output.map(SweepFile.Format.init(ofFileAt:)) == .csv
-        let parts = [("list-jobs", listJobs), ("shard", shard != nil), ("skip", !skip.isEmpty)]
-        if let part = parts.first(where: \.1), let output, isTableFile {
+        if let output, isTableFile, let option = optionForPartOfSweep {
             throw ValidationError(
-                "the runs of '--\(part.0)' belong in an .ndjson file, not in '\(output)': "
+                "the runs of '\(option)' belong in an .ndjson file, not in '\(output)': "
                     + "'gossip-lab report --format csv' makes a table of such files.")
         }
-        let others = [
-            ("svg", svg != nil), ("parallel", parallel != nil), ("format", format != nil),
-        ]
-        if listJobs, let other = others.first(where: \.1) {
-            throw ValidationError("'--list-jobs' runs nothing: leave '--\(other.0)' out.")
+
+        if listJobs, let option = optionForRunning {
+            throw ValidationError("'--list-jobs' runs nothing: leave '\(option)' out.")
         }
-        if shard != nil, svg != nil || format ?? .ndjson != .ndjson {
+
+        if shard != nil, let option = optionForWholeSweep {
             throw ValidationError(
-                "'--shard' makes only some of the runs: give '--\(svg == nil ? "format" : "svg")' "
-                    + "to 'gossip-lab report', with the files of all shards.")
+                "'--shard' makes only some of the runs: give '\(option)' to 'gossip-lab report', "
+                    + "with the files of all shards.")
         }
-        if let output, let format, format == .ndjson || (format == .csv && isTableFile) {
+
+        guard let output, let format else { return }
+        let repeatsFile = format == .ndjson || (format == .csv && isTableFile)
+        if repeatsFile {
             throw ValidationError(
-                "'--format \(format)' prints the lines that '--output \(output)' keeps: leave one out."
-            )
+                "'--format \(format)' prints the lines that '--output \(output)' keeps: leave one "
+                    + "out.")
         }
+    }
+
+    /// The first given option with which the command makes only some of the runs, or none.
+    private var optionForPartOfSweep: String? {
+        if listJobs { return "--list-jobs" }
+        if shard != nil { return "--shard" }
+        if !skip.isEmpty { return "--skip" }
+        return nil
+    }
+
+    /// The first given option that has an effect only if runs are made.
+    private var optionForRunning: String? {
+        if svg != nil { return "--svg" }
+        if parallel != nil { return "--parallel" }
+        if format != nil { return "--format" }
+        return nil
+    }
+
+    /// The first given option that asks for a result of all runs: a chart, a summary or a table.
+    private var optionForWholeSweep: String? {
+        if svg != nil { return "--svg" }
+        if format == .text || format == .csv { return "--format" }
+        return nil
     }
 
     func run() throws {

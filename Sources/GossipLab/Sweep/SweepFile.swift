@@ -5,9 +5,11 @@ import Formats
 import Synchronization
 import Text
 
-/// The file in which a sweep collects its runs, one per line.
+/// The file in which a sweep collects its runs, one per line: the file of `--output`.
 ///
-/// It is locked against other programs as long as this object exists.
+/// Opening `runs.ndjson` finds the runs that an earlier command has stored there, so that the sweep
+/// appends only the missing runs. The file is locked against other programs as long as this object
+/// exists.
 final class SweepFile: Sendable {
     /// A file format, named after its extension.
     enum Format: String, CaseIterable {
@@ -54,19 +56,21 @@ final class SweepFile: Sendable {
     /// unchanged.
     init(path: String, plan: SweepPlan, for use: LineFile.Use) throws {
         format = try Format(ofFileAt: path)
-        var plan = plan
         do {
             var lines = try LineFile(path: path, for: use)
             switch format {
             case .ndjson:
-                let found = try Self.runs(of: &plan, in: &lines)
-                storedRuns = found.runs
-                notice = found.skipped.firstInvalidLine.map {
-                    SkippedLines.notice(count: found.skipped.count, first: $0, in: path)
+                var matcher = StoredRunMatcher(plan)
+                let skipped = try Self.readRuns(in: &lines, into: &matcher)
+                self.plan = matcher.plan
+                storedRuns = matcher.runs
+                notice = skipped.firstInvalidLine.map {
+                    SkippedLines.notice(count: skipped.count, first: $0, in: path)
                 }
+
                 // A sweep that was killed may have written only the start of its next line. That
                 // run is made again.
-                if use == .appending, let line = found.skipped.unfinishedLastLine {
+                if use == .appending, let line = skipped.unfinishedLastLine {
                     try lines.remove(unfinished: line)
                 }
             case .csv:
@@ -76,10 +80,10 @@ final class SweepFile: Sendable {
                         "'--output \(path)' exists, and a sweep only continues .ndjson files: "
                             + "delete it, or name another file.")
                 }
+                self.plan = plan
                 storedRuns = [:]
                 notice = nil
             }
-            self.plan = plan
             self.lines = Mutex(lines)
         } catch let line as InvalidLine {
             throw line.failure(in: path, option: "--output ")
@@ -88,51 +92,23 @@ final class SweepFile: Sendable {
         }
     }
 
-    private static func runs(
-        of plan: inout SweepPlan, in lines: inout LineFile
-    ) throws -> (runs: [Int: StoredRun], skipped: SkippedLines) {
-        var combinations = plan.combinationIndices
-        let seeds = Dictionary(uniqueKeysWithValues: zip(plan.seeds, 0...))
-        var found: [Int: StoredRun] = [:]
-        var foreignOrigin: (origin: Provenance, line: Int)?
-        let skipped = try lines.readRuns(
-            with: ScenarioReader(knowing: plan.combinations)
-        ) { run, number throws(InvalidLine.Flaw) in
-            let stored = run.scenario.seeded(plan.seeds[0]).asStored
-            let release = run.origin.release
-            // The runs so far must also belong to the earlier plan.
-            if combinations[stored] == nil,
-                let older = plan.withLegacyModelsOfRun(stored, writtenBy: release),
-                case let kept = plan.renumbering(found, for: older), kept.count == found.count
-            {
-                plan = older
-                found = kept
-                combinations = older.combinationIndices
-            }
-            var combination = combinations[stored]
-            if combination == nil {
-                let planned = plan.legacyModels.counterpart(of: stored, by: release)
-                combination = combinations[planned.scenario]
-                plan.hasRunsInLegacyForm = true
-                if planned.isDifferent { plan.versionWithoutLegacyModels = run.origin.version }
-            }
+    /// Passes the runs in `lines` to `matcher`, and returns the other lines. Throws an
+    /// `InvalidLine` if the sweep cannot continue the file.
+    private static func readRuns(
+        in lines: inout LineFile, into matcher: inout StoredRunMatcher
+    ) throws -> SkippedLines {
+        let scenarios = ScenarioReader(knowing: matcher.plan.combinations)
+        let skipped = try lines.readRuns(with: scenarios) { run, number throws(InvalidLine.Flaw) in
+            try matcher.add(run, fromLine: number)
+        }
 
-            guard let seed = seeds[run.scenario.seed], let combination
-            else { throw .otherSweep(option: plan.unknownOption(of: run.scenario)) }
-            let index = seed * plan.combinations.count + combination
-            let new = StoredRun(run, line: number)
-            if try found[index]?.merge(new, of: run.scenario) == nil { found[index] = new }
-            if !run.origin.engine.hasSameEvents(as: .current) {
-                foreignOrigin = foreignOrigin ?? (run.origin, number)
-            }
-        }
-        if found.isEmpty, let first = skipped.firstInvalidLine { throw first }
+        // Other text is tolerated only in a file that also has runs.
+        if matcher.runs.isEmpty, let invalidLine = skipped.firstInvalidLine { throw invalidLine }
+
         // With nothing to add, the engine does not matter.
-        if let foreignOrigin, found.count < plan.runCount {
-            throw InvalidLine(
-                lineNumber: foreignOrigin.line, flaw: .otherEngine(foreignOrigin.origin))
-        }
-        return (found, skipped)
+        let hasMissingRuns = matcher.runs.count < matcher.plan.runCount
+        if hasMissingRuns, let invalidLine = matcher.firstLineOfOtherEngine { throw invalidLine }
+        return skipped
     }
 
     /// True unless another program has moved, deleted, replaced or changed the file. Checks at most
@@ -142,15 +118,19 @@ final class SweepFile: Sendable {
     /// such a change. It does not create the file again, because a deletion may be deliberate.
     var isUntouched: Bool {
         watch.withLock { watch in
+            if watch.failure != nil { return false }
+
             let now = ContinuousClock.now
-            guard watch.failure == nil, now >= watch.nextCheck else { return watch.failure == nil }
+            guard now >= watch.nextCheck else { return true }
             watch.nextCheck = now + .seconds(1)
+
             do throws(SystemFailure) {
                 try lines.withLock { lines throws(SystemFailure) in try lines.checkUnmodified() }
+                return true
             } catch {
                 watch.failure = error
+                return false
             }
-            return watch.failure == nil
         }
     }
 
@@ -163,51 +143,5 @@ final class SweepFile: Sendable {
     func synchronize() throws(SystemFailure) {
         if let failure = watch.withLock(\.failure) { throw failure }
         try lines.withLock { lines throws(SystemFailure) in try lines.synchronize() }
-    }
-}
-
-extension Scenario {
-    /// The scenario as it is stored: probe settings are omitted if there are no probes.
-    var asStored: Scenario {
-        var scenario = self
-        if !detectsFailures { scenario.membership = MembershipSettings() }
-        return scenario
-    }
-}
-
-extension SweepPlan {
-    /// The index of each combination, by its stored scenario.
-    fileprivate var combinationIndices: [Scenario: Int] {
-        Dictionary(zip(combinations.map(\.asStored), 0...)) { first, _ in first }
-    }
-
-    /// Returns `results`, whose keys are indices of runs, with the indices of another plan.
-    fileprivate func renumbering<Result>(_ results: [Int: Result], for other: SweepPlan)
-        -> [Int: Result]
-    {
-        let indices = other.combinationIndices
-        return results.reduce(into: [:]) { renumbered, result in
-            let (seed, own) = result.key.quotientAndRemainder(dividingBy: combinations.count)
-            guard let index = indices[combinations[own].asStored] else { return }
-            renumbered[seed * other.combinations.count + index] = result.value
-        }
-    }
-
-    /// Returns the first option of `scenario` with a value that no run of the plan has, such as
-    /// `--topology ring`; nil if only the combination is unknown.
-    fileprivate func unknownOption(of scenario: Scenario) -> String? {
-        let known = combinations.map { $0.settingValues.map(\.value) }
-        for (index, option) in scenario.settingValues.enumerated() {
-            let isKnown =
-                option.name == "seed"
-                ? seeds.contains(scenario.seed)
-                : known.contains { $0[index] == option.value }
-            if !isKnown, option.value == .absent { return "no --\(option.name)" }
-            if !isKnown { return "--\(option.name) \(option.value.text)" }
-        }
-        guard let file = scenario.protocolFile,
-            !combinations.contains(where: { $0.protocolFile?.hash == file.hash })
-        else { return nil }
-        return "--protocol \(file.path), in another version"
     }
 }

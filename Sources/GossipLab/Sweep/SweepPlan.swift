@@ -5,8 +5,14 @@ import Search
 
 /// The runs of a sweep: every combination of the values of its options, each with every seed.
 ///
-/// Any option can be varied, because the values go through the same parser as those of `run`.
+/// `--topology grid,heap --batch-interval 0ms,100ms --runs 3` has 4 combinations and 12 runs. Any
+/// option can be varied, because the values go through the same parser as those of `run`.
+///
+/// A sweep that an earlier release has begun continues with the behaviour of that release, its
+/// `legacyModels`. The plan keeps its arguments so that it can be made again with such models.
 struct SweepPlan {
+    private static let defaultSeedCount = 10
+
     /// The default number of seeds if a large cluster gets values at an interval. Each such run
     /// averages thousands of deliveries. The default depends only on the scenario, so that a sweep
     /// can be resumed on any machine.
@@ -21,14 +27,11 @@ struct SweepPlan {
     let legacyModels: [LegacyModel]
     /// The version that has continued the file without those models; nil if none has.
     var versionWithoutLegacyModels: String?
-    /// True if the file has runs in a form that only stands for one of the `combinations`.
+    /// True if the file has runs that match one of the `combinations` only after the flags of the
+    /// `legacyModels` are adjusted.
     var hasRunsInLegacyForm = false
-    /// The settings among all the choices.
+    /// The settings that any value of any option gives.
     let givenSettings: GivenSettings
-    private let arguments: [String]
-    private let seedCount: Int?
-    /// The text of `--do`; nil if there is none.
-    private let commands: String?
     /// The warnings about options without an effect in any combination, and about ambiguous values.
     let warnings: [String]
     /// The presets that were named, by the combinations with seed 0.
@@ -36,106 +39,101 @@ struct SweepPlan {
     /// The challenges that were named, by the combinations with seed 0.
     private(set) var challenges: [Scenario: BroadcastChallenge] = [:]
 
+    private let arguments: [String]
+    /// The value of `--runs`; nil if there is none.
+    private let seedCount: Int?
+    /// The text of `--do`; nil if there is none.
+    private let commands: String?
+
     /// Creates the plan for `arguments`: options of a scenario, with lists and ranges among the
     /// values.
     ///
     /// `seedCount` is the number of consecutive seeds, starting with the scenario's own; nil means
-    /// 10, or `fewSeedCount`. It must be nil if `--seed` is a list. Throws a `ValidationError`
-    /// about the first mistake.
+    /// `defaultSeedCount` or `fewSeedCount`. It must be nil if `--seed` is a list. Throws a
+    /// `ValidationError` about the first mistake.
     init(
         arguments: [String], seedCount: Int?, commands: String? = nil,
         legacyModels models: [LegacyModel] = []
-    )
-        throws
-    {
+    ) throws {
+        self.arguments = arguments
+        self.seedCount = seedCount
+        self.commands = commands
+        legacyModels = models
+
+        // The seed is no part of a combination.
         var axes = try SweepAxis.axes(of: arguments)
-        let seedAxis = axes.first { $0.option == "--seed" }
+        let seedValues = axes.first { $0.option == "--seed" }?.argumentsPerValue ?? []
         axes.removeAll { $0.option == "--seed" }
-        var seeds = try Self.seeds(from: seedAxis, count: seedCount)
+        let allSeeds = try Self.seeds(from: seedValues, count: seedCount)
+        try Self.checkRunCount(of: axes, seedCount: allSeeds.count)
+
+        // Under an earlier model, values that differ today may give the same run.
+        let space = try ParameterSpace(axes)
+        let found = try space.combinations(mayRepeat: !models.isEmpty) { settings, skipsInactive in
+            try settings.firstRun(
+                seed: allSeeds[0], commandText: commands, models: models,
+                skipsInactive: skipsInactive)
+        }
+        let scenarios = found.map(\.scenario)
+        combinations = scenarios
+        for combination in found {
+            let key = combination.scenario.seeded(0)
+            presets[key] = combination.settings.presetName
+            challenges[key] = combination.settings.challenge
+        }
+
+        givenSettings = space.settingsPerAxis.joined().reduce(GivenSettings()) { $0.adding($1) }
+        let ineffective =
+            commands == nil ? givenSettings.ineffectiveOptionWarnings(in: scenarios) : []
+        let ambiguous = space.settingsPerAxis.flatMap { $0.firstAmbiguityWarnings(in: scenarios) }
+        warnings = ineffective + ambiguous
+
+        let hasDefaultSeedCount = seedCount == nil && seedValues.count <= 1
+        let needsFewSeeds = hasDefaultSeedCount && scenarios.contains(where: Self.hasManyDeliveries)
+        seeds = needsFewSeeds ? Array(allSeeds.prefix(Self.fewSeedCount)) : allSeeds
+    }
+
+    /// Returns the seeds for the values of `--seed`, such as `[["--seed", "1"], ["--seed", "5"]]`.
+    /// A single seed, or the default seed, is the first of `count` consecutive seeds.
+    private static func seeds(from seedValues: [[String]], count: Int?) throws -> [UInt64] {
+        let givenSeeds = try seedValues.map {
+            try ScenarioOptions.parse(reading: $0).scenario().seed
+        }
+        guard givenSeeds.count > 1 else {
+            let firstSeed = givenSeeds.first ?? Scenario().seed
+            return try firstSeed.consecutiveSeeds(count ?? defaultSeedCount)
+        }
+
+        guard count == nil else {
+            throw ValidationError(
+                "'--runs' counts up from one seed: give '--seed' a single value, or leave "
+                    + "'--runs' out.")
+        }
+        guard Set(givenSeeds).count == givenSeeds.count else {
+            throw ValidationError("'--seed' has the same seed twice: leave one out.")
+        }
+        return givenSeeds
+    }
+
+    /// Throws a `ValidationError` if the sweep would have too many runs.
+    private static func checkRunCount(of axes: [SweepAxis], seedCount: Int) throws {
         // The product of long lists may not fit into an integer.
-        let runCount = axes.reduce(Double(seeds.count)) { $0 * Double($1.argumentsPerValue.count) }
+        var runCount = Double(seedCount)
+        for axis in axes { runCount *= Double(axis.argumentsPerValue.count) }
+
         guard runCount <= Double(SweepOutline.maxRunCount) else {
             throw ValidationError(
                 "these are \(Int(min(runCount, 1e15))) runs, and a sweep has at most "
                     + "\(SweepOutline.maxRunCount): shorten a list, or take fewer '--runs'.")
         }
-        // Each value is parsed once: that is slow, and there are many more combinations than
-        // values.
-        let settings = try axes.map { axis in
-            try axis.argumentsPerValue.map {
-                try ScenarioOptions.parse(reading: $0, isTyped: true).given
-            }
-        }
-        let firstSeed = seeds[0]
-        // Under an earlier model, choices that differ today may give the same run.
-        let resolved = try Self.combinations(of: axes, settings, mayRepeat: !models.isEmpty) {
-            try $0.firstRun(
-                seed: firstSeed, commandText: commands, models: models, skipsInactive: $1)
-        }
-        let scenarios = resolved.map(\.scenario)
-        combinations = scenarios
-        for (scenario, choices) in resolved {
-            presets[scenario.seeded(0)] = choices.presetName
-            challenges[scenario.seeded(0)] = choices.challenge
-        }
-
-        givenSettings = settings.joined().reduce(GivenSettings()) { $0.adding($1) }
-        self.legacyModels = models
-        self.commands = commands
-        warnings =
-            (commands == nil ? givenSettings.ineffectiveOptionWarnings(in: scenarios) : [])
-            + settings.flatMap { $0.firstAmbiguityWarnings(in: scenarios) }
-        if seedCount == nil, seedAxis?.argumentsPerValue.count ?? 0 <= 1,
-            combinations.contains(where: {
-                $0.workload.valueInterval != nil && $0.nodeCount >= 1_000
-            })
-        {
-            seeds = Array(seeds.prefix(Self.fewSeedCount))
-        }
-        (self.seeds, self.arguments, self.seedCount) = (seeds, arguments, seedCount)
     }
 
-    /// Returns the plan with the earlier models that the `stored` run of `release` has; nil if the
-    /// arguments allow none that makes a difference.
-    func withLegacyModelsOfRun(_ stored: Scenario, writtenBy release: ReleaseNumber) -> SweepPlan? {
-        var plan = self
-        for model in LegacyModel.candidates(for: stored, of: release, among: combinations) {
-            plan = plan.adding(model) ?? plan
-        }
-        return plan.legacyModels == legacyModels ? nil : plan
+    /// True if a large cluster gets values at an interval, so that `fewSeedCount` is enough.
+    private static func hasManyDeliveries(_ scenario: Scenario) -> Bool {
+        scenario.workload.valueInterval != nil && scenario.nodeCount >= 1_000
     }
 
-    /// Returns the plan with the earlier models under which `collection` has runs of this very
-    /// sweep, such as the shards of an earlier release; otherwise the plan itself.
-    func withLegacyModels(ofSweepIn collection: RunCollection) -> SweepPlan {
-        let ids = collection.namedSweeps.map(\.outline.id)
-        guard !ids.isEmpty, !ids.contains(SweepOutline.id(of: combinations)) else { return self }
-
-        for sweep in collection.namedSweeps {
-            guard let index = sweep.combinationIndices.min(),
-                let older = withLegacyModelsOfRun(
-                    collection.combinations[index], writtenBy: .current),
-                SweepOutline.id(of: older.combinations) == sweep.outline.id
-            else { continue }
-            return older
-        }
-        return self
-    }
-
-    /// Returns the plan with one more model; nil if the arguments rule that out, or if it makes no
-    /// difference.
-    private func adding(_ model: LegacyModel) -> SweepPlan? {
-        guard !legacyModels.contains(model), !model.isOverruled(by: givenSettings) else {
-            return nil
-        }
-        var older = try? SweepPlan(
-            arguments: arguments, seedCount: seedCount, commands: commands,
-            legacyModels: legacyModels + [model]
-        )
-        older?.versionWithoutLegacyModels = versionWithoutLegacyModels
-        older?.hasRunsInLegacyForm = hasRunsInLegacyForm
-        return older?.combinations == combinations ? nil : older
-    }
+    // MARK: The runs
 
     var runCount: Int { combinations.count * seeds.count }
 
@@ -153,18 +151,12 @@ struct SweepPlan {
         shard?.runIndices(of: combinations, seedCount: seeds.count) ?? Array(0..<runCount)
     }
 
-    /// Returns the function that gives the job of the run at an index.
-    func jobFactory(comparing comparison: SweepCriteriaText, in shard: Shard?)
+    /// Returns the function that gives the job of the run at an index. A job is the run's place in
+    /// the sweep, which is stored with the run.
+    func jobFactory(comparing criteria: SweepCriteriaText, in shard: Shard?)
         -> @Sendable (Int) -> SweepJob
     {
-        let options = [("--runs", seedCount.map(String.init)), ("--do", commands)]
-        let outline = SweepOutline(
-            id: SweepOutline.id(of: combinations),
-            // A report cannot tell which runs such a file lacks.
-            combinationCount: hasRunsInLegacyForm ? 0 : combinations.count, seeds: RangeList(seeds),
-            arguments: arguments.withInlineInputs(of: combinations)
-                + options.flatMap { name, value in value.map { [name, $0] } ?? [] },
-            criteria: comparison)
+        let outline = outline(comparing: criteria)
         return { index in
             let combination = self[index].seeded(0)
             return SweepJob(
@@ -173,69 +165,61 @@ struct SweepPlan {
         }
     }
 
-    private static func seeds(from axis: SweepAxis?, count: Int?) throws -> [UInt64] {
-        let seeds = try (axis?.argumentsPerValue ?? []).map { choice in
-            try ScenarioOptions.parse(reading: choice).scenario().seed
-        }
-        if seeds.count > 1 {
-            guard count == nil else {
-                throw ValidationError(
-                    "'--runs' counts up from one seed: give '--seed' a single value, or leave "
-                        + "'--runs' out.")
-            }
-            guard Set(seeds).count == seeds.count else {
-                throw ValidationError("'--seed' has the same seed twice: leave one out.")
-            }
-            return seeds
-        }
-        return try (seeds.first ?? Scenario().seed).consecutiveSeeds(count ?? 10)
+    /// Returns the description of the whole sweep, which every job contains.
+    private func outline(comparing criteria: SweepCriteriaText) -> SweepOutline {
+        var allArguments = arguments.withInlineInputs(of: combinations)
+        if let seedCount { allArguments += ["--runs", String(seedCount)] }
+        if let commands { allArguments += ["--do", commands] }
+
+        // A report cannot tell which runs are missing from a file with runs in a legacy form.
+        let combinationCount = hasRunsInLegacyForm ? 0 : combinations.count
+        return SweepOutline(
+            id: SweepOutline.id(of: combinations), combinationCount: combinationCount,
+            seeds: RangeList(seeds), arguments: allArguments, criteria: criteria)
     }
 
-    /// Returns the scenario of each combination, with its settings. `resolve` makes a scenario of
-    /// settings, and may be asked to skip those that are inactive.
-    private static func combinations(
-        of axes: [SweepAxis], _ settings: [[GivenSettings]], mayRepeat: Bool,
-        resolve: (GivenSettings, _ skipsInactive: Bool) throws -> Scenario
-    ) throws -> [(scenario: Scenario, given: GivenSettings)] {
-        let indices = axes.map { Array($0.argumentsPerValue.indices) }.cartesianProduct()
-        var found: [Scenario: (indices: [Int], isReduced: Bool)] = [:]
-        var refusal: (any Error)?
-        let combinations = try indices.compactMap { indices -> (Scenario, GivenSettings)? in
-            let choices = zip(settings, indices).reduce(GivenSettings()) {
-                $0.adding($1.0[$1.1])
-            }
-            var scenario: Scenario
-            var isReduced = false
-            do {
-                scenario = try resolve(choices, false)
-            } catch {
-                // Leave out options without an effect in this combination; they may matter in other
-                // combinations.
-                guard let reduced = try? resolve(choices, true) else {
-                    throw axes.allSatisfy { $0.argumentsPerValue.count == 1 }
-                        ? error
-                        : ValidationError("\(error)\nThis is about '\(words(axes, indices))'.")
-                }
-                scenario = reduced
-                isReduced = true
-                refusal = refusal ?? error
-            }
-            if let other = found[scenario] {
-                if mayRepeat || isReduced || other.isReduced { return nil }
-                throw ValidationError(
-                    "'\(words(axes, other.indices))' and '\(words(axes, indices))' "
-                        + "are the same scenario: leave one out.")
-            }
-            found[scenario] = (indices, isReduced)
-            return (scenario, choices)
+    // MARK: Continuing the sweep of an earlier release
+
+    /// Returns the plan with the earlier models that the `stored` run of `release` has; nil if the
+    /// arguments allow none that makes a difference.
+    func withLegacyModelsOfRun(_ stored: Scenario, writtenBy release: ReleaseNumber) -> SweepPlan? {
+        var plan = self
+        for model in LegacyModel.candidates(for: stored, of: release, among: combinations) {
+            plan = plan.adding(model) ?? plan
         }
-        // No combination can use all of the options.
-        if let refusal, found.values.allSatisfy(\.isReduced) { throw refusal }
-        return combinations
+        return plan.legacyModels == legacyModels ? nil : plan
     }
 
-    /// Returns the arguments of a combination. `indices` has the index of its choice on each axis.
-    private static func words(_ axes: [SweepAxis], _ indices: [Int]) -> String {
-        zip(axes, indices).flatMap { $0.argumentsPerValue[$1] }.joined(separator: " ")
+    /// Returns the plan with the earlier models under which `collection` has runs of this very
+    /// sweep, such as the shards of an earlier release; otherwise the plan itself.
+    func withLegacyModels(ofSweepIn collection: RunCollection) -> SweepPlan {
+        let storedIDs = collection.namedSweeps.map(\.outline.id)
+        if storedIDs.isEmpty || storedIDs.contains(SweepOutline.id(of: combinations)) {
+            return self
+        }
+
+        // A stored sweep is this sweep if the models of its first combination give us its ID.
+        for sweep in collection.namedSweeps {
+            guard let firstIndex = sweep.combinationIndices.min() else { continue }
+            let stored = collection.combinations[firstIndex]
+            guard let older = withLegacyModelsOfRun(stored, writtenBy: .current) else { continue }
+            if SweepOutline.id(of: older.combinations) == sweep.outline.id { return older }
+        }
+        return self
+    }
+
+    /// Returns the plan with one more model; nil if the arguments rule that out, or if it makes no
+    /// difference.
+    private func adding(_ model: LegacyModel) -> SweepPlan? {
+        if legacyModels.contains(model) || model.isOverruled(by: givenSettings) { return nil }
+
+        let planWithModel = try? SweepPlan(
+            arguments: arguments, seedCount: seedCount, commands: commands,
+            legacyModels: legacyModels + [model])
+        guard var older = planWithModel, older.combinations != combinations else { return nil }
+
+        older.versionWithoutLegacyModels = versionWithoutLegacyModels
+        older.hasRunsInLegacyForm = hasRunsInLegacyForm
+        return older
     }
 }

@@ -3,74 +3,98 @@ import Files
 import Formats
 
 /// The runs that one command is responsible for: a whole sweep or a shard of it.
+///
+/// It joins the `plan` with the runs that are already stored, in `--output` or in the files of
+/// `--skip`. With `--shard 3/20`, `sweep` has only that part of the plan's runs, so an index in
+/// `sweep` need not be the run's index in `plan`.
 struct SweepWork {
     /// The plan, with the models that its file was begun with.
     let plan: SweepPlan
     /// The file of `--output`; nil if there is none.
     let file: SweepFile?
+    /// The runs of this command, with the outcomes of those that are complete.
     var sweep: Sweep
     /// Returns the job of the run with an index in `sweep`.
     let jobForRun: @Sendable (Int) -> SweepJob
     /// `origins[i]` is the program that has made, or will make, run i of `sweep`.
     private let origins: [Provenance]
-    /// True if `report` will give the answer, and some runs were stored with other goals or axes.
+    /// True if some runs were stored with other goals or axes, and the answer will come from
+    /// `gossip-lab report`, which takes them from the stored runs.
     private let hasOtherGoals: Bool
     /// The file that has given the plan its models; nil if those of `--skip` have.
     private let pathWithModels: String?
 
     /// Opens the files that `command` names, and finds their runs of `plan`. The runs in the files
     /// of `--skip` count as made, and those files are never changed.
-    init(_ command: SweepCommand, plan: SweepPlan) throws {
-        let use: LineFile.Use = command.listJobs ? .reading : .appending
-        let path = command.output.flatMap {
-            use == .appending || LineFile.exists(at: $0) ? $0 : nil
-        }
-        // A pattern for the other files may match the output, too.
-        let output = path.map(FileIdentity.init(path:))
-        let others = try RunCollection(
-            reading: command.skip.filter { FileIdentity(path: $0) != output })
-        let begun = plan.withLegacyModels(ofSweepIn: others)
-        let file = try path.map { try SweepFile(path: $0, plan: begun, for: use) }
-        let plan = file?.plan ?? begun
-        pathWithModels = begun.legacyModels.isEmpty ? path : nil
+    init(_ command: SweepCommand, plan typedPlan: SweepPlan) throws {
+        let outputPath = Self.outputPath(of: command)
 
-        let indices = plan.indices(in: command.shard)
-        let runs = indices.map { plan[$0] }
-        let jobs = plan.jobFactory(comparing: command.axes.criteriaText, in: command.shard)
-        let named = others.combinations(namedBy: jobs(0).outline)
-        let stored = zip(indices, runs).map { index, run -> StoredRun? in
-            if let own = file?.storedRuns[index] { return own }
-            guard !others.runKeys.isEmpty, let other = others[run.asStored],
-                other.origin.engine.hasSameEvents(as: .current)
-            else { return nil }
-            // A report needs one line of this sweep to know that a combination belongs to it. So if
-            // the skipped files have a combination only from another sweep, its first run is made
-            // again.
-            let isFirst = index < plan.combinations.count
-            return isFirst && !named.contains(run.asStored.seeded(0)) ? nil : other
-        }
-        sweep = Sweep(runs: runs) { stored[$0]?.outcome }
-        origins = stored.map { $0?.origin ?? .current }
-        let isPart = command.shard != nil || command.listJobs
-        let comparisons = stored.lazy.compactMap(\.self).map { $0.criteria ?? SweepCriteriaText() }
-        hasOtherGoals = isPart && comparisons.contains { $0 != command.axes.criteriaText }
-        jobForRun = { jobs(indices[$0]) }
-        self.plan = plan
+        // A pattern for the other files may match the output, too.
+        let output = outputPath.map(FileIdentity.init(path:))
+        let skipPaths = command.skip.filter { FileIdentity(path: $0) != output }
+        let skipped = try RunCollection(reading: skipPaths)
+
+        // The skipped files, and then the output, may each add earlier models to the plan.
+        let planOfSkipped = typedPlan.withLegacyModels(ofSweepIn: skipped)
+        let use: LineFile.Use = command.listJobs ? .reading : .appending
+        let file = try outputPath.map { try SweepFile(path: $0, plan: planOfSkipped, for: use) }
+        let plan = file?.plan ?? planOfSkipped
         self.file = file
+        self.plan = plan
+        pathWithModels = planOfSkipped.legacyModels.isEmpty ? outputPath : nil
+
+        let criteria = command.axes.criteriaText
+        let planIndices = plan.indices(in: command.shard)
+        let jobInPlan = plan.jobFactory(comparing: criteria, in: command.shard)
+        jobForRun = { jobInPlan(planIndices[$0]) }
+
+        let runs = planIndices.map { plan[$0] }
+        let skippedRuns = SkippedRuns(skipped, outline: jobInPlan(0).outline)
+        let storedRuns = zip(planIndices, runs).map { index, run -> StoredRun? in
+            if let own = file?.storedRuns[index] { return own }
+            return skippedRuns.result(of: run, hasFirstSeed: index < plan.combinations.count)
+        }
+        sweep = Sweep(runs: runs) { storedRuns[$0]?.outcome }
+        origins = storedRuns.map { $0?.origin ?? .current }
+
+        let leavesAnswerToReport = command.shard != nil || command.listJobs
+        hasOtherGoals =
+            leavesAnswerToReport && Self.hasCriteria(otherThan: criteria, in: storedRuns)
     }
+
+    /// Returns the file of `--output`; nil if there is none. `--list-jobs` does not create it.
+    private static func outputPath(of command: SweepCommand) -> String? {
+        guard let path = command.output else { return nil }
+        if command.listJobs, !LineFile.exists(at: path) { return nil }
+        return path
+    }
+
+    private static func hasCriteria(otherThan criteria: SweepCriteriaText, in runs: [StoredRun?])
+        -> Bool
+    {
+        runs.contains { run in
+            guard let run else { return false }
+            return (run.criteria ?? SweepCriteriaText()) != criteria
+        }
+    }
+
+    // MARK: Warnings
 
     /// Prints the warnings about the files, and about the missing runs.
     func printWarnings() {
-        Scenario.printWarnings([file?.notice, remarkOnModels].compactMap(\.self))
-        if !sweep.missingRunIndices.isEmpty, let correction {
-            Scenario.printWarnings(["\(correction) in the new runs"])
+        let missingIndices = sweep.missingRunIndices
+
+        var warnings = [file?.notice, remarkOnModels].compactMap(\.self)
+        if !missingIndices.isEmpty, let correction {
+            warnings.append("\(correction) in the new runs")
         }
         if hasOtherGoals {
-            Scenario.printWarnings([
-                "the stored runs keep their own goals and axes: give yours to 'gossip-lab report'"
-            ])
+            warnings.append(
+                "the stored runs keep their own goals and axes: give yours to 'gossip-lab report'")
         }
-        Scenario.warnAboutSettingsAndCost(of: sweep.missingRunIndices.lazy.map { sweep.runs[$0] })
+        Scenario.printWarnings(warnings)
+
+        Scenario.warnAboutSettingsAndCost(of: missingIndices.lazy.map { sweep.runs[$0] })
     }
 
     /// The notice on a stored run that would be different today; nil if there is none.
@@ -81,20 +105,26 @@ struct SweepWork {
         return nil
     }
 
-    /// A warning if a file makes the sweep continue with earlier models.
+    /// A warning if a file makes the sweep continue with earlier models: `'runs.ndjson' was begun
+    /// with an earlier model, so the sweep continues with …; for today's, name another file`.
     private var remarkOnModels: String? {
         guard !plan.legacyModels.isEmpty else { return nil }
-        let selections = plan.legacyModels.map(\.optionOrSubject).joined(separator: " and ")
-        let mixture = plan.versionWithoutLegacyModels.map {
-            "; its runs from \($0) lack that, and only 'report' keeps them apart"
-        }
+
         let subject = pathWithModels.map { "'\($0)' was" } ?? "the files of '--skip' were"
+        let models = plan.legacyModels.map(\.optionOrSubject).joined(separator: " and ")
+        var remark = "\(subject) begun with an earlier model, so the sweep continues with \(models)"
+
+        if let version = plan.versionWithoutLegacyModels {
+            remark += "; its runs from \(version) lack that, and only 'report' keeps them apart"
+        }
+
         let advice = pathWithModels == nil ? "leave them out" : "name another file"
-        return "\(subject) begun with an earlier model, so the sweep continues with \(selections)"
-            + "\(mixture ?? ""); for today's, \(advice)"
+        return "\(remark); for today's, \(advice)"
     }
 
-    /// Prints a shell command for each missing run.
+    // MARK: Output
+
+    /// Prints a shell command for each missing run: `gossip-lab run --format ndjson … --job id=…`.
     func listJobs() throws {
         for index in sweep.missingRunIndices {
             let command = sweep.runs[index].command(extraOptions: ["--format", "ndjson"])
@@ -103,13 +133,12 @@ struct SweepWork {
         }
     }
 
-    /// The table for the runs.
+    /// The CSV format for the runs, with columns for the numbers that protocol files record.
     var table: RunTable {
-        RunTable(
-            recordedNames: plan.combinations.flatMap {
-                $0.protocolFile?.declarations?.recordNames ?? []
-            },
-            quantities: sweep.quantities)
+        let recordedNames = plan.combinations.flatMap {
+            $0.protocolFile?.declarations?.recordNames ?? []
+        }
+        return RunTable(recordedNames: recordedNames, quantities: sweep.quantities)
     }
 
     /// Prints the complete runs as CSV.
@@ -121,5 +150,29 @@ struct SweepWork {
             try StandardOutput.writeRawLine(
                 table.row(of: sweep.runs[index], outcome, by: origins[index]))
         }
+    }
+}
+
+/// The runs in the files of `--skip`, which may come from this sweep or from others.
+private struct SkippedRuns {
+    private let collection: RunCollection
+    /// The combinations, with seed 0, that have a line of this very sweep in the files.
+    private let combinationsOfSweep: Set<Scenario>
+
+    /// Creates the runs in `collection` for the sweep with `outline`.
+    init(_ collection: RunCollection, outline: SweepOutline) {
+        self.collection = collection
+        combinationsOfSweep = collection.combinations(namedBy: outline)
+    }
+
+    /// Returns the stored result of `run`; nil if the sweep must make that run itself.
+    func result(of run: Scenario, hasFirstSeed: Bool) -> StoredRun? {
+        guard !collection.runKeys.isEmpty, let stored = collection[run.asStored] else { return nil }
+        guard stored.origin.engine.hasSameEvents(as: .current) else { return nil }
+
+        // A report needs one line of this sweep to know that a combination belongs to it. So if the
+        // files have a combination only from another sweep, its first run is made again.
+        if hasFirstSeed, !combinationsOfSweep.contains(run.asStored.seeded(0)) { return nil }
+        return stored
     }
 }

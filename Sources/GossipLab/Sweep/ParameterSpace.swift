@@ -1,0 +1,121 @@
+import ArgumentParser
+import Engine
+import Formats
+import Search
+
+/// The axes of a sweep with their parsed values, from which it makes a scenario per combination.
+///
+/// `--topology grid,heap --rate 10,20` has two axes and four combinations. A combination is written
+/// as the index of its value on each axis: `[1, 0]` is `--topology heap --rate 10`.
+///
+/// An option may have no effect in some combinations, like a gossip interval without anti-entropy.
+/// Such a combination is *reduced*: its scenario is made without that option.
+struct ParameterSpace {
+    /// One value from each axis.
+    struct Combination {
+        let scenario: Scenario
+        /// The settings that the values give.
+        let settings: GivenSettings
+        fileprivate let valueIndices: [Int]
+        /// The error that the combination gave with all its options; nil if it is not reduced.
+        fileprivate let refusal: (any Error)?
+
+        fileprivate var isReduced: Bool { refusal != nil }
+    }
+
+    /// Makes the scenario for `settings`. An option without an effect is an error, unless
+    /// `skipsInactive` is true.
+    typealias ScenarioFactory = (_ settings: GivenSettings, _ skipsInactive: Bool) throws ->
+        Scenario
+
+    private let axes: [SweepAxis]
+    /// `settingsPerAxis[a][v]` has the settings that value v of axis a gives.
+    let settingsPerAxis: [[GivenSettings]]
+
+    /// Parses the values of `axes`, and throws about the first mistake.
+    init(_ axes: [SweepAxis]) throws {
+        self.axes = axes
+
+        // Each value is parsed once: that is slow, and there are many more combinations than
+        // values.
+        settingsPerAxis = try axes.map { axis in
+            try axis.argumentsPerValue.map { arguments in
+                try ScenarioOptions.parse(reading: arguments, isTyped: true).given
+            }
+        }
+    }
+
+    /// Returns the combinations, with the values of the last axis changing fastest. Of several
+    /// combinations with the same scenario, only the first is returned.
+    ///
+    /// Throws in these cases:
+    ///
+    /// 1. A combination has no scenario, even if it is reduced.
+    /// 2. Two combinations give the same scenario, unless `mayRepeat` or one of them is reduced.
+    /// 3. All combinations are reduced, so that none can use all of the options.
+    func combinations(mayRepeat: Bool, makeScenario: ScenarioFactory) throws -> [Combination] {
+        var combinations: [Combination] = []
+        var indexByScenario: [Scenario: Int] = [:]
+        var firstRefusal: (any Error)?
+
+        let indicesPerAxis = axes.map { Array($0.argumentsPerValue.indices) }
+        for valueIndices in indicesPerAxis.cartesianProduct() {
+            let new = try combination(at: valueIndices, makeScenario: makeScenario)
+            firstRefusal = firstRefusal ?? new.refusal
+
+            if let index = indexByScenario[new.scenario] {
+                let earlier = combinations[index]
+                if mayRepeat || new.isReduced || earlier.isReduced { continue }
+                throw ValidationError(
+                    "'\(arguments(at: earlier.valueIndices))' and '\(arguments(at: valueIndices))' "
+                        + "are the same scenario: leave one out.")
+            }
+            indexByScenario[new.scenario] = combinations.count
+            combinations.append(new)
+        }
+
+        if let firstRefusal, combinations.allSatisfy(\.isReduced) { throw firstRefusal }
+        return combinations
+    }
+
+    /// Makes one combination, and reduces it if necessary.
+    private func combination(
+        at valueIndices: [Int], makeScenario: ScenarioFactory
+    ) throws -> Combination {
+        var settings = GivenSettings()
+        for (settingsPerValue, index) in zip(settingsPerAxis, valueIndices) {
+            settings = settings.adding(settingsPerValue[index])
+        }
+
+        let scenario: Scenario
+        var refusal: (any Error)?
+        do {
+            scenario = try makeScenario(settings, false)
+        } catch {
+            // Leave out options without an effect in this combination; they may matter in other
+            // combinations.
+            guard let reduced = try? makeScenario(settings, true) else {
+                throw locating(error, at: valueIndices)
+            }
+            scenario = reduced
+            refusal = error
+        }
+
+        return Combination(
+            scenario: scenario, settings: settings, valueIndices: valueIndices, refusal: refusal)
+    }
+
+    /// Returns `error` with a line such as `This is about '--topology star --node-count 1'.`,
+    /// unless there is only one combination.
+    private func locating(_ error: any Error, at valueIndices: [Int]) -> any Error {
+        let hasOneCombination = axes.allSatisfy { $0.argumentsPerValue.count == 1 }
+        if hasOneCombination { return error }
+        return ValidationError("\(error)\nThis is about '\(arguments(at: valueIndices))'.")
+    }
+
+    /// Returns the arguments of a combination: `--topology heap --rate 10`.
+    private func arguments(at valueIndices: [Int]) -> String {
+        let words = zip(axes, valueIndices).flatMap { axis, index in axis.argumentsPerValue[index] }
+        return words.joined(separator: " ")
+    }
+}
