@@ -3,7 +3,11 @@ package import Checkers
 import Formats
 import Workloads
 
-/// The options of transactions and logs.
+/// The options of a test that only the workloads with transactions or logs (`kafka`) use, such as
+/// `--consistency-models read-committed --key-count 5`.
+///
+/// They set the keys and transactions that clients generate, and the consistency models against
+/// which the *history*, the record of the clients' operations, is checked.
 package struct HistoryOptions: ParsableArguments {
     @Option(
         text: "names",
@@ -31,8 +35,12 @@ package struct HistoryOptions: ParsableArguments {
 
     /// The options that were given.
     var givenOptions: [WorkloadOption] {
-        let values: [Any?] = [consistencyModels, keyCount, maxTxnLength, maxWritesPerKey]
-        return zip(WorkloadOption.testOptions, values).compactMap { $1 == nil ? nil : $0 }
+        var given: [WorkloadOption] = []
+        if consistencyModels != nil { given.append(.consistencyModels) }
+        if keyCount != nil { given.append(.keyCount) }
+        if maxTxnLength != nil { given.append(.maxTransactionLength) }
+        if maxWritesPerKey != nil { given.append(.maxWritesPerKey) }
+        return given
     }
 
     /// Returns the workload's options. Omitted values come from `challenge` or Maelstrom's
@@ -42,27 +50,28 @@ package struct HistoryOptions: ParsableArguments {
         if let names = consistencyModels ?? challenge?.consistencyModel {
             options.consistencyModels = try ConsistencyModel.models(named: names)
         }
-        options.keyCount = keyCount ?? options.keyCount
-        options.maxTransactionLength = maxTxnLength ?? options.maxTransactionLength
-        options.maxWritesPerKey = maxWritesPerKey ?? options.maxWritesPerKey
+        if let keyCount { options.keyCount = keyCount }
+        if let maxTxnLength { options.maxTransactionLength = maxTxnLength }
+        if let maxWritesPerKey { options.maxWritesPerKey = maxWritesPerKey }
         return options
     }
 }
 
 extension ConsistencyModel {
-    /// Returns the models in the text of `--consistency-models`. Throws a `ValidationError` if one
-    /// is not known.
+    /// Returns the models in the text of `--consistency-models`, such as
+    /// `read-committed,serializable`. Throws a `ValidationError` if one is not known.
     package static func models(named text: String) throws -> [ConsistencyModel] {
         let names = text.distinctListItems
         guard !names.isEmpty else {
             throw ValidationError("'--consistency-models' needs a name, such as serializable.")
         }
+
         return try names.map { name in
             guard let model = ConsistencyModel(named: name) else {
-                let near = ConsistencyModel.names(near: name).joined(separator: ", ")
+                let nearest = ConsistencyModel.names(near: name).joined(separator: ", ")
                 throw ValidationError(
                     "'--consistency-models': '\(name)' is not a model that Maelstrom knows. The "
-                        + "nearest are \(near).")
+                        + "nearest are \(nearest).")
             }
             return model
         }

@@ -1,7 +1,12 @@
 package import ArgumentParser
 import Formats
 
-/// Optional options. `valueName` is the placeholder in the help.
+/// Short declarations of command-line options that are nil unless the user gives them:
+///
+///     @Option(text: "file", "The program that each node runs.")
+///     var bin: String?
+///
+/// `valueName` is the placeholder in the help, here the `file` of `--bin <file>`.
 extension Option {
     /// Creates an option with any text.
     package init(text valueName: String, _ help: String, completion: CompletionKind? = nil)
@@ -16,7 +21,8 @@ extension Option {
         }
     }
 
-    /// Creates an option for the setting called `name`, with custom help.
+    /// Creates an option that is parsed like the scenario's `Setting` called `name`, such as
+    /// `latency`, but has its own help.
     init(setting name: String, _ valueName: String, _ help: String) where Value == GivenSetting? {
         self.init(
             help: ArgumentHelp(help, valueName: valueName), transform: Setting.parser(of: name))

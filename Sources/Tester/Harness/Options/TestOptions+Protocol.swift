@@ -4,46 +4,69 @@ import Formats
 import Platform
 import Text
 
-/// `--protocol`, which tests `maelstrom-broadcast` in place of the user's program.
+/// `--protocol`, which tests our own node, `maelstrom-broadcast`, in place of the user's program.
+///
+/// For `--protocol flood`, each node runs `maelstrom-broadcast --protocol flood`. The protocol may
+/// also be a Python file.
 extension TestOptions {
-    /// The node's arguments that choose its protocol. Throws a `ValidationError` if it would refuse
-    /// them.
+    /// The node's arguments that choose its protocol, such as `--protocol /work/mine.py --set a=1`;
+    /// empty without `--protocol`. Throws a `ValidationError` if the node would refuse them.
     var protocolArguments: [String] {
         get throws {
-            var settings = set.flatMap { ["--set", $0] } + (fanout.map { ["--fanout", $0] } ?? [])
-            if legacyCopying { settings.append("--legacy-copying") }
-            let chosen = `protocol`.map { ["--protocol", $0] } ?? []
-            _ = try ScenarioOptions.parse(reading: chosen + settings, isTyped: true).scenario(
-                knowsNodeCount: false)
-            guard let name = `protocol` else { return [] }
-            // Nodes start in another folder.
-            return [
-                "--protocol", Setting.isBuiltInProtocol(name) ? name : FileIdentity.resolved(name),
-            ] + settings
+            let settings = protocolSettingArguments
+            guard let name = `protocol` else {
+                // The settings are still checked: `--set`, for example, needs a protocol file.
+                try Self.checkNodeAccepts(settings)
+                return []
+            }
+            try Self.checkNodeAccepts(["--protocol", name] + settings)
+
+            // Nodes start in another folder, so a file needs its absolute path.
+            let nameOrPath = Setting.isBuiltInProtocol(name) ? name : FileIdentity.resolved(name)
+            return ["--protocol", nameOrPath] + settings
         }
     }
+
+    /// The options that configure the protocol, as the node takes them.
+    private var protocolSettingArguments: [String] {
+        var words: [String] = []
+        for assignment in set { words += ["--set", assignment] }
+        if let fanout { words += ["--fanout", fanout] }
+        if legacyCopying { words.append("--legacy-copying") }
+        return words
+    }
+
+    /// Throws a `ValidationError` unless `arguments` describe a valid scenario.
+    private static func checkNodeAccepts(_ arguments: [String]) throws {
+        let options = try ScenarioOptions.parse(reading: arguments, isTyped: true)
+        _ = try options.scenario(knowsNodeCount: false)
+    }
+
+    // MARK: Finding the node
 
     /// The path of the `maelstrom-broadcast` beside this program, or else of that in `PATH`.
     static var builtInNodePath: String {
         get throws {
-            let program = CommandLine.arguments.first ?? ""
-            let search = unsafe getenv("PATH").map { unsafe String(cString: $0) } ?? ""
-            let beside =
-                program.contains("/")
-                ? [program, FileIdentity.resolved(program)].map(\.pathParts.folder) : []
-            for folder in beside + search.split(separator: ":").map({ $0 + "/" }) {
-                if case .executable(let path) = ProgramFile(path: folder + "maelstrom-broadcast") {
-                    return path
-                }
+            for folder in foldersOfThisProgram + foldersInSearchPath {
+                let file = ProgramFile(path: folder + "maelstrom-broadcast")
+                if case .executable(let path) = file { return path }
             }
             throw ValidationError(
-                "'--protocol' needs maelstrom-broadcast, which is neither beside this program nor in PATH: install it, or name it with '--bin'."
-            )
+                "'--protocol' needs maelstrom-broadcast, which is neither beside this program nor "
+                    + "in PATH: install it, or name it with '--bin'.")
         }
     }
 
-    static func isProtocolFile(_ path: String) -> Bool {
-        BareWord.isProtocolFile(path)
-            && (try? TextFile(path: path).text)?.contains("gossip_lab") == true
+    /// The folder of the running program, before and after resolving symbolic links, each with a
+    /// final slash; empty if it was started by its name alone.
+    private static var foldersOfThisProgram: [String] {
+        guard let path = CommandLine.arguments.first, path.contains("/") else { return [] }
+        return [path.pathParts.folder, FileIdentity.resolved(path).pathParts.folder]
+    }
+
+    /// The folders in `PATH`, such as `/usr/bin:/bin`, each with a final slash.
+    private static var foldersInSearchPath: [String] {
+        let searchPath = unsafe getenv("PATH").map { unsafe String(cString: $0) } ?? ""
+        return searchPath.split(separator: ":").map { "\($0)/" }
     }
 }

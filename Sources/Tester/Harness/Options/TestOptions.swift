@@ -5,7 +5,15 @@ import Formats
 import Workloads
 
 /// The options of `maelstrom test`, with Maelstrom's names, units and defaults, and a few more.
+///
+///     gossip-lab test -w broadcast --bin ./node.py --node-count 5 --nemesis partition
+///
+/// This file only declares them. A property's name is that of its option: `nodeCount` is
+/// `--node-count`. A `GivenSetting` is the parsed value of an option that simulated runs have too.
+/// `plan()` checks the options against each other, and combines them into a `TestPlan`.
 package struct TestOptions: ParsableArguments {
+    // MARK: Workload and program
+
     @Option(
         name: [.customShort("w", allowingJoined: true), .long],
         help: ArgumentHelp(
@@ -123,8 +131,10 @@ package struct TestOptions: ParsableArguments {
         help: ArgumentHelp(
             "Random faults: partition, kill, pause, and ours: loss, duplicate, clog.",
             valueName: "list"),
-        transform: {
-            try Setting.parser(of: "nemesis")($0.distinctListItems.joined(separator: ","))
+        transform: { list in
+            // As for Maelstrom, a list may have spaces and repetitions: 'kill, partition,kill'.
+            let parseNemesis = Setting.parser(of: "nemesis")
+            return try parseNemesis(list.distinctListItems.joined(separator: ","))
         })
     var nemesis: [GivenSetting] = []
 
@@ -177,6 +187,7 @@ package struct TestOptions: ParsableArguments {
     @OptionGroup
     var history: HistoryOptions
 
+    /// The options that are accepted, but do nothing.
     @OptionGroup(visibility: .hidden)
     var idle: IgnoredTestOptions
 
@@ -194,17 +205,20 @@ struct IgnoredTestOptions: ParsableArguments {
     @Flag var noSsh = false
     @Option var sshPrivateKey: String?
 
-    /// A line for each option that was given.
+    /// A warning for each option that was given.
     var warnings: [String] {
-        // Explicit types keep type checking fast.
-        let ofMachines: [(String, Bool)] = [
-            ("username", username != nil), ("password", password != nil),
-            ("ssh-private-key", sshPrivateKey != nil), ("leave-db-running", leaveDbRunning),
-            ("logging-json", loggingJson), ("strict-host-key-checking", strictHostKeyChecking),
-            ("no-ssh", noSsh),
-        ]
-        return ofMachines.filter(\.1).map {
-            "'--\($0.0)' has no meaning here: nodes are processes of this machine."
-        }
+        givenNames.map { "'--\($0)' has no meaning here: nodes are processes of this machine." }
+    }
+
+    private var givenNames: [String] {
+        var names: [String] = []
+        if username != nil { names.append("username") }
+        if password != nil { names.append("password") }
+        if sshPrivateKey != nil { names.append("ssh-private-key") }
+        if leaveDbRunning { names.append("leave-db-running") }
+        if loggingJson { names.append("logging-json") }
+        if strictHostKeyChecking { names.append("strict-host-key-checking") }
+        if noSsh { names.append("no-ssh") }
+        return names
     }
 }

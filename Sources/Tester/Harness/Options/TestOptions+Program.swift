@@ -1,0 +1,122 @@
+import ArgumentParser
+import Files
+import Formats
+import Text
+
+/// Finding the program that each node runs, such as `--bin ./node.py`.
+///
+/// `--bin` must name one executable file. If it names something else, such as source code or a
+/// whole command, the error says what to type instead.
+extension TestOptions {
+    /// Returns the path of the program. Throws a `ValidationError` if there is none that can be
+    /// run.
+    func programPath() throws -> String {
+        guard let bin else {
+            guard `protocol` != nil else { throw noProgramError }
+            return try Self.builtInNodePath
+        }
+
+        let file = ProgramFile(path: bin)
+        try checkNeedsNoCompiler(bin, file)
+
+        // The build may still create the file, or make it executable.
+        if build != nil, file == .missing || file == .notExecutable {
+            let folder = bin.isAbsolutePath ? "" : FileIdentity.resolved(".") + "/"
+            return folder + bin.trimmingPrefix("./")
+        }
+
+        switch file {
+        case .executable(let path):
+            return path
+        case .missing:
+            throw ValidationError("'--bin \(bin)' does not exist\(Self.advice(forMissing: bin)).")
+        case .directory:
+            throw ValidationError("'--bin \(bin)' is a folder: name a program.")
+        case .notExecutable where Self.isProtocolFile(bin):
+            throw ValidationError(
+                "'\(bin)' is a protocol file: write '--protocol \(bin.shellQuoted)'.")
+        case .notExecutable:
+            throw ValidationError(
+                "'--bin \(bin)' may not be run: type 'chmod +x \(bin.shellQuoted)' first.")
+        }
+    }
+
+    /// The error for a command without `--bin` and `--protocol`. If the first argument names a
+    /// file, it suggests the option: "name the program with '--bin'. Did you mean '--bin node.py'?"
+    private var noProgramError: ValidationError {
+        guard let word = arguments.first, ProgramFile(path: word) != .missing else {
+            return ValidationError(
+                "name the program with '--bin', or one of our protocols with '--protocol'.")
+        }
+
+        let option = Self.isProtocolFile(word) ? "--protocol" : "--bin"
+        return ValidationError(
+            "name the program with '--bin'. Did you mean '\(option) \(word.shellQuoted)'?")
+    }
+
+    /// Throws if `bin` is source code, such as `main.c`, or a command that compiles it, such as
+    /// `go run .`. The error suggests a `--build` command.
+    private func checkNeedsNoCompiler(_ bin: String, _ file: ProgramFile) throws {
+        switch file {
+        case .executable:
+            // Some source files have a shebang line that compiles them.
+            return
+
+        case .missing:
+            let command = Self.words(of: bin) + arguments
+            guard let advice = BuildAdvice(command: command) else { return }
+            throw ValidationError(
+                "'--bin \(bin)' must be one compiled file, and not a command: give \(advice)")
+
+        case .directory, .notExecutable:
+            let isScript = file == .notExecutable && Self.hasShebang(bin)
+            guard !isScript, let advice = BuildAdvice(source: bin) else { return }
+            throw ValidationError(
+                "'--bin \(bin)' is source code, which must be compiled: give \(advice)")
+        }
+    }
+
+    /// Returns the words after "'--bin …' does not exist", by the form of `bin`:
+    ///
+    ///     ./node            nothing
+    ///     python3           ": give the path of a program, such as …"
+    ///     ./node -v         ": it must be one file, without arguments, which follow …"
+    ///     python3 node.py   ": it must be one file, without arguments. Put '#!/usr/bin/env …"
+    private static func advice(forMissing bin: String) -> String {
+        let words = words(of: bin)
+        let isCommand = words.count > 1
+        guard isCommand else {
+            if bin.contains("/") { return "" }
+            return ": give the path of a program, such as the one that "
+                + "'which \(bin.shellQuoted)' prints"
+        }
+
+        // An argument that names an existing file is taken for the script of an interpreter.
+        let rule = ": it must be one file, without arguments"
+        guard let script = words.dropFirst().first(where: { FileVersion(path: $0) != nil }) else {
+            return "\(rule), which follow at the end of the command"
+        }
+
+        let interpreter = words[0]
+        let path = script.contains("/") ? script : "./\(script)"
+        return "\(rule). Put '#!/usr/bin/env \(interpreter)' into the first line of \(script), "
+            + "type 'chmod +x \(script.shellQuoted)', and give '--bin \(path.shellQuoted)'"
+    }
+
+    private static func words(of command: String) -> [String] {
+        command.split(separator: " ").map { String($0) }
+    }
+
+    private static func hasShebang(_ path: String) -> Bool {
+        FilePart(of: path, atMost: 2).bytes == Array("#!".utf8)
+    }
+
+    /// Returns true if `path` seems to be a protocol for our own node, and not a program: a `.py`
+    /// file that mentions our Python package, as in `from gossip_lab import Node`.
+    private static func isProtocolFile(_ path: String) -> Bool {
+        guard BareWord.isProtocolFile(path), let text = try? TextFile(path: path).text else {
+            return false
+        }
+        return text.contains("gossip_lab")
+    }
+}
