@@ -6,6 +6,14 @@ import Text
 /// The copy of a lesson for students: the same runs, without solutions, marked answers,
 /// explanations and comments.
 ///
+///     the author's lesson                     the handout
+///
+///     ### When will all nodes have it?        ### When will all nodes have it?
+///     - [ ] after 300 ms                      - [ ] after 300 ms
+///     - [x] after 600 ms `max = 600ms`        - [ ] after 600 ms
+///
+///     The value travels both ways.
+///
 /// The copy is the author's text with lines removed, so that it still reads well on GitHub. It is
 /// parsed again, and refused if an answer remains in it.
 package struct Handout {
@@ -14,10 +22,12 @@ package struct Handout {
     /// Sentences about text that stays, and may give an answer away.
     package private(set) var warnings: [String] = []
 
-    /// The lines of the lesson, by their numbers; nil for those that are removed.
+    /// The lines of the lesson by their numbers, from 1. A removed line is nil or blank, so the
+    /// line numbers of chapters and Markdown blocks stay valid. A rewritten code block is stored
+    /// whole, with its line breaks, under the number of its first line.
     private var lines: [String?]
 
-    /// The keys that give an answer away.
+    /// The keys in a chapter's code block that give an answer away.
     private static let secretKeys = ["solution", "optimal", "check", "answer"]
 
     /// The signs and words with which a teacher marks a choice as right or wrong.
@@ -25,25 +35,24 @@ package struct Handout {
         "✓", "✔", "✅", "✗", "✘", "❌", "←", "~~", "(correct", "(right", "(wrong", "(incorrect",
     ]
 
+    /// The characters that begin emphasis, code, an HTML tag or a link.
+    private static let styleCharacters = "*_`<["
+    /// The characters that need a backslash to be plain text in a lesson.
+    private static let specialCharacters = "\\*_`{$<["
+
     /// Creates the copy.
     ///
     /// Throws an `InvalidLesson` if `lesson` has mistakes, or the error of reading its file.
     package init(of lesson: Lesson) throws {
-        let course = Course.all.first { lesson.path == nil && $0.name == lesson.name }
-        let source = try course?.text ?? TextFile(path: lesson.name).text
-        lines = [nil] + source.lines
+        let markdown = try Self.markdown(of: lesson)
+        lines = [nil] + markdown.lines
+
         do throws(LessonError) {
-            let document = try MarkdownDocument(source)
+            let document = try MarkdownDocument(markdown)
             removeComments(of: document)
-            let ends = lesson.chapters.dropFirst().map(\.line) + [lines.count]
-            var rest = document.blocks[...]
-            for (chapter, end) in zip(lesson.chapters, ends) {
-                let result = try ChapterResult(chapter)
-                if let mistake = chapter.mistakes(in: result).first { throw mistake }
-                rest = rest.drop { $0.line <= chapter.line }
-                try hide(chapter, Array(rest.prefix { $0.line < end }), end: end, result.readings)
-            }
+            try hideAnswers(of: lesson, in: document)
             text = joinedLines
+
             warnOfAnswerKeys()
             try verify(against: lesson)
         } catch {
@@ -51,154 +60,306 @@ package struct Handout {
         }
     }
 
-    private mutating func remove(_ numbers: some Sequence<Int>) {
-        for number in numbers { lines[number] = nil }
+    /// Returns the author's text: that of a built-in course, or else that of the lesson's file.
+    private static func markdown(of lesson: Lesson) throws -> String {
+        if lesson.path == nil, let course = Course.all.first(where: { $0.name == lesson.name }) {
+            return course.text
+        }
+        return try TextFile(path: lesson.name).text
     }
 
-    /// Removes the front matter and the comments, also those that are written as links to nowhere.
-    private mutating func removeComments(of document: MarkdownDocument) {
-        let link = #/\[[^\]]+\]: *(#|<>) /#
-        remove(lines.indices.filter { lines[$0]?.prefix(80).starts(with: link) == true })
-        for (numbers, rest) in document.comments {
-            remove(numbers)
-            lines[numbers.lowerBound] = rest
-        }
+    private mutating func removeLines(_ numbers: some Sequence<Int>) {
+        for number in numbers { lines[number] = nil }
     }
 
     /// The remaining lines, without runs of blank lines.
     private var joinedLines: String {
         var kept: [String] = []
-        for case let line? in lines
-        where !line.trimmed.isEmpty || kept.last?.trimmed.isEmpty == false {
-            kept.append(line)
+        var followsText = false
+        for case let line? in lines {
+            let hasText = !line.trimmed.isEmpty
+            if hasText || followsText { kept.append(line) }
+            followsText = hasText
         }
         return kept.joined(separator: "\n").trimmed
     }
 
+    // MARK: Comments
+
+    /// Removes the front matter and the comments, also those that are written as links to nowhere.
+    private mutating func removeComments(of document: MarkdownDocument) {
+        // `[//]: # (a note)`
+        let linkToNowhere = #/\[[^\]]+\]: *(#|<>) /#
+        let maxSearchedLength = 80
+        for number in lines.indices {
+            guard let start = lines[number]?.prefix(maxSearchedLength) else { continue }
+            if start.starts(with: linkToNowhere) { lines[number] = nil }
+        }
+
+        // Of `Push <!-- or pull -->`, the rest `Push` stays.
+        for comment in document.comments {
+            removeLines(comment.lines)
+            lines[comment.lines.lowerBound] = comment.rest
+        }
+    }
+
     // MARK: Chapters
 
-    /// Hides the answers in the `blocks` of a chapter that ends before line `end`.
-    private mutating func hide(
-        _ chapter: Chapter, _ blocks: [MarkdownBlock], end: Int, _ readings: Readings
+    /// Runs each chapter and hides its answers. Throws the first mistake that it finds.
+    private mutating func hideAnswers(of lesson: Lesson, in document: MarkdownDocument)
+        throws(LessonError)
+    {
+        let endLines = lesson.chapters.dropFirst().map(\.line) + [lines.count]
+        var remainingBlocks = document.blocks[...]
+        for (chapter, endLine) in zip(lesson.chapters, endLines) {
+            let result = try ChapterResult(chapter)
+            if let mistake = chapter.mistakes(in: result).first { throw mistake }
+
+            remainingBlocks = remainingBlocks.drop { $0.line <= chapter.line }
+            let blocks = Array(remainingBlocks.prefix { $0.line < endLine })
+            try hideAnswers(of: chapter, in: blocks, endLine: endLine, readings: result.readings)
+        }
+    }
+
+    /// Hides the answers in the `blocks` of a chapter that ends before `endLine`. The `readings` of
+    /// its run are the values of placeholders such as `{max}`.
+    private mutating func hideAnswers(
+        of chapter: Chapter, in blocks: [MarkdownBlock], endLine: Int, readings: Readings
     ) throws(LessonError) {
         guard let index = blocks.scenarioIndex, case .code(let code) = blocks[index].kind else {
             return
         }
-        let start = blocks[index].line
-        let fences = (lines[start] ?? "", lines[start + code.count + 1] ?? "")
-        let hasAnswer = chapter.question != nil || chapter.puzzle != nil
-        var fields = try ChapterFields(code, start: start, budget: WorkBudget()).fields
-            .filter { !hasAnswer || !Self.secretKeys.contains($0.key) }
-            .map { "\("\($0.key) \($0.label)".trimmed): \($0.value)".trimmed }
-        if hasAnswer {
-            fields.append("answer: hidden")
-            hideTexts(of: chapter, in: blocks, end: end)
-            hide(chapter.question?.choices ?? [], in: blocks.filter(\.isTask), readings)
+
+        // The code block is read first and written last, because it may stand in a section that is
+        // removed in between.
+        let openingLine = blocks[index].line
+        let closingLine = openingLine + code.count + 1
+        let fields = try Self.fieldLines(of: chapter, in: code, openingLine: openingLine)
+        let newCodeBlock = codeBlock(of: fields, openingLine: openingLine, closingLine: closingLine)
+
+        if chapter.hasQuestionOrPuzzle {
+            removeExplanations(of: chapter, in: blocks, endLine: endLine)
+            removeFoldMarkup(in: chapter.line..<endLine)
+            let choices = chapter.question?.choices ?? []
+            rewriteChoices(choices, in: blocks.filter(\.isTask), readings: readings)
         } else if !chapter.explanation.isEmpty {
             warnings.append(
                 "The text in line \(chapter.explanation.line) stays, because its chapter has no "
                     + "question and no goal.")
         }
-        remove(start...(start + code.count + 1))
-        let indent = fences.1.prefix { $0 != "`" && $0 != "~" }
-        lines[start] = ([fences.0] + fields.map { indent + $0 } + [fences.1]).joined(
-            separator: "\n")
+
+        removeLines(openingLine...closingLine)
+        lines[openingLine] = newCodeBlock
     }
 
-    /// Removes the explanation, the further text about an answer, and the tags that fold them.
-    private mutating func hideTexts(of chapter: Chapter, in blocks: [MarkdownBlock], end: Int) {
-        let headings = blocks.filter { $0.headingLevel != nil }
-        for (heading, next) in zip(headings, headings.dropFirst().map(\.line) + [end]) {
-            let section = heading.line..<next
-            let isHint =
-                !chapter.furtherReadingOrHint.isEmpty
-                && section.contains(chapter.furtherReadingOrHint.line)
-                && (chapter.puzzle != nil || heading.text.lowercased().containsBytes("hint"))
-            let lastChoice = blocks.last { $0.isTask && section.contains($0.line) }?.lineNumbers
-                .last
-            let start = lastChoice.map { $0 + 1 } ?? (isHint ? next : heading.line)
-            // Other chapters may use the definition of a link.
-            for number in start..<next where lines[number]?.trimmed.linkDefinitionLabel == nil {
-                lines[number] = ""
-            }
-        }
-        for number in chapter.line..<end {
-            let tags = #/\s*(<details[^>]*>)?\s*(<summary>.*</summary>)?\s*(</details>)?\s*/#
-            guard let line = lines[number], line.containsBytes("<"), line.utf8.count < 200 else {
-                continue
-            }
-            if line.wholeMatch(of: tags) != nil { lines[number] = "" }
-        }
-    }
+    // MARK: The code block
 
-    /// Removes the marks and the conditions of `choices`. The right answer is often the only one
-    /// with a placeholder or a style, so all become plain text if any has one.
-    private mutating func hide(
-        _ choices: [Chapter.Question.Choice], in tasks: [MarkdownBlock], _ readings: Readings
-    ) {
-        let sources = zip(choices, tasks).map { Self.source(of: $0, in: $1) }
-        let hasMarkup =
-            choices.contains { !$0.text.quantities.isEmpty }
-            || sources.joined().contains(where: "*_`<[".contains)
-        for (task, (choice, source)) in zip(tasks, zip(choices, sources)) {
-            let marker = lines[task.line]?.prefix { $0 != "[" } ?? "- "
-            let plain = choice.text.singleLineText(readings).escaping {
-                "\\*_`{$<[".unicodeScalars.contains($0) ? "\\\($0)" : nil
-            }
-            remove(task.lineNumbers)
-            lines[task.line] = "\(marker)[ ] \(hasMarkup ? plain : source)"
-            guard Self.verdicts.contains(where: plain.lowercased().containsBytes) else { continue }
-            warnings.append("The choice in line \(task.line) may show whether it is right.")
-        }
-    }
-
-    /// Returns the Markdown of a choice without its condition.
-    private static func source(of choice: Chapter.Question.Choice, in task: MarkdownBlock) -> String
+    /// Returns the fields in a chapter's `code` without their comments, each in one line such as
+    /// `do: broadcast n0@0.3`. With a question or a puzzle, `answer: hidden` replaces the fields
+    /// that have `secretKeys`.
+    private static func fieldLines(of chapter: Chapter, in code: [String], openingLine: Int)
+        throws(LessonError) -> [String]
     {
-        let text = task.text.onOneLine.unicodeScalars
-        guard !choice.conditions.isEmpty, let end = text.lastIndex(of: "`"),
-            let start = text[..<end].lastIndex(of: "`")
-        else { return String(text) }
-        return String(text[..<start]).trimmed
+        var fields = try ChapterFields(code, start: openingLine, budget: WorkBudget()).fields
+        if chapter.hasQuestionOrPuzzle { fields.removeAll { secretKeys.contains($0.key) } }
+
+        var fieldLines = fields.map { field in
+            let keyAndLabel = "\(field.key) \(field.label)".trimmed
+            return "\(keyAndLabel): \(field.value)".trimmed
+        }
+        if chapter.hasQuestionOrPuzzle { fieldLines.append("answer: hidden") }
+        return fieldLines
+    }
+
+    /// Returns `code` between the author's fences, and indented like the closing fence.
+    private func codeBlock(of code: [String], openingLine: Int, closingLine: Int) -> String {
+        let openingFence = lines[openingLine] ?? ""
+        let closingFence = lines[closingLine] ?? ""
+        let indentation = closingFence.prefix { $0 != "`" && $0 != "~" }
+
+        var block = [openingFence]
+        for line in code { block.append(indentation + line) }
+        block.append(closingFence)
+        return block.joined(separator: "\n")
+    }
+
+    // MARK: Explanations
+
+    /// Removes the explanation, and the further text about an answer. For each section below a
+    /// heading, the first rule that applies decides:
+    ///
+    /// 1. A question stays up to its last choice.
+    /// 2. A hint stays whole.
+    /// 3. Any other section, such as `### Answer`, is removed with its heading.
+    private mutating func removeExplanations(
+        of chapter: Chapter, in blocks: [MarkdownBlock], endLine: Int
+    ) {
+        let headings = blocks.filter { $0.headingLevel != nil }
+        let sectionEnds = headings.dropFirst().map(\.line) + [endLine]
+        for (heading, sectionEnd) in zip(headings, sectionEnds) {
+            let section = heading.line..<sectionEnd
+            let lastChoice = blocks.last { $0.isTask && section.contains($0.line) }
+
+            if let lastLineOfChoices = lastChoice?.lineNumbers.last {
+                blankText(in: (lastLineOfChoices + 1)..<sectionEnd)
+            } else if !Self.isHint(section, below: heading, of: chapter) {
+                blankText(in: section)
+            }
+        }
+    }
+
+    /// Returns true if `section` is a hint. A chapter stores `### Hint` and `### More` as the same
+    /// text: in a puzzle both are hints, and otherwise the heading decides.
+    private static func isHint(
+        _ section: Range<Int>, below heading: MarkdownBlock, of chapter: Chapter
+    ) -> Bool {
+        let candidate = chapter.furtherReadingOrHint
+        guard !candidate.isEmpty, section.contains(candidate.line) else { return false }
+        return chapter.puzzle != nil || heading.text.lowercased().containsBytes("hint")
+    }
+
+    /// Makes these lines blank, except for definitions of links, which other chapters may use.
+    private mutating func blankText(in numbers: Range<Int>) {
+        for number in numbers {
+            let definesLink = lines[number]?.trimmed.linkDefinitionLabel != nil
+            if !definesLink { lines[number] = "" }
+        }
+    }
+
+    /// Removes the lines that have only the HTML with which an author folds an explanation away.
+    private mutating func removeFoldMarkup(in numbers: Range<Int>) {
+        // `<details><summary>Why</summary>`, or `</details>`
+        let foldMarkup = #/\s*(<details[^>]*>)?\s*(<summary>.*</summary>)?\s*(</details>)?\s*/#
+        let byteCountLimit = 200
+        for number in numbers {
+            guard let line = lines[number] else { continue }
+
+            let mayBeMarkup = line.containsBytes("<") && line.utf8.count < byteCountLimit
+            if mayBeMarkup, line.wholeMatch(of: foldMarkup) != nil { lines[number] = "" }
+        }
+    }
+
+    // MARK: Choices
+
+    /// Rewrites the `items` of a task list, which are the Markdown of `choices`, without their
+    /// marks and conditions: `- [x] after {max}` and its condition become `- [ ] after 600 ms`.
+    private mutating func rewriteChoices(
+        _ choices: [Chapter.Question.Choice], in items: [MarkdownBlock], readings: Readings
+    ) {
+        let markdowns = zip(choices, items).map { Self.markdownWithoutCondition(of: $0, in: $1) }
+
+        // The right answer is often the only one with a placeholder or a style, so all choices
+        // become plain text if any has one.
+        let hasPlaceholder = choices.contains { !$0.text.quantities.isEmpty }
+        let hasStyle = markdowns.joined().contains(where: Self.styleCharacters.contains)
+        let needsPlainText = hasPlaceholder || hasStyle
+
+        for (index, markdown) in markdowns.enumerated() {
+            let item = items[index]
+            let plainText = Self.escaped(choices[index].text.singleLineText(readings))
+            let bullet = lines[item.line]?.prefix { $0 != "[" } ?? "- "
+
+            removeLines(item.lineNumbers)
+            lines[item.line] = "\(bullet)[ ] \(needsPlainText ? plainText : markdown)"
+
+            if Self.verdicts.contains(where: plainText.lowercased().containsBytes) {
+                warnings.append("The choice in line \(item.line) may show whether it is right.")
+            }
+        }
+    }
+
+    /// Returns the text of `item` before its condition, which is its last code span:
+    ///
+    ///     after **600 ms** `max = 600ms`
+    private static func markdownWithoutCondition(
+        of choice: Chapter.Question.Choice, in item: MarkdownBlock
+    ) -> String {
+        let scalars = item.text.onOneLine.unicodeScalars
+        guard !choice.conditions.isEmpty,
+            let closingBacktick = scalars.lastIndex(of: "`"),
+            let openingBacktick = scalars[..<closingBacktick].lastIndex(of: "`")
+        else { return String(scalars) }
+
+        return String(scalars[..<openingBacktick]).trimmed
+    }
+
+    /// Returns Markdown that shows `plainText` as it is: `2 * 3` becomes `2 \* 3`.
+    private static func escaped(_ plainText: String) -> String {
+        plainText.escaping { scalar in
+            specialCharacters.unicodeScalars.contains(scalar) ? "\\\(scalar)" : nil
+        }
     }
 
     // MARK: Verification
 
     /// Warns of the remaining lines that begin like `Answers: B, C`.
     private mutating func warnOfAnswerKeys() {
-        let nouns: Set = ["answer", "answers", "solution", "solutions"]
         for (number, line) in lines.enumerated() {
-            guard let line, !line.containsBytes("\n"), line.containsBytes(":") else { continue }
-            let words = line.prefix(200).prefix { $0 != ":" && $0 != "(" }.lowercased().split {
-                !$0.isLetter && !$0.isNumber
-            }.map { String($0) }
-            guard words.count <= 2, words.contains(where: nouns.contains) else { continue }
+            guard let line else { continue }
+
+            let isCodeBlock = line.containsBytes("\n")
+            guard !isCodeBlock, Self.looksLikeAnswerKey(line) else { continue }
             warnings.append("Line \(number) stays, and may give an answer away: \(line.excerpt).")
         }
     }
 
-    /// Reads the copy again. Throws unless it has the runs of `lesson`, and none of its answers.
+    /// Returns true for a line such as `**Answer key:** B`: it has a colon, and begins with a label
+    /// of one or two words that speaks of answers or solutions.
+    private static func looksLikeAnswerKey(_ line: String) -> Bool {
+        guard line.containsBytes(":") else { return false }
+
+        let maxLabelLength = 200
+        let label = line.prefix(maxLabelLength).prefix { $0 != ":" && $0 != "(" }
+        let words = label.lowercased().split { !$0.isLetter && !$0.isNumber }
+
+        let nouns: Set<Substring> = ["answer", "answers", "solution", "solutions"]
+        return words.count <= 2 && words.contains(where: nouns.contains)
+    }
+
+    /// Parses the copy. Throws unless it has the runs of `lesson`, and none of its answers.
     private mutating func verify(against lesson: Lesson) throws(LessonError) {
         let files = lesson.path.map { FileScope.folder($0.pathParts.folder) } ?? .nowhere
         let copy = try LessonError.attributingToLine(1) {
             try Lesson(text, name: "the copy for students", files: files)
         }
-        for (index, chapter) in lesson.chapters.enumerated() {
-            let own = copy.chapters.dropFirst(index).first
-            guard let own, own.names == chapter.names, own.scenes.count == chapter.scenes.count,
-                own.question?.choices.count == chapter.question?.choices.count,
-                own.question?.choices.allSatisfy(\.conditions.isEmpty) != false,
-                own.question == nil && own.puzzle == nil || own.explanation.isEmpty
+
+        for (index, original) in lesson.chapters.enumerated() {
+            guard index < copy.chapters.count,
+                copy.chapters[index].isCopyWithoutAnswers(of: original)
             else {
                 throw LessonError(
-                    line: chapter.line,
+                    line: original.line,
                     "the answer cannot be removed from this chapter: write it in plain Markdown")
             }
-            guard let moves = chapter.puzzle?.solution,
-                let line = lines.firstIndex(where: { $0?.containsBytes(moves) == true })
-            else { continue }
-            warnings.append(
-                "The text that stays from line \(line) has the solution of \(chapter.name).")
+            warnIfSolutionStays(of: original)
         }
+    }
+
+    /// Warns if a remaining text, such as a hint, quotes the solution of the chapter's puzzle.
+    private mutating func warnIfSolutionStays(of chapter: Chapter) {
+        guard let solution = chapter.puzzle?.solution,
+            let number = lines.firstIndex(where: { $0?.containsBytes(solution) ?? false })
+        else { return }
+
+        warnings.append(
+            "The text that stays from line \(number) has the solution of \(chapter.name).")
+    }
+}
+
+extension Chapter {
+    /// True if the chapter has an answer to hide.
+    fileprivate var hasQuestionOrPuzzle: Bool { question != nil || puzzle != nil }
+
+    /// Returns true if this chapter has the outline of `original`, and neither the conditions of
+    /// its choices nor an explanation give an answer away.
+    fileprivate func isCopyWithoutAnswers(of original: Chapter) -> Bool {
+        let hasSameOutline =
+            names == original.names && scenes.count == original.scenes.count
+            && question?.choices.count == original.question?.choices.count
+
+        let choices = question?.choices ?? []
+        let hasConditions = choices.contains { !$0.conditions.isEmpty }
+        let explainsAnswer = hasQuestionOrPuzzle && !explanation.isEmpty
+        return hasSameOutline && !hasConditions && !explainsAnswer
     }
 }

@@ -3,11 +3,16 @@ import JSON
 
 /// The chapters that the user has opened and completed, and their attempts at puzzles.
 ///
-/// The file has one JSON object per line and chapter, with the most recently used chapter last.
+/// The file `progress.ndjson` has one `Record` per line and chapter, with the most recently used
+/// chapter last. A line looks like this, without the break:
+///
+///     {"format":1,"lesson":"puzzles","chapter":"first-link","done":true,
+///      "attempt":"link n0 n4","best":"link n0 n5","correct":false}
 ///
 /// It stores the moves of a solution but never its score, which could go stale. Of an answer, it
 /// stores only whether it was right, so an author can reorder the choices.
 package struct LearnerProgress: Hashable, Sendable {
+    /// The progress in one chapter.
     package struct Record: Hashable, Sendable {
         /// The `id` of the lesson, and the name of the chapter.
         package let lesson: String
@@ -21,13 +26,15 @@ package struct LearnerProgress: Hashable, Sendable {
         package var bestSolution: String?
     }
 
+    /// In the order of their last use.
     private var records: [Record] = []
 
     package init() {}
 
     /// Reads the file at `path`. A missing file, or a line that is no record, gives no progress.
     package init(path: String) {
-        records = ((try? Self.lines(at: path)) ?? []).compactMap(Record.init(line:))
+        guard let lines = try? Self.lines(at: path) else { return }
+        records = lines.compactMap(Record.init(line:))
     }
 
     /// The record of a chapter; a new one if it was never opened.
@@ -39,10 +46,12 @@ package struct LearnerProgress: Hashable, Sendable {
     /// Returns the index of the chapter at which to resume: the most recent one, or if that is
     /// done, the next that is not. A completed lesson begins again.
     package func chapterIndexToResume(in lesson: Lesson) -> Int {
-        let name = records.last { $0.lesson == lesson.id }?.chapter
-        let latest = lesson.chapters.firstIndex { $0.name == name } ?? 0
-        let order = Array(latest..<lesson.chapters.count) + Array(0..<latest)
-        return order.first { !self[lesson.chapters[$0], of: lesson].isDone } ?? 0
+        let latestName = records.last { $0.lesson == lesson.id }?.chapter
+        let latestIndex = lesson.chapters.firstIndex { $0.name == latestName } ?? 0
+
+        // After the last chapter, the search wraps around to the first.
+        let searchOrder = Array(latestIndex..<lesson.chapters.count) + Array(0..<latestIndex)
+        return searchOrder.first { !self[lesson.chapters[$0], of: lesson].isDone } ?? 0
     }
 
     /// Changes the record of a chapter, which becomes the most recent one.
@@ -51,26 +60,41 @@ package struct LearnerProgress: Hashable, Sendable {
     ) {
         var record = self[chapter, of: lesson]
         change(&record)
-        records = records.filter { !record.isOfSameChapter($0) } + [record]
+
+        records.removeAll(where: record.isOfSameChapter)
+        records.append(record)
     }
 
-    /// Like `update`, for the file at `path`, and returns its progress. The file is read again,
-    /// because another dashboard may have changed it. Lines that are no records stay.
+    /// Changes the record of a chapter in the file at `path`, and returns the file's progress.
+    ///
+    /// The file is read again, because another dashboard may have changed it. Lines that are no
+    /// records stay.
     package static func update(
         _ chapter: Chapter, of lesson: Lesson, at path: String, _ change: (inout Record) -> Void
     ) throws(SystemFailure) -> LearnerProgress {
+        // This locks out other writers until `finish`, so it comes before the reading.
         var file = try AtomicFile(path: path, mayReplaceKinds: [.anything])
-        let lines = try lines(at: path).map { ($0, Record(line: $0)) }
+        let oldLines = try lines(at: path)
+        let oldRecords = oldLines.map(Record.init(line:))
+
         var progress = LearnerProgress()
-        progress.records = lines.compactMap(\.1)
+        progress.records = oldRecords.compactMap(\.self)
         progress.update(chapter, of: lesson, change)
-        let record = progress[chapter, of: lesson]
-        let kept = lines.filter { $1.map(record.isOfSameChapter) != true }.map(\.0)
-        try file.write((kept + [record.line, ""]).joined(separator: "\n"))
+        let newRecord = progress[chapter, of: lesson]
+
+        var newLines: [String] = []
+        for (line, record) in zip(oldLines, oldRecords) {
+            if let record, record.isOfSameChapter(newRecord) { continue }
+            newLines.append(line)
+        }
+        newLines.append(newRecord.line)
+
+        try file.write(newLines.joined(separator: "\n") + "\n")
         try file.finish()
         return progress
     }
 
+    /// Returns the lines that are not empty; none if the file is missing, a pipe or a device.
     private static func lines(at path: String) throws(SystemFailure) -> [String] {
         guard LineFile.exists(at: path), !TextFile.mayBlock(path: path) else { return [] }
         return try TextFile(path: path).text.lines.filter { !$0.isEmpty }
@@ -78,25 +102,36 @@ package struct LearnerProgress: Hashable, Sendable {
 }
 
 extension LearnerProgress.Record {
+    /// Parses a line of the file; nil if it is no record, or has another format.
+    ///
+    ///     {"format":1,"lesson":"basics","chapter":"flood","done":true,"attempt":null,"best":null}
     fileprivate init?(line: String) {
         guard let json = try? JSONValue(parsing: Array(line.utf8)[...]),
             json.value(at: "format")?.integer == 1
         else { return nil }
-        let text = { (key: String) -> String? in
-            if case .string(let text)? = json.value(at: key) { text } else { nil }
+
+        func string(_ key: String) -> String? {
+            guard case .string(let text)? = json.value(at: key) else { return nil }
+            return text
         }
-        guard let lesson = text("lesson"), let chapter = text("chapter") else { return nil }
+        func isTrue(_ key: String) -> Bool { json.value(at: key) == .bool(true) }
+
+        guard let lesson = string("lesson"), let chapter = string("chapter") else { return nil }
         self.init(
-            lesson: lesson, chapter: chapter, isDone: json.value(at: "done") == true,
-            isCorrect: json.value(at: "correct") == true, latestAttempt: text("attempt"),
-            bestSolution: text("best"))
+            lesson: lesson, chapter: chapter, isDone: isTrue("done"), isCorrect: isTrue("correct"),
+            latestAttempt: string("attempt"), bestSolution: string("best"))
     }
 
+    /// The record as a line of the file.
     fileprivate var line: String {
         let json: JSONValue = [
-            "format": 1, "lesson": .string(lesson), "chapter": .string(chapter),
-            "done": .bool(isDone), "attempt": latestAttempt.map(JSONValue.string) ?? .null,
-            "best": bestSolution.map(JSONValue.string) ?? .null, "correct": .bool(isCorrect),
+            "format": 1,
+            "lesson": .string(lesson),
+            "chapter": .string(chapter),
+            "done": .bool(isDone),
+            "attempt": latestAttempt.map(JSONValue.string) ?? .null,
+            "best": bestSolution.map(JSONValue.string) ?? .null,
+            "correct": .bool(isCorrect),
         ]
         return json.description
     }

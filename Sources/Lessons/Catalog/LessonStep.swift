@@ -1,38 +1,50 @@
 /// A place in a lesson: a chapter, or the puzzle that a course sets after the chapter.
 ///
-/// Such a puzzle is a chapter of the course `puzzles`, which has its text and its progress, so a
-/// solution counts in both courses. It has no number in the course that sets it. Adding a puzzle
+/// Such a puzzle is called an *exercise*. In the course `basics`, three steps in a row are:
+///
+///     chapter 3, `grid`  →  its exercise, `first-link`  →  chapter 4, `ring`
+///
+/// An exercise is a chapter of the course `puzzles`, which has its text and its progress, so a
+/// solution counts in both courses. It has no number in the course that sets it. Adding an exercise
 /// therefore leaves the numbers of chapters and the stored progress valid.
 package struct LessonStep: Hashable, Sendable {
     package let lesson: Lesson
-    /// The index of the chapter.
+    /// The index of the chapter in `lesson`; for an exercise, that of the chapter before it.
     package let chapterIndex: Int
-    /// True for the puzzle after that chapter.
+    /// True for the exercise after that chapter, and false for the chapter itself.
     package private(set) var isExercise = false
 
-    /// The names of the puzzles, by the course and the chapter that prepare them.
+    /// The names of the exercises, by the `course/chapter` that prepares them.
     static let puzzleNamesByChapter = [
-        "basics/grid": "first-link", "basics/heap": "two-links", "basics/cut": "lose",
-        "basics/hub": "challenge-3e", "article/limits": "spanning-tree",
-        "article/first-try": "any-crash", "epidemics/rumour": "last-node",
+        "basics/grid": "first-link",
+        "basics/heap": "two-links",
+        "basics/cut": "lose",
+        "basics/hub": "challenge-3e",
+        "article/limits": "spanning-tree",
+        "article/first-try": "any-crash",
+        "epidemics/rumour": "last-node",
         "failure-detection/refutation": "outlast",
     ]
 
+    /// Creates the step for the chapter at `index`.
     package init(_ lesson: Lesson, index: Int) {
-        (self.lesson, self.chapterIndex) = (lesson, index)
+        self.lesson = lesson
+        self.chapterIndex = index
     }
 
     /// The lesson that has the text of this step, and the index of the chapter in it.
     package var source: (lesson: Lesson, index: Int) {
         guard isExercise, let name = exerciseName else { return (lesson, chapterIndex) }
-        guard let puzzles = try? Lesson.named("puzzles"), let place = try? puzzles.index(of: name)
+
+        guard let puzzles = try? Lesson.named("puzzles"), let index = try? puzzles.index(of: name)
         else { preconditionFailure("there is no built-in puzzle '\(name)'") }
-        return (puzzles, place)
+        return (puzzles, index)
     }
 
-    /// The puzzle after this chapter; nil if it has none, or if this step is that puzzle.
+    /// The exercise after this chapter; nil if it has none, or if this step is that exercise.
     package var exercise: LessonStep? {
         guard !isExercise, exerciseName != nil else { return nil }
+
         var step = self
         step.isExercise = true
         return step
@@ -44,26 +56,33 @@ package struct LessonStep: Hashable, Sendable {
     }
 
     /// The step after this one; nil at the end.
-    package var next: LessonStep? { exercise ?? nextIndex.map { LessonStep(lesson, index: $0) } }
+    package var next: LessonStep? {
+        if let exercise { return exercise }
+        guard let nextIndex else { return nil }
+        return LessonStep(lesson, index: nextIndex)
+    }
 
     /// The step before this one; nil at the start.
     package var previous: LessonStep? {
         if isExercise { return LessonStep(lesson, index: chapterIndex) }
         guard chapterIndex > 0 else { return nil }
 
-        let chapter = LessonStep(lesson, index: chapterIndex - 1)
-        return chapter.exercise ?? chapter
+        let previousChapter = LessonStep(lesson, index: chapterIndex - 1)
+        return previousChapter.exercise ?? previousChapter
     }
 
+    /// The name of the chapter's exercise; nil if it has none. Only built-in courses have any.
     private var exerciseName: String? {
-        lesson.path == nil
-            ? Self.puzzleNamesByChapter["\(lesson.name)/\(lesson.chapters[chapterIndex].name)"]
-            : nil
+        let isBuiltIn = lesson.path == nil
+        guard isBuiltIn else { return nil }
+
+        let chapter = lesson.chapters[chapterIndex]
+        return Self.puzzleNamesByChapter["\(lesson.name)/\(chapter.name)"]
     }
 }
 
 extension Lesson {
-    /// All chapters, each followed by its puzzle if it has one.
+    /// All chapters, each followed by its exercise if it has one.
     package var steps: [LessonStep] {
         Array(sequence(first: LessonStep(self, index: 0), next: \.next))
     }
