@@ -1,9 +1,15 @@
-/// The result of a `SettingSearch`.
+/// The result of a `SettingSearch`: the settings that it recommends, and the runs that support
+/// them.
+///
+/// A *trial* is a choice of settings with the results of its runs. The trials here differ only in
+/// the interval between a node's messages. For example, there may be one each for 120, 150, 200,
+/// 250 and 300 ms, of which `bestIndex` recommends 200 ms.
 package struct Advice: Sendable {
     /// The best settings at several intervals, the fastest first. If nothing meets the goals, the
     /// closest settings.
     package let trials: [Trial]
-    /// The index in `rows` of the cheapest trial that meets all goals; nil if there is none.
+    /// The index in `trials` of the recommended trial: the cheapest that meets all goals, unless
+    /// `keepsCurrent` is true. It is nil if no trial meets them.
     package let bestIndex: Int?
     /// The trial with the current settings; nil if they are inconsistent.
     package internal(set) var baseline: Trial?
@@ -14,6 +20,6 @@ package struct Advice: Sendable {
     /// Other settings that meet the goals, with their costs, the cheapest first.
     package var alternatives: [(settings: [SearchSpace.SettingChoice], cost: Double)] = []
 
-    /// The runs of the cheapest settings that meet all goals; nil if there are none.
+    /// The recommended trial; nil if no trial meets all goals.
     package var bestTrial: Trial? { bestIndex.map { trials[$0] } }
 }

@@ -1,6 +1,12 @@
 package import Engine
 
 /// The settings that a search may change, each with the values to choose from.
+///
+/// Each setting is an *axis*. The *period* is the axis for the interval between a node's messages,
+/// and every space has one. For a flood, the axes are:
+///
+///     period   batch-interval   10ms, 12ms, 15ms, …, 60s
+///     others   topology         grid, line, total, …
 package struct SearchSpace: Hashable, Sendable {
     /// A setting with its values.
     package struct Axis: Hashable, Sendable {
@@ -8,14 +14,19 @@ package struct SearchSpace: Hashable, Sendable {
         package let values: [String]
 
         package init(name: String, values: [String]) {
-            (self.name, self.values) = (name, values)
+            self.name = name
+            self.values = values
+        }
+
+        fileprivate init(name: String, numbers: [Int]) {
+            self.init(name: name, values: numbers.map(String.init))
         }
 
         /// Returns the setting with the value `text`.
         package func at(_ text: String) -> SettingChoice { SettingChoice(name: name, text: text) }
     }
 
-    /// A setting with one of its values.
+    /// A setting with one of its values, such as `batch-interval` with the text `200ms`.
     package struct SettingChoice: Hashable, Sendable {
         package let name: String
         package let text: String
@@ -25,9 +36,9 @@ package struct SearchSpace: Hashable, Sendable {
     package private(set) var period: Axis
     /// The axes other than `period`.
     package private(set) var others: [Axis]
-    /// The settings for which a higher value can make the goals harder to meet, for example when
-    /// bandwidth is scarce.
-    let nonMonotonic: Set<String>
+    /// The names of the settings for which a higher value can make the goals harder to meet, for
+    /// example when bandwidth is scarce.
+    let nonMonotonicNames: Set<String>
 
     /// True if a rejoin interval may be added when the cluster would otherwise stay partitioned.
     /// The interval is not searched like the other settings, because that would multiply the runs.
@@ -49,29 +60,47 @@ package struct SearchSpace: Hashable, Sendable {
         for scenario: Scenario, given: [Axis], hasFaults: Bool = false,
         isAboutFailureDetection: Bool = false
     ) {
-        let (period, others) =
-            isAboutFailureDetection ? Self.probes : Self.usual(for: scenario, hasFaults: hasFaults)
-        let restricted = { (axis: Axis) in given.first { $0.name == axis.name } ?? axis }
-        self.period = restricted(period)
-        self.others = others.map(restricted)
-        let network = scenario.network
-        // A longer suspicion time-out means slower detection, but fewer false positives.
-        if isAboutFailureDetection || network.nodeBandwidth != nil || network.linkBandwidth != nil {
-            nonMonotonic = Set(others.map(\.name))
-        } else {
-            // The packets of memberlist may be full.
-            nonMonotonic = scenario.workload.valueSize > 0 ? ["retransmit-mult"] : []
+        func restricted(_ axis: Axis) -> Axis {
+            given.first { $0.name == axis.name } ?? axis
         }
+
+        if isAboutFailureDetection {
+            period = restricted(Self.probeIntervalAxis)
+            others = [restricted(Self.suspicionAxis)]
+        } else {
+            period = restricted(Self.periodAxis(for: scenario))
+            others = Self.otherAxes(for: scenario, hasFaults: hasFaults).map(restricted)
+        }
+
+        let network = scenario.network
+        let isBandwidthLimited = network.nodeBandwidth != nil || network.linkBandwidth != nil
+        if isAboutFailureDetection || isBandwidthLimited {
+            // A longer suspicion time-out means fewer false positives, but slower detection. More
+            // messages compete for a limited bandwidth.
+            nonMonotonicNames = Set(others.map(\.name))
+        } else if scenario.workload.valueSize > 0 {
+            // The packets of memberlist may be full.
+            nonMonotonicNames = ["retransmit-mult"]
+        } else {
+            nonMonotonicNames = []
+        }
+    }
+
+    /// Returns the period at `periodIndex`, followed by `others`.
+    func settings(periodIndex: Int, others: [SettingChoice]) -> [SettingChoice] {
+        [period.at(period.values[periodIndex])] + others
     }
 
     /// Returns the space with new values for each axis. An axis for which `values` returns nil is
     /// removed, except for `period`, which is then unchanged.
     package func replacingAxisValues(_ values: (Axis) -> [String]?) -> SearchSpace {
-        func changed(_ axis: Axis) -> Axis? {
+        func replaced(_ axis: Axis) -> Axis? {
             values(axis).map { Axis(name: axis.name, values: $0) }
         }
+
         var space = self
-        (space.period, space.others) = (changed(period) ?? period, others.compactMap(changed))
+        space.period = replaced(period) ?? period
+        space.others = others.compactMap(replaced)
         return space
     }
 
@@ -83,58 +112,88 @@ package struct SearchSpace: Hashable, Sendable {
         return space
     }
 
+    // MARK: Names of settings
+
     /// Returns true if a search may change the setting called `name` in `scenario`.
     package static func isSearchable(
         _ name: String, for scenario: Scenario, isAboutFailureDetection: Bool = false
     ) -> Bool {
-        let (period, others) = isAboutFailureDetection ? probes : usual(for: scenario)
-        return ([period] + others).contains { $0.name == name }
+        let space = SearchSpace(
+            for: scenario, given: [], isAboutFailureDetection: isAboutFailureDetection)
+        return space.axes.contains { $0.name == name }
     }
 
-    /// Returns the name of a setting in the simulated library's own terms.
+    /// Returns the name of a setting in the simulated library's own terms. For memberlist,
+    /// `batch-interval` becomes `gossip_interval`, and `suspicion-mult` becomes `suspicion_mult`.
     package static func libraryName(of setting: String, for scenario: Scenario) -> String {
-        let names = scenario.broadcastProtocol.traits.wording.librarySettingNames
-        return names.isEmpty ? setting : names[setting] ?? setting.replacing("-", with: "_")
+        let libraryNames = scenario.broadcastProtocol.traits.wording.librarySettingNames
+        let modelsLibrary = !libraryNames.isEmpty
+        guard modelsLibrary else { return setting }
+        return libraryNames[setting] ?? setting.replacing("-", with: "_")
     }
 
-    /// The axes for failure detection.
-    private static let probes = (
-        period: Axis(name: "probe-interval", values: ["200ms", "500ms", "1s", "2s", "5s"]),
-        others: [axis("suspicion-mult", [2, 3, 4, 5, 6, 8, 10, 14])]
-    )
+    // MARK: Axes for failure detection
 
-    private static func usual(
-        for scenario: Scenario, hasFaults: Bool = false
-    ) -> (period: Axis, others: [Axis]) {
-        let spreading = scenario.broadcastProtocol
-        let traits = spreading.traits
-        var others = traits.tuning.settings.map {
-            axis($0.name, hasFaults ? $0.valuesUnderFaults ?? $0.values : $0.values)
+    private static let probeIntervalAxis = Axis(
+        name: "probe-interval", values: ["200ms", "500ms", "1s", "2s", "5s"])
+
+    private static let suspicionAxis = Axis(
+        name: "suspicion-mult", numbers: [2, 3, 4, 5, 6, 8, 10, 14])
+
+    // MARK: Axes for dissemination
+
+    /// Returns the axis for the setting that decides how often the nodes send values.
+    private static func periodAxis(for scenario: Scenario) -> Axis {
+        let rule = scenario.broadcastProtocol.rule
+        let name =
+            if rule.roundInterval != nil {
+                "round-interval"
+            } else if rule.sendsNothing {
+                // Values spread by anti-entropy alone.
+                "gossip-interval"
+            } else {
+                "batch-interval"
+            }
+        return Axis(name: name, values: periodValues)
+    }
+
+    /// Returns the axes for the protocol's own settings, then those for the topology and the
+    /// anti-entropy interval if the protocol relies on them.
+    private static func otherAxes(for scenario: Scenario, hasFaults: Bool) -> [Axis] {
+        let broadcastProtocol = scenario.broadcastProtocol
+        let traits = broadcastProtocol.traits
+
+        var axes = traits.tuning.settings.map { setting in
+            let numbers = hasFaults ? (setting.valuesUnderFaults ?? setting.values) : setting.values
+            return Axis(name: setting.name, numbers: numbers)
         }
-        if spreading.routing == .scenarioTopology {
+
+        if broadcastProtocol.routing == .scenarioTopology {
             let overlays = Overlay.all.filter { $0.nodeCounts.contains(scenario.nodeCount) }
-            others.append(Axis(name: "topology", values: overlays.map(\.name)))
+            axes.append(Axis(name: "topology", values: overlays.map(\.name)))
         }
-        if traits.sending.mayMissNodesWithoutFaults, let exchange = spreading.antiEntropy {
+
+        if traits.sending.mayMissNodesWithoutFaults, let exchange = broadcastProtocol.antiEntropy {
             // After a cut, only anti-entropy delivers the values that gossip missed.
             let intervals = hasFaults ? antiEntropyIntervals : ["\(exchange.interval)"]
-            others.append(Axis(name: "gossip-interval", values: intervals))
+            axes.append(Axis(name: "gossip-interval", values: intervals))
         }
-        var period = spreading.rule.sendsNothing ? "gossip-interval" : "batch-interval"
-        if spreading.rule.roundInterval != nil { period = "round-interval" }
-        return (Axis(name: period, values: intervals), others)
+        return axes
     }
 
-    private static func axis(_ name: String, _ values: [Int]) -> Axis {
-        Axis(name: name, values: values.map(String.init))
-    }
-
-    /// Round numbers from 10 ms to a minute, about a fifth apart.
-    private static let intervals: [String] = {
+    /// Round numbers from 10 ms to a minute, about a fifth apart: …, `800ms`, `1s`, `1200ms`, …
+    private static let periodValues: [String] = {
         let steps = [10, 12, 15, 20, 25, 30, 40, 50, 60, 80]
-        let milliseconds = [1, 10, 100, 1_000].flatMap { scale in steps.map { $0 * scale } }
-        return milliseconds.filter { $0 <= 60_000 }.map {
-            $0 % 1_000 > 0 ? "\($0)ms" : "\($0 / 1_000)s"
+        let maxMilliseconds = 60_000
+
+        var texts: [String] = []
+        for scale in [1, 10, 100, 1_000] {
+            for step in steps where step * scale <= maxMilliseconds {
+                let milliseconds = step * scale
+                let isWholeSeconds = milliseconds.isMultiple(of: 1_000)
+                texts.append(isWholeSeconds ? "\(milliseconds / 1_000)s" : "\(milliseconds)ms")
+            }
         }
+        return texts
     }()
 }

@@ -1,406 +1,330 @@
 package import Engine
 
-/// A branch-and-bound search for the cheapest settings with which a cluster meets all goals.
+/// A search for the cheapest settings with which a cluster meets all goals. It answers questions
+/// such as: which settings send the fewest messages, and still meet `p99 <= 1s`?
 ///
-/// A longer period between messages makes every protocol slower and cheaper. For each choice of the
-/// other settings, an exponential search from slow to fast and then a binary search find the
-/// longest period that meets the goals, with one short run per step. A choice is pruned as soon as
-/// another is cheaper. Only the finalists are run in full, with several seeds.
+/// The *period* is the interval between a node's messages; a longer period makes every protocol
+/// slower and cheaper. A *trial* is a choice of settings with the results of its runs. The search
+/// has three phases, with ever fewer settings and more runs for each:
+///
+/// 1. A `PeriodSearch` finds the longest period that meets the goals for each choice of the other
+///    settings, with quick trials. It drops a choice once it cannot beat the cheapest so far.
+/// 2. The cheapest choices, the *finalists*, are ranked with several seeds.
+/// 3. The best finalists are run in full, at their own period and at the periods next to it.
 package struct SettingSearch: Sendable {
-    /// The goals, all to be met under each condition.
-    package let goals: [Goal]
-    /// The metric to minimize.
-    package let cost: Quantity
-    /// The number of runs per estimate in the answer.
-    package let seedCount: Int
+    /// A choice of settings that met the goals in the first phase.
+    private struct Finalist {
+        /// The values of the settings other than the period.
+        let others: [SearchSpace.SettingChoice]
+        /// The index of the period among the values of `space.period`.
+        var periodIndex: Int
+        /// The cost in the latest trial that met the goals.
+        var cost: Double
+        /// The tail latency in the second phase, which breaks ties.
+        var tailLatencyMilliseconds = 0.0
+    }
+
+    /// A finalist that met the goals in the third phase.
+    private struct Winner {
+        let others: [SearchSpace.SettingChoice]
+        /// The trials at the periods around the finalist's, the fastest first.
+        let trials: [Trial]
+        /// The cost at the longest of those periods that meets the goals.
+        let cost: Double
+    }
+
     package private(set) var space: SearchSpace
-    /// The settings before the search.
+    /// The settings before the search, in the order of `space.axes`.
     package private(set) var current: [SearchSpace.SettingChoice]
     /// True if the current settings win whenever they meet the goals, even at a higher cost.
     private let keepsCurrent: Bool
-    /// True if the goals are about failure detection. The runs then have no workload.
-    private let isAboutFailureDetection: Bool
-    /// The numbers of shorter and longer periods to show next to the answer.
-    private let neighborCounts: (faster: Int, slower: Int)
-    /// Returns the scenario under each condition; nil if the settings are inconsistent.
-    private let scenarios: @Sendable ([SearchSpace.SettingChoice]) -> [Scenario]?
+    private let runner: TrialRunner
+    /// The number of shorter periods to show next to the answer.
+    private let fasterNeighborCount: Int
+    /// The number of longer periods to show next to the answer.
+    private let slowerNeighborCount: Int
 
-    /// The number of choices that are run in full.
-    private static let finalistCount = 4
-    /// The maximum number of runs for a close verdict, as a multiple of `seedCount`.
-    private static let maxSeedFactor = 16
-    /// The work limit for a close verdict: the operations of all runs times the node count.
-    private static let maxWork = 2_000_000.0
-    /// The number of runs that suffices for settings far from the limits.
-    private static let minSeedCount = 3
+    private static let maxFinalistCount = 4
     /// The smallest ratio of two costs that counts as a difference.
     private static let significantCostRatio = 1.05
-    /// The number of values in a short run.
-    private static let quickValueCount = 200.0
 
-    /// Creates a search. `scenarios` returns the scenario under each condition, or nil if the
-    /// settings are inconsistent. If `isBrief` is true, the answer has only one neighbouring row.
+    /// The goals, all to be met under each condition.
+    package var goals: [Goal] { runner.goals }
+    /// The metric to minimize.
+    package var cost: Quantity { runner.cost }
+    /// The number of runs per estimate in the answer.
+    package var seedCount: Int { runner.seedCount }
+
+    /// Creates a search.
+    ///
+    /// `scenarios` returns a scenario with the given settings for each *condition* under which the
+    /// goals must be met, such as 100 and 1000 nodes; nil if the settings are inconsistent. If
+    /// `isBrief` is true, the answer shows only one neighbouring period.
     package init(
         _ space: SearchSpace, current: [SearchSpace.SettingChoice], keepsCurrent: Bool = false,
-        goals: [Goal],
-        cost: Quantity, seedCount: Int, isBrief: Bool = false,
+        goals: [Goal], cost: Quantity, seedCount: Int, isBrief: Bool = false,
         scenarios: @escaping @Sendable ([SearchSpace.SettingChoice]) -> [Scenario]?
     ) {
-        (self.space, self.goals, self.cost) = (space, goals, cost)
-        (self.seedCount, self.scenarios) = (seedCount, scenarios)
-        (self.current, self.keepsCurrent) = (current, keepsCurrent)
-        isAboutFailureDetection = goals.contains(where: \.isAboutFailureDetection)
-        neighborCounts =
-            isBrief
-            ? (faster: 1, slower: 0) : isAboutFailureDetection ? (1, 1) : (faster: 2, slower: 2)
+        self.space = space
+        self.current = current
+        self.keepsCurrent = keepsCurrent
+        runner = TrialRunner(goals: goals, cost: cost, seedCount: seedCount, scenarios: scenarios)
+
+        let neighborsPerSide = runner.isAboutFailureDetection ? 1 : 2
+        fasterNeighborCount = isBrief ? 1 : neighborsPerSide
+        slowerNeighborCount = isBrief ? 0 : neighborsPerSide
     }
 
-    /// One choice of the other settings, with the state of the search for its period.
-    private struct Candidate {
-        /// The values of the other settings.
-        let others: [SearchSpace.SettingChoice]
-        /// The index of the longest period that met the goals; -1 if there is none yet.
-        var good = -1
-        /// The index of the shortest period that missed the goals; initially past the end.
-        var bad: Int
-        var goodCost = Double.infinity
-        /// The tail latency in the runs at `good`.
-        var tail = 0.0
-        /// The cost at `bad`, a lower bound for all shorter periods.
-        var badCost = 0.0
-        /// The step size while no period has met the goals. Long periods are quick to simulate.
-        var stride = 1
-        /// The lowest ratio of a metric to its limit so far, and its period.
-        var nearest = (limitRatio: Double.infinity, period: 0)
-
-        var isOpen: Bool { bad - good > 1 }
-        /// The next period to try.
-        var next: Int { good < 0 ? max(0, bad - stride) : (good + bad) / 2 }
-
-        /// Returns true if this choice dominates `other` at the same period: nodes send more, and
-        /// the `nonMonotonic` settings are equal.
-        func isEasier(than other: Candidate, nonMonotonic: Set<String>) -> Bool {
-            others != other.others
-                && zip(others, other.others).allSatisfy { own, other in
-                    if own == other { return true }
-                    if nonMonotonic.contains(own.name) { return false }
-                    if let own = Int(own.text), let other = Int(other.text) { return own > other }
-                    let indices = [own, other].map {
-                        SearchSpace.antiEntropyIntervals.firstIndex(of: $0.text)
-                    }
-                    guard let own = indices[0], let other = indices[1] else { return false }
-                    return own > other
-                }
-        }
-    }
-
-    /// Runs the search, using and extending the cache `runs`.
+    /// Runs the search, using and extending the cache `runs`. The first rule that applies decides:
+    ///
+    /// 1. The current settings are to be kept, and they meet the goals: they are the answer.
+    /// 2. The cluster stays partitioned, and may get a rejoin interval: search with that interval.
+    /// 3. Otherwise, search the space as it is.
     package func advice(with runs: RunCache) throws -> Advice {
         let baseline =
-            keepsCurrent ? try decide(current, runs) : try measure([current], seedCount, runs)[0]
-        if let answer = try keeping(baseline, runs) { return answer }
-        if let baseline, try staysPartitioned(baseline, runs) { return try adviceWithRejoin(runs) }
-        var candidates = space.others.map { $0.values.map($0.at) }.cartesianProduct()
-            .map { Candidate(others: $0, bad: space.period.values.count) }
-        while case let open = openIndices(in: candidates), !open.isEmpty {
-            let choices = open.map { settings(of: candidates[$0], period: candidates[$0].next) }
-            for (index, trial) in zip(open, try measureQuickly(choices, runs)) {
-                take(trial, at: index, into: &candidates)
+            if keepsCurrent {
+                try runner.trialUntilDecided(of: current, with: runs)
+            } else {
+                try runner.trial(of: current, seedCount: seedCount, with: runs)
+            }
+
+        if let baseline {
+            if let advice = try adviceToKeepCurrent(baseline, with: runs) { return advice }
+            if try needsRejoinInterval(baseline, with: runs) {
+                return try adviceWithRejoinInterval(with: runs)
             }
         }
-        let finalists = candidates.filter { $0.good >= 0 }
-            .sorted { ($0.goodCost, deviation(of: $0)) < ($1.goodCost, deviation(of: $1)) }
-        let ranked = try rank(Array(finalists.prefix(Self.finalistCount)), runs)
-        var answer: (candidate: Candidate, rows: [Trial], cost: Double)?
-        for candidate in ranked {
-            // With more seeds, the answer may have become costlier than the next finalist.
-            if let answer, answer.cost <= candidate.goodCost * Self.significantCostRatio { break }
-            let rows = try neighbors(of: candidate.good, in: candidate, runs)
-            guard let cost = rows.last(where: \.meetsGoals)?.cost else { continue }
-            if answer.map({ cost * Self.significantCostRatio < $0.cost }) ?? true {
-                answer = (candidate, rows, cost)
-            }
+        return try adviceFromSearch(baseline: baseline, with: runs)
+    }
+
+    /// Runs `settings` with few seeds if they are far from the limits, and with more if the verdict
+    /// is close. Returns nil if the settings are inconsistent.
+    package func trial(
+        of settings: [SearchSpace.SettingChoice], with runs: RunCache
+    ) throws -> Trial? {
+        try runner.trialWithSeedsAsNeeded(of: settings, with: runs)
+    }
+
+    /// Returns the scenario that the search uses for run `number` of `scenario`, counted from 0.
+    package func scenarioForRun(_ number: Int, of scenario: Scenario) -> Scenario {
+        runner.scenarioForRun(number, of: scenario)
+    }
+
+    // MARK: The three phases
+
+    private func adviceFromSearch(baseline: Trial?, with runs: RunCache) throws -> Advice {
+        let candidates = try searchPeriods(with: runs)
+        let finalists = try confirmed(finalists(among: candidates), with: runs)
+        let ranking = ranked(finalists)
+
+        let trials: [Trial]
+        var runnersUp: [Finalist] = []
+        if let winner = try winner(in: ranking, with: runs) {
+            trials = winner.trials
+            runnersUp = ranking.filter { $0.others != winner.others }
+        } else {
+            // No finalist meets the goals, so show the candidate that came closest. Without any
+            // candidate, there was nothing to search.
+            let closest = candidates.min { $0.closestLimitRatio < $1.closestLimitRatio }
+            guard let closest else { throw CancellationError() }
+            trials = try neighborTrials(
+                around: closest.closestIndex, others: closest.others, with: runs)
         }
-        let nearest = candidates.min { $0.nearest.limitRatio < $1.nearest.limitRatio }
-        let rows =
-            try answer?.rows ?? nearest.map { try neighbors(of: $0.nearest.period, in: $0, runs) }
-        // Without any choice, there is nothing to search.
-        guard let rows else { throw CancellationError() }
-        let others = ranked.filter { answer != nil && $0.others != answer?.candidate.others }
+
         return Advice(
-            trials: rows, bestIndex: rows.lastIndex(where: \.meetsGoals), baseline: baseline,
+            trials: trials, bestIndex: trials.lastIndex(where: \.meetsGoals), baseline: baseline,
             runCount: runs.count,
-            alternatives: others.map { (settings(of: $0, period: $0.good), $0.goodCost) })
+            alternatives: runnersUp.map { (settings: settings(of: $0), cost: $0.cost) })
     }
 
-    /// Runs each choice once. A single crash says little, so failure detection gets a third of the
-    /// seeds, and all of them if the verdict is close.
-    private func measureQuickly(_ choices: [[SearchSpace.SettingChoice]], _ runs: RunCache) throws
-        -> [Trial?]
-    {
-        guard isAboutFailureDetection else { return try measure(choices, 1, runs, isQuick: true) }
-        var trials = try measure(choices, max(2, seedCount / 3), runs)
-        let close = trials.indices.filter { trials[$0]?.hasClearVerdict == false }
-        let exact = try measure(close.map { choices[$0] }, seedCount, runs)
-        for (index, trial) in zip(close, exact) { trials[index] = trial }
-        return trials
-    }
+    /// Runs a `PeriodSearch` to its end, and returns all its candidates.
+    private func searchPeriods(with runs: RunCache) throws -> [PeriodSearch.Candidate] {
+        // Only one period may lie between slow detection and false positives, so skip none there.
+        var search = PeriodSearch(in: space, maySkipPeriods: !runner.isAboutFailureDetection)
 
-    /// Returns the indices of the candidates to try next: those that may still be cheapest, and
-    /// that no other open candidate dominates. A miss by a candidate also bounds those it
-    /// dominates.
-    private func openIndices(in candidates: [Candidate]) -> [Int] {
-        let best = candidates.map(\.goodCost).min() ?? .infinity
-        let open = candidates.indices.filter {
-            candidates[$0].isOpen && candidates[$0].badCost < best
-        }
-        return open.filter { index in
-            !open.contains {
-                candidates[$0].isEasier(than: candidates[index], nonMonotonic: space.nonMonotonic)
+        while true {
+            let indices = search.indicesToTry()
+            if indices.isEmpty { return search.candidates }
+
+            let choices = indices.map { index in
+                let candidate = search.candidates[index]
+                return space.settings(periodIndex: candidate.nextIndex, others: candidate.others)
             }
+            let trials = try runner.quickTrials(of: choices, with: runs)
+            for (index, trial) in zip(indices, trials) { search.record(trial, at: index) }
         }
     }
 
-    private func take(_ trial: Trial?, at index: Int, into candidates: inout [Candidate]) {
-        let period = candidates[index].next
-        guard let trial else {
-            // The settings are inconsistent at any period.
-            (candidates[index].good, candidates[index].bad) = (-1, 0)
-            return
+    /// Returns the cheapest few candidates that have met the goals. Ties go to those nearest to the
+    /// current settings.
+    private func finalists(among candidates: [PeriodSearch.Candidate]) -> [Finalist] {
+        let successful = candidates.filter(\.hasMetGoals).map { candidate in
+            Finalist(
+                others: candidate.others, periodIndex: candidate.goodIndex, cost: candidate.goodCost
+            )
         }
-        let (limitRatio, cost) = (trial.limitRatio, trial.cost)
-        if limitRatio < candidates[index].nearest.limitRatio {
-            candidates[index].nearest = (limitRatio, period)
+        let cheapestFirst = successful.sorted {
+            ($0.cost, distanceFromCurrent($0)) < ($1.cost, distanceFromCurrent($1))
         }
-        if limitRatio <= 1 {
-            (candidates[index].good, candidates[index].goodCost) = (period, cost)
-            return
-        }
-        (candidates[index].bad, candidates[index].badCost) = (period, cost)
-        // Only one period may lie between slow detection and false positives, so skip none.
-        if !isAboutFailureDetection { candidates[index].stride *= 2 }
-        let candidate = candidates[index]
-        for other in candidates.indices
-        where candidate.isEasier(than: candidates[other], nonMonotonic: space.nonMonotonic) {
-            candidates[other].bad = min(
-                candidates[other].bad, max(period, candidates[other].good + 1))
-        }
+        return Array(cheapestFirst.prefix(Self.maxFinalistCount))
     }
 
-    /// Runs the candidates with several seeds, shortens the period of any that miss a goal, and
-    /// returns those that meet all goals, the cheapest first.
-    private func rank(_ candidates: [Candidate], _ runs: RunCache) throws -> [Candidate] {
-        var (open, ranked) = (candidates, [Candidate]())
-        while !open.isEmpty {
-            let choices = open.map { settings(of: $0, period: $0.good) }
-            let trials = try measure(choices, max(2, seedCount / 2), runs, isQuick: true)
-            var next: [Candidate] = []
-            for (var candidate, trial) in zip(open, trials) {
+    /// Runs the finalists with several seeds, and shortens the period of each until it meets the
+    /// goals. A finalist that misses them even at the shortest period is dropped.
+    private func confirmed(_ finalists: [Finalist], with runs: RunCache) throws -> [Finalist] {
+        var confirmed: [Finalist] = []
+        var pending = finalists
+        while !pending.isEmpty {
+            let trials = try runner.trials(
+                of: pending.map(settings(of:)), seedCount: max(2, seedCount / 2), isShortened: true,
+                with: runs)
+
+            var toRetry: [Finalist] = []
+            for (var finalist, trial) in zip(pending, trials) {
                 if let trial, trial.meetsGoals {
-                    (candidate.goodCost, candidate.tail) = (
-                        trial.cost, trial.tailLatencyMilliseconds
-                    )
-                    ranked.append(candidate)
-                } else if candidate.good > 0 {
-                    candidate.good -= 1
-                    next.append(candidate)
+                    finalist.cost = trial.cost
+                    finalist.tailLatencyMilliseconds = trial.tailLatencyMilliseconds
+                    confirmed.append(finalist)
+                } else if finalist.periodIndex > 0 {
+                    finalist.periodIndex -= 1
+                    toRetry.append(finalist)
                 }
             }
-            open = next
+            pending = toRetry
         }
-        ranked.sort { $0.goodCost < $1.goodCost }
-        // Near-ties in cost go to the defaults, and then to the shortest tail latency.
-        let limit = (ranked.first?.goodCost ?? 0) * Self.significantCostRatio
-        let equals = ranked.prefix { $0.goodCost <= limit }
-            .sorted { (deviation(of: $0), $0.tail) < (deviation(of: $1), $1.tail) }
-        return equals + ranked.dropFirst(equals.count)
+        return confirmed
     }
 
-    /// Returns 0 if only the period differs from the current settings, and otherwise 1. A suspicion
-    /// time-out counts by its distance, because a short one is as cheap but kills paused nodes.
-    private func deviation(of candidate: Candidate) -> Int {
-        let changes = zip(candidate.others, current.dropFirst()).filter { $0 != $1 }
-        guard isAboutFailureDetection else { return min(1, changes.count) }
-        return changes.reduce(0) { $0 + abs((Int($1.0.text) ?? 0) - (Int($1.1.text) ?? 1)) }
+    /// Returns the finalists, the cheapest first. Those that nearly tie with the cheapest are
+    /// ordered by their distance from the current settings, and then by their tail latency.
+    private func ranked(_ finalists: [Finalist]) -> [Finalist] {
+        let cheapestFirst = finalists.sorted { $0.cost < $1.cost }
+        guard let cheapest = cheapestFirst.first else { return [] }
+
+        let maxTiedCost = cheapest.cost * Self.significantCostRatio
+        var tied = Array(cheapestFirst.prefix { $0.cost <= maxTiedCost })
+        tied.sort {
+            (distanceFromCurrent($0), $0.tailLatencyMilliseconds)
+                < (distanceFromCurrent($1), $1.tailLatencyMilliseconds)
+        }
+        return tied + cheapestFirst.dropFirst(tied.count)
     }
 
-    /// Runs the settings of `candidate` with several periods around `period`.
-    private func neighbors(of period: Int, in candidate: Candidate, _ runs: RunCache) throws
-        -> [Trial]
-    {
-        let periods = space.period.values.indices.clamped(
-            to: (period - neighborCounts.faster)..<(period + neighborCounts.slower + 1))
-        return try measure(periods.map { settings(of: candidate, period: $0) }, seedCount, runs)
-            .compactMap(
-                \.self)
+    /// Runs the finalists in full, in the order of `ranking`, and returns the first that meets the
+    /// goals, unless a later one is significantly cheaper. Returns nil if none meets them.
+    private func winner(in ranking: [Finalist], with runs: RunCache) throws -> Winner? {
+        var winner: Winner?
+        for finalist in ranking {
+            // With more seeds, the winner may have become costlier than the next finalist. If it
+            // has not, the remaining finalists need no runs.
+            if let winner, winner.cost <= finalist.cost * Self.significantCostRatio { break }
+
+            let trials = try neighborTrials(
+                around: finalist.periodIndex, others: finalist.others, with: runs)
+            guard let cost = trials.last(where: \.meetsGoals)?.cost else { continue }
+
+            let isBetter = winner.map { cost * Self.significantCostRatio < $0.cost } ?? true
+            if isBetter { winner = Winner(others: finalist.others, trials: trials, cost: cost) }
+        }
+        return winner
+    }
+
+    /// Runs `others` in full at the period with `periodIndex` and at the periods next to it.
+    /// Returns the trials, the fastest first, without those whose settings are inconsistent.
+    private func neighborTrials(
+        around periodIndex: Int, others: [SearchSpace.SettingChoice], with runs: RunCache
+    ) throws -> [Trial] {
+        let wanted = (periodIndex - fasterNeighborCount)..<(periodIndex + slowerNeighborCount + 1)
+        let periodIndices = space.period.values.indices.clamped(to: wanted)
+        let choices = periodIndices.map { space.settings(periodIndex: $0, others: others) }
+        return try runner.trials(of: choices, seedCount: seedCount, with: runs).compactMap(\.self)
+    }
+
+    private func settings(of finalist: Finalist) -> [SearchSpace.SettingChoice] {
+        space.settings(periodIndex: finalist.periodIndex, others: finalist.others)
     }
 
     // MARK: Current settings
 
-    /// Runs `settings` with few seeds if they are far from the limits, and with more if the verdict
-    /// is close. Returns nil if the settings are inconsistent.
-    package func trial(of settings: [SearchSpace.SettingChoice], with runs: RunCache) throws
-        -> Trial?
-    {
-        let few = isAboutFailureDetection ? seedCount : min(Self.minSeedCount, seedCount)
-        if let trial = try measure([settings], few, runs)[0], trial.hasClearVerdict { return trial }
-        return try decide(settings, runs)
-    }
+    /// Returns 0 if only the period differs from the current settings, and otherwise 1.
+    ///
+    /// For failure detection, it returns the difference between the suspicion multipliers instead,
+    /// because a short suspicion time-out is as cheap as a long one, but kills paused nodes.
+    private func distanceFromCurrent(_ finalist: Finalist) -> Int {
+        let changes = zip(finalist.others, current.dropFirst()).filter { new, old in new != old }
+        guard runner.isAboutFailureDetection else { return changes.isEmpty ? 0 : 1 }
 
-    /// Samples sequentially: doubles the number of seeds until the confidence intervals decide the
-    /// verdict. If a limit on the runs or the work comes first, the goals count as missed.
-    private func decide(_ settings: [SearchSpace.SettingChoice], _ runs: RunCache) throws -> Trial?
-    {
-        var count = seedCount
-        while let trial = try measure([settings], count, runs)[0] {
-            let work = trial.scenarios.reduce(0) { work, scenario in
-                let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
-                return work + 2 * scenario.workload.valueRate * seconds * Double(scenario.nodeCount)
-            }
-            guard trial.isUndecided, count < Self.maxSeedFactor * seedCount,
-                Double(2 * count) * work <= Self.maxWork
-            else { return trial }
-            count *= 2
+        var distance = 0
+        for (new, old) in changes {
+            // The fallbacks make a change between two values that are not numbers count as 1.
+            let newNumber = Int(new.text) ?? 0
+            let oldNumber = Int(old.text) ?? 1
+            distance += abs(newNumber - oldNumber)
         }
-        return nil
+        return distance
     }
 
-    /// Returns the advice to keep the current settings; nil if they must change.
-    private func keeping(_ baseline: Trial?, _ runs: RunCache) throws -> Advice? {
-        guard keepsCurrent, let baseline, baseline.meetsGoals,
-            zip(space.axes, current).allSatisfy({ $0.values.contains($1.text) }),
-            let period = space.period.values.firstIndex(of: current[0].text)
+    /// Returns the advice to keep the current settings; nil if they must be searched.
+    private func adviceToKeepCurrent(_ baseline: Trial, with runs: RunCache) throws -> Advice? {
+        guard keepsCurrent, baseline.meetsGoals else { return nil }
+
+        let isCurrentInSpace = zip(space.axes, current).allSatisfy { axis, setting in
+            axis.values.contains(setting.text)
+        }
+        guard isCurrentInSpace,
+            let periodIndex = space.period.values.firstIndex(of: current[0].text)
         else { return nil }
-        let candidate = Candidate(others: Array(current.dropFirst()), bad: period + 1)
-        var rows = try neighbors(of: period, in: candidate, runs)
-        guard let index = rows.firstIndex(where: { $0.settings == current }) else { return nil }
-        rows[index] = baseline
-        return Advice(
-            trials: rows, bestIndex: index, baseline: baseline, keepsCurrent: true,
-            runCount: runs.count)
-    }
 
-    private func settings(of candidate: Candidate, period: Int) -> [SearchSpace.SettingChoice] {
-        [space.period.at(space.period.values[period])] + candidate.others
+        var trials = try neighborTrials(
+            around: periodIndex, others: Array(current.dropFirst()), with: runs)
+        guard let index = trials.firstIndex(where: { $0.settings == current }) else { return nil }
+
+        // The baseline may have needed more seeds to decide its verdict.
+        trials[index] = baseline
+        return Advice(
+            trials: trials, bestIndex: index, baseline: baseline, keepsCurrent: true,
+            runCount: runs.count)
     }
 
     // MARK: Rejoining
 
-    /// Returns true if values stay missing and live nodes consider each other dead until the end
-    /// (split brain). Faster gossip cannot repair that.
-    private func staysPartitioned(_ trial: Trial, _ runs: RunCache) throws -> Bool {
-        guard space.mayAddRejoinInterval, !trial.meetsGoals,
-            trial.maxLatencyMilliseconds.contains(.infinity)
-        else {
-            return false
-        }
-        let faulty = trial.scenarios.filter { $0.hasFaults || $0.network.loss > 0 }
-        return try (0..<seedCount).contains { number in
-            try runs.runs(
+    /// Returns true if a rejoin interval may be added, and the cluster needs one: values stay
+    /// missing, and live nodes consider each other dead until the end (split brain). Faster gossip
+    /// cannot repair that.
+    private func needsRejoinInterval(_ baseline: Trial, with runs: RunCache) throws -> Bool {
+        guard space.mayAddRejoinInterval, !baseline.meetsGoals else { return false }
+
+        let doValuesStayMissing = baseline.maxLatencyMilliseconds.contains(.infinity)
+        guard doValuesStayMissing else { return false }
+
+        let faulty = baseline.scenarios.filter { $0.hasFaults || $0.network.loss > 0 }
+        for number in 0..<seedCount {
+            let results = try runs.runs(
                 of: faulty.map { scenarioForRun(number, of: $0) }, measuring: [],
-                isAboutFailureDetection: true
-            )
-            .contains {
-                guard case .failureDetection(let report) = $0 else { return false }
-                return report.falsePositives.contains { $0.duration == nil }
-            }
+                isAboutFailureDetection: true)
+            let falsePositives = results.compactMap(\.membershipReport).flatMap(\.falsePositives)
+            let isAnyPermanent = falsePositives.contains { $0.duration == nil }
+            if isAnyPermanent { return true }
         }
+        return false
     }
 
-    /// Runs the search with the longest rejoin interval that suffices by itself, or the shortest.
-    private func adviceWithRejoin(_ runs: RunCache) throws -> Advice {
+    /// Runs the search with the longest rejoin interval at which the current settings meet the
+    /// goals, or with the shortest interval if they never do.
+    private func adviceWithRejoinInterval(with runs: RunCache) throws -> Advice {
         var search = self
         for interval in SearchSpace.rejoinAxis.values {
             search.space = space.rejoining(every: interval)
             search.current = current + [SearchSpace.rejoinAxis.at(interval)]
-            if try decide(search.current, runs)?.meetsGoals == true { break }
+            let trial = try runner.trialUntilDecided(of: search.current, with: runs)
+            if let trial, trial.meetsGoals { break }
         }
         var advice = try search.advice(with: runs)
-        advice.baseline = try decide(current + [SearchSpace.rejoinAxis.at("0s")], runs)
+
+        // That search counts the interval among its current settings, but to the user it is new.
+        let withoutRejoining = current + [SearchSpace.rejoinAxis.at("0s")]
+        advice.baseline = try runner.trialUntilDecided(of: withoutRejoining, with: runs)
         advice.keepsCurrent = false
         return advice
-    }
-
-    // MARK: Runs
-
-    /// Runs each choice under each condition. An element is nil for inconsistent settings.
-    private func measure(
-        _ choices: [[SearchSpace.SettingChoice]], _ seedCount: Int, _ runs: RunCache,
-        isQuick: Bool = false
-    ) throws -> [Trial?] {
-        let clusters = choices.map(conditions)
-        let all = clusters.flatMap { conditions in
-            (conditions ?? []).flatMap { scenario in
-                (0..<runCount(of: scenario, seedCount)).map {
-                    scenarioForRun($0, of: isQuick ? quick(scenario) : scenario)
-                }
-            }
-        }
-        var made = try runs.runs(
-            of: all, measuring: goals.quantities, isAboutFailureDetection: isAboutFailureDetection)[
-                ...]
-        return zip(choices, clusters).map { choice, conditions in
-            guard let conditions else { return nil }
-            let own = conditions.map { scenario in
-                let count = runCount(of: scenario, seedCount)
-                defer { made = made.dropFirst(count) }
-                return Array(made.prefix(count))
-            }
-            return Trial(
-                settings: choice, scenarios: conditions, runs: own,
-                packetsPerSecond: isAboutFailureDetection
-                    ? Experiment(conditions[0]).probeTraffic.packetsPerSecond : nil,
-                goals: goals, costQuantity: cost)
-        }
-    }
-
-    /// Returns the scenario under each condition; nil if the settings are inconsistent. For failure
-    /// detection, each faulty condition is also run without its faults.
-    private func conditions(with settings: [SearchSpace.SettingChoice]) -> [Scenario]? {
-        let given = scenarios(settings)
-        return isAboutFailureDetection
-            ? given?.flatMap { $0.hasFaults ? [$0.withoutFaults, $0] : [$0] } : given
-    }
-
-    /// A crash samples one node and other faults sample many, so those need fewer runs.
-    private func runCount(of scenario: Scenario, _ seedCount: Int) -> Int {
-        isAboutFailureDetection && scenario.hasFaults ? max(2, seedCount / 3) : seedCount
-    }
-
-    /// Returns run `number` of a scenario. For failure detection without other faults, a different
-    /// node crashes in each run, at a different time.
-    package func scenarioForRun(_ number: Int, of scenario: Scenario) -> Scenario {
-        var run = scenario.seeded(scenario.seed &+ UInt64(number))
-        guard isAboutFailureDetection, !scenario.hasFaults else { return run }
-        let victim = NodeID(run.nodeCount - 1 - number % (run.nodeCount / 2))
-        let time = TimeSpan.seconds(10) + .milliseconds(Int64(number) * 217)
-        run.faults = [ScheduledFault(.kill(.nodes(.nodes(NodeSet([victim])))), from: time)]
-        return run
-    }
-
-    /// Returns a shorter scenario, with fewer values and no recovery time beyond what the goals
-    /// allow. A scenario with faults is unchanged.
-    private func quick(_ scenario: Scenario) -> Scenario {
-        guard !scenario.hasFaults, !isAboutFailureDetection, scenario.workload.rate > 0,
-            let timeLimit = scenario.workload.timeLimit
-        else { return scenario }
-        var scenario = scenario
-        let workload = scenario.workload
-        let seconds = workload.warmUp.inSeconds + Self.quickValueCount / workload.valueRate
-        scenario.workload.timeLimit = min(
-            timeLimit, .microseconds(Int64(seconds.rounded(.up) * 1_000_000)))
-        let longest = goals.filter(\.metric.isTime).compactMap(\.upperLimit).max() ?? 0
-        scenario.recovery = min(
-            scenario.recovery, .microseconds(Int64(longest * 1_000) + 1_000_000))
-        return scenario
-    }
-}
-
-extension Scenario {
-    /// The scenario without any faults.
-    var withoutFaults: Scenario {
-        var withoutFaults = self
-        (withoutFaults.nemesis.families, withoutFaults.faults) = ([], [])
-        return withoutFaults
     }
 }

@@ -1,21 +1,17 @@
 package import Engine
-import Synchronization
 
-/// A finished run.
-package enum TrialRun: Sendable {
-    /// A run that measured dissemination.
-    case dissemination(RunOutcome)
-    /// A run that measured only failure detection.
-    case failureDetection(MembershipReport)
-}
-
-/// A choice of settings with the results of its runs.
+/// A choice of settings with the results of its runs, from which a search learns their cost and
+/// whether they meet the goals.
+///
+/// The goals must be met under each *condition*, such as 100 and 1000 nodes, and each condition has
+/// its own runs. The verdict comes from the *limit ratio* of a metric to its limit: for the goal
+/// `p99 <= 1s`, 800 ms gives 0.8, and 1.5 s gives 1.5.
 package struct Trial: Sendable {
-    /// The settings, the period first.
+    /// The settings. The first is the period, the interval between a node's messages.
     package let settings: [SearchSpace.SettingChoice]
     /// The scenario under each condition.
     package let scenarios: [Scenario]
-    /// The runs under each condition.
+    /// The runs under each condition. A condition is identified by its index here.
     package let runs: [[TrialRun]]
     /// The packets per second of an idle node, which is the cost in a question about failure
     /// detection; nil in other questions.
@@ -24,166 +20,158 @@ package struct Trial: Sendable {
     /// The metric to minimize.
     let costQuantity: Quantity
 
+    // MARK: Verdict
+
     /// The highest ratio of a metric to its limit; the goals are met at 1 or less.
     ///
-    /// It uses the upper end of the 95 % confidence interval, so that a few favourable seeds cannot
+    /// It uses the worse end of the 95 % confidence interval, so that a few favourable seeds cannot
     /// decide.
-    package var limitRatio: Double { limitRatio(of: goals, under: runs.indices) }
+    package var limitRatio: Double { highestLimitRatio(of: goals, under: runs.indices) }
 
-    /// The same ratio with the lower ends of the intervals.
-    private var lowestStrain: Double {
-        limitRatio(of: goals, under: runs.indices, isOptimistic: true)
+    /// The same ratio with the better ends of the intervals.
+    private var optimisticLimitRatio: Double {
+        highestLimitRatio(of: goals, under: runs.indices, isOptimistic: true)
     }
 
     /// True if all goals are met under each condition.
     package var meetsGoals: Bool { limitRatio <= 1 }
 
     /// True if the goals are missed, but the limits are within the confidence intervals.
-    package var isUndecided: Bool { !meetsGoals && lowestStrain <= 1 }
+    package var isUndecided: Bool { !meetsGoals && optimisticLimitRatio <= 1 }
 
     /// True if a few runs show the verdict, because it is not close.
-    var hasClearVerdict: Bool { limitRatio < 0.7 || lowestStrain > 1.4 }
-
-    /// The highest mean cost under any condition; infinity if nothing was measured.
-    package var cost: Double {
-        runs.indices.reduce(0) { max($0, estimate(of: costQuantity, under: $1).mean ?? .infinity) }
+    var hasClearVerdict: Bool {
+        limitRatio < Self.clearlyMetRatio || optimisticLimitRatio > Self.clearlyMissedRatio
     }
 
-    /// The number of runs that meet all goals by themselves, under the condition with the lowest
-    /// share; nil if all runs do. The goals are judged by medians and means, so some runs may miss
-    /// them. The time to detection is a quantile of all runs, and does not count.
-    package var runsMeetingGoals: (metCount: Int, runCount: Int)? {
-        let counts = runs.map { runs in
-            let metCount = runs.count { run in
-                let single = Trial(
-                    settings: settings, scenarios: scenarios, runs: [[run]],
-                    packetsPerSecond: packetsPerSecond,
-                    goals: goals.filter { $0.metric != .detectionTime }, costQuantity: costQuantity)
-                return single.meetsGoals
-            }
-            return (metCount: metCount, runCount: runs.count)
-        }
-        return counts.filter { $0 < $1 }.min {
-            $0.metCount * $1.runCount < $1.metCount * $0.runCount
-        }
-    }
+    private static var clearlyMetRatio: Double { 0.7 }
+    private static var clearlyMissedRatio: Double { 1.4 }
 
     /// Returns the condition under which `goal` is hardest to meet.
     package func hardestCondition(for goal: Goal) -> Int {
-        runs.indices.max {
-            limitRatio(of: [goal], under: [$0]) < limitRatio(of: [goal], under: [$1])
-        } ?? 0
+        func ratio(under condition: Int) -> Double {
+            highestLimitRatio(of: [goal], under: [condition])
+        }
+        return runs.indices.max { ratio(under: $0) < ratio(under: $1) } ?? 0
     }
 
-    private func limitRatio(
-        of goals: [Goal], under conditions: some Collection<Int>,
-        isOptimistic: Bool = false
+    private func highestLimitRatio(
+        of goals: [Goal], under conditions: some Collection<Int>, isOptimistic: Bool = false
     ) -> Double {
-        var worst = 0.0
+        var highest = 0.0
         for goal in goals {
             for condition in conditions {
-                let ratio = goal.limitRatio(isOptimistic: isOptimistic) {
-                    estimate(of: $0, under: condition)
+                let ratio = goal.limitRatio(isOptimistic: isOptimistic) { quantity in
+                    estimate(of: quantity, under: condition)
                 }
-                worst = max(worst, ratio)
+                highest = max(highest, ratio)
             }
         }
-        return worst
+        return highest
+    }
+
+    // MARK: Single runs
+
+    /// The number of runs that meet all goals by themselves, under the condition with the lowest
+    /// share; nil if all runs do.
+    ///
+    /// The goals are judged by medians and means, so a trial may meet them although only 31 of its
+    /// 40 runs do.
+    package var runsMeetingGoals: (metCount: Int, runCount: Int)? {
+        let countsPerCondition = runs.map { conditionRuns in
+            (
+                metCount: conditionRuns.count(where: meetsGoalsByItself),
+                runCount: conditionRuns.count
+            )
+        }
+        let countsWithMisses = countsPerCondition.filter { $0.metCount < $0.runCount }
+
+        // Cross-multiplying compares the shares without a division.
+        return countsWithMisses.min { $0.metCount * $1.runCount < $1.metCount * $0.runCount }
+    }
+
+    private func meetsGoalsByItself(_ run: TrialRun) -> Bool {
+        // The time to detection is a quantile of all runs, so it does not count for a single run.
+        let goalsPerRun = goals.filter { $0.metric != .detectionTime }
+        let single = Trial(
+            settings: settings, scenarios: scenarios, runs: [[run]],
+            packetsPerSecond: packetsPerSecond, goals: goalsPerRun, costQuantity: costQuantity)
+        return single.meetsGoals
+    }
+
+    // MARK: Estimates
+
+    /// The highest mean cost under any condition; infinity if nothing was measured.
+    package var cost: Double {
+        var highest = 0.0
+        for condition in runs.indices {
+            let meanCost = estimate(of: costQuantity, under: condition).mean ?? .infinity
+            highest = max(highest, meanCost)
+        }
+        return highest
     }
 
     /// Returns the estimate of a quantity; its mean is nil if nothing was measured.
     package func estimate(of quantity: Quantity, under condition: Int) -> MeanEstimate {
-        guard let packetsPerSecond else { return quantity.estimate(in: outcomes(under: condition)) }
-        let reports = runs[condition].compactMap { run in
-            if case .failureDetection(let report) = run { report } else { nil }
+        guard let packetsPerSecond else {
+            return quantity.estimate(in: runs[condition].compactMap(\.outcome))
         }
+
+        // The question is about failure detection.
+        let reports = runs[condition].compactMap(\.membershipReport)
         switch quantity.metric {
         case .falseDeaths:
-            return MeanEstimate(
-                of: reports.map { Double(Set($0.falsePositives.map(\.node)).count) })
+            // A node counts once per run, however often it was declared dead.
+            let nodeCounts = reports.map { report in Set(report.falsePositives.map(\.node)).count }
+            return MeanEstimate(of: nodeCounts.map(Double.init))
         case .detectionTime:
-            return MeanEstimate(
-                detectionTimes: reports.flatMap(\.crashes).map {
-                    $0.timeUntilAllKnow?.inMilliseconds ?? .infinity
-                })
-        default: return MeanEstimate(of: [packetsPerSecond])
-        }
-    }
-
-    private func outcomes(under condition: Int) -> [RunOutcome] {
-        runs[condition].compactMap {
-            if case .dissemination(let outcome) = $0 { outcome } else { nil }
+            let crashes = reports.flatMap(\.crashes)
+            let times = crashes.map { $0.timeUntilAllKnow?.inMilliseconds ?? .infinity }
+            return MeanEstimate(detectionTimes: times)
+        default:
+            // The only other quantity in such a question is the cost.
+            return MeanEstimate(of: [packetsPerSecond])
         }
     }
 
     /// The max latency of each run, or the detection time under each condition, in milliseconds. It
     /// is infinite if some node never learned the value or the crash.
     package var maxLatencyMilliseconds: [Double] {
-        runs.indices.flatMap { condition in
-            packetsPerSecond == nil
-                ? outcomes(under: condition).compactMap {
-                    Metric.timeToAllNodes(1).value(in: $0)
-                } : [estimate(of: Quantity(.detectionTime), under: condition).mean ?? .infinity]
+        let isAboutFailureDetection = packetsPerSecond != nil
+        if isAboutFailureDetection {
+            return runs.indices.map { condition in
+                estimate(of: Quantity(.detectionTime), under: condition).mean ?? .infinity
+            }
         }
+
+        let outcomes = runs.joined().compactMap(\.outcome)
+        return outcomes.compactMap { Metric.timeToAllNodes(1).value(in: $0) }
     }
 
     /// The mean of `maxLatencyMilliseconds`, each capped at an hour.
     var tailLatencyMilliseconds: Double {
-        MeanEstimate(of: maxLatencyMilliseconds.map { min($0, Self.hour) }).mean ?? 0
+        let millisecondsPerHour = 3_600_000.0
+        let capped = maxLatencyMilliseconds.map { min($0, millisecondsPerHour) }
+        return MeanEstimate(of: capped).mean ?? 0
     }
-
-    private static let hour = 3_600_000.0
 }
 
-/// A cache of runs, shared between searches so that no scenario is run twice.
-package final class RunCache {
-    private struct Key: Hashable {
-        let scenario: Scenario
-        let isAboutFailureDetection: Bool
+/// A finished run.
+package enum TrialRun: Sendable {
+    /// A run that measured dissemination.
+    case dissemination(RunOutcome)
+    /// A run that measured only failure detection.
+    case failureDetection(MembershipReport)
+
+    /// The result of a `dissemination` run; otherwise nil.
+    fileprivate var outcome: RunOutcome? {
+        guard case .dissemination(let outcome) = self else { return nil }
+        return outcome
     }
 
-    private var runs: [Key: TrialRun] = [:]
-    private let shouldContinue: @Sendable (Int) -> Bool
-
-    /// Creates an empty cache. `shouldContinue` is called with the number of runs so far, on
-    /// several threads. If it returns false, the search throws a `CancellationError`.
-    package init(while shouldContinue: @escaping @Sendable (_ runCount: Int) -> Bool) {
-        self.shouldContinue = shouldContinue
-    }
-
-    /// The number of runs.
-    var count: Int { runs.count }
-
-    /// Returns the run of each scenario, executing any that are not cached. If
-    /// `isAboutFailureDetection` is true, the runs measure only failure detection; otherwise also
-    /// `quantities`, which must be the same in all calls.
-    func runs(
-        of scenarios: [Scenario], measuring quantities: [Quantity], isAboutFailureDetection: Bool
-    ) throws -> [TrialRun] {
-        var seen: Set<Scenario> = []
-        let key = { Key(scenario: $0, isAboutFailureDetection: isAboutFailureDetection) }
-        let new = scenarios.filter { runs[key($0)] == nil && seen.insert($0).inserted }
-        let (countBefore, shouldContinue) = (count, shouldContinue)
-        let found: [TrialRun]
-        if isAboutFailureDetection {
-            let startedCount = Atomic(countBefore)
-            found = new.concurrentMap(chunkSize: 4) { scenario -> TrialRun? in
-                guard shouldContinue(startedCount.add(1, ordering: .relaxed).newValue) else {
-                    return nil
-                }
-                return .failureDetection(Experiment(scenario).runFailureDetector())
-            }.compactMap(\.self)
-        } else {
-            let outcomes = RunPool(scenarios: new).outcomes { progress in
-                shouldContinue(countBefore + progress().finishedCount)
-            }
-            let measured = outcomes.adding(quantities, of: new) {
-                shouldContinue(countBefore + new.count)
-            }
-            found = (measured ?? []).map(TrialRun.dissemination)
-        }
-        guard found.count == new.count else { throw CancellationError() }
-        for (scenario, run) in zip(new, found) { runs[key(scenario)] = run }
-        return scenarios.compactMap { runs[key($0)] }
+    /// The result of a `failureDetection` run; otherwise nil.
+    var membershipReport: MembershipReport? {
+        guard case .failureDetection(let report) = self else { return nil }
+        return report
     }
 }

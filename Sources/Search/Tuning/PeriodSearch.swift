@@ -1,0 +1,151 @@
+/// The state of a branch-and-bound search for the longest period that meets the goals, for each
+/// choice of the other settings. It is the first phase of a `SettingSearch`.
+///
+/// The *period* is the interval between a node's messages. A longer period makes every protocol
+/// slower and cheaper. A *candidate* is one choice of the other settings, such as a fan-out of 3.
+/// For each candidate, an exponential search goes from slow to fast until a period meets the goals,
+/// and a binary search then finds the longest such period. With 20 periods, of which those up to
+/// index 14 meet the goals, it tries 19, 17, 13, 15 and 14.
+///
+/// The search makes no runs itself. Its owner runs the candidates at `indicesToTry()` and calls
+/// `record` for each, until none are left.
+struct PeriodSearch {
+    /// One choice of the other settings, with what is known about its periods.
+    ///
+    ///     short period: fast, costly                  long period: slow, cheap
+    ///     ── meets the goals ──┬──── unknown ────┬── misses the goals ──▶
+    ///                      goodIndex          badIndex
+    ///
+    /// All indices refer to the values of `SearchSpace.period`.
+    struct Candidate {
+        /// The values of the other settings.
+        let others: [SearchSpace.SettingChoice]
+
+        /// The longest period that met the goals; -1 if there is none yet.
+        fileprivate(set) var goodIndex = -1
+        /// The cost at `goodIndex`.
+        fileprivate(set) var goodCost = Double.infinity
+
+        /// The shortest period that is known to miss the goals; initially past the end.
+        fileprivate var badIndex: Int
+        /// The cost in the latest trial that missed the goals, a lower bound for all shorter
+        /// periods.
+        fileprivate var badCost = 0.0
+
+        /// The period with the lowest `Trial.limitRatio` so far, which came closest to the goals.
+        fileprivate(set) var closestIndex = 0
+        /// The `Trial.limitRatio` at `closestIndex`.
+        fileprivate(set) var closestLimitRatio = Double.infinity
+
+        /// The step size while no period has met the goals.
+        fileprivate var stride = 1
+
+        var hasMetGoals: Bool { goodIndex >= 0 }
+
+        fileprivate var hasUnknownPeriods: Bool { badIndex - goodIndex > 1 }
+
+        /// The next period to try.
+        var nextIndex: Int {
+            if hasMetGoals { return (goodIndex + badIndex) / 2 }
+
+            // Start at the slow end, because long periods are quick to simulate.
+            return max(0, badIndex - stride)
+        }
+    }
+
+    private(set) var candidates: [Candidate]
+    private let nonMonotonicNames: Set<String>
+    /// True if the step size doubles after each miss.
+    private let maySkipPeriods: Bool
+
+    /// Creates a candidate for each combination of the values of `space.others`.
+    init(in space: SearchSpace, maySkipPeriods: Bool) {
+        let choicesPerAxis = space.others.map { axis in axis.values.map(axis.at) }
+        candidates = choicesPerAxis.cartesianProduct().map { others in
+            Candidate(others: others, badIndex: space.period.values.count)
+        }
+        nonMonotonicNames = space.nonMonotonicNames
+        self.maySkipPeriods = maySkipPeriods
+    }
+
+    /// Returns the indices of the candidates to try next; none if the search is over.
+    func indicesToTry() -> [Int] {
+        // A candidate is open while it may still become the cheapest.
+        let lowestCost = candidates.map(\.goodCost).min() ?? .infinity
+        let openIndices = candidates.indices.filter { index in
+            candidates[index].hasUnknownPeriods && candidates[index].badCost < lowestCost
+        }
+
+        // A dominated candidate waits, because the misses of the other may save it some runs.
+        return openIndices.filter { index in
+            !openIndices.contains { other in dominates(candidates[other], candidates[index]) }
+        }
+    }
+
+    /// Records the trial of the candidate at `index` with its next period. `trial` is nil if the
+    /// settings are inconsistent.
+    mutating func record(_ trial: Trial?, at index: Int) {
+        guard let trial else {
+            // The settings are taken to be inconsistent at every period.
+            candidates[index].goodIndex = -1
+            candidates[index].badIndex = 0
+            return
+        }
+
+        let periodIndex = candidates[index].nextIndex
+        let limitRatio = trial.limitRatio
+        if limitRatio < candidates[index].closestLimitRatio {
+            candidates[index].closestIndex = periodIndex
+            candidates[index].closestLimitRatio = limitRatio
+        }
+
+        let meetsGoals = limitRatio <= 1
+        if meetsGoals {
+            candidates[index].goodIndex = periodIndex
+            candidates[index].goodCost = trial.cost
+        } else {
+            candidates[index].badIndex = periodIndex
+            candidates[index].badCost = trial.cost
+            if maySkipPeriods { candidates[index].stride *= 2 }
+            ruleOut(periodIndex, forCandidatesDominatedBy: candidates[index])
+        }
+    }
+
+    // MARK: Dominance
+
+    /// Rules out the period at which `failed` missed the goals, and all longer ones, for the
+    /// candidates whose nodes send less.
+    private mutating func ruleOut(_ periodIndex: Int, forCandidatesDominatedBy failed: Candidate) {
+        for index in candidates.indices where dominates(failed, candidates[index]) {
+            // A period that has already met the goals stays good.
+            let bound = max(periodIndex, candidates[index].goodIndex + 1)
+            candidates[index].badIndex = min(candidates[index].badIndex, bound)
+        }
+    }
+
+    /// Returns true if `candidate` meets the goals more easily than `other` at the same period. The
+    /// two must differ, and every difference must make the nodes of `candidate` send more. The
+    /// non-monotonic settings must be equal, because sending more may not help there.
+    private func dominates(_ candidate: Candidate, _ other: Candidate) -> Bool {
+        guard candidate.others != other.others else { return false }
+
+        for (setting, otherSetting) in zip(candidate.others, other.others) {
+            if setting == otherSetting { continue }
+            if nonMonotonicNames.contains(setting.name) { return false }
+            guard Self.sendsMore(with: setting.text, than: otherSetting.text) else { return false }
+        }
+        return true
+    }
+
+    /// Returns true if `value` is a higher number than `other` (`4` against `3`), or a shorter
+    /// anti-entropy interval (`5s` against `30s`). Other values, such as topologies, have no order.
+    private static func sendsMore(with value: String, than other: String) -> Bool {
+        if let number = Int(value), let otherNumber = Int(other) { return number > otherNumber }
+
+        let longestFirst = SearchSpace.antiEntropyIntervals
+        guard let position = longestFirst.firstIndex(of: value),
+            let otherPosition = longestFirst.firstIndex(of: other)
+        else { return false }
+        return position > otherPosition
+    }
+}

@@ -1,0 +1,219 @@
+import Engine
+
+/// Runs the settings that a `SettingSearch` wants to try, and decides how many runs they get.
+///
+/// A *trial* runs one choice of settings under each *condition*, with several seeds. If the goals
+/// must be met with 100 and with 1000 nodes, a trial with 10 seeds has 20 runs. A trial is nil if
+/// its settings are inconsistent.
+struct TrialRunner: Sendable {
+    /// The goals, all to be met under each condition.
+    let goals: [Goal]
+    /// The metric to minimize.
+    let cost: Quantity
+    /// The number of seeds in a full trial.
+    let seedCount: Int
+    /// True if the goals are about failure detection. The runs then have no workload.
+    let isAboutFailureDetection: Bool
+    /// Returns the scenario under each condition; nil if the settings are inconsistent.
+    private let scenarios: @Sendable ([SearchSpace.SettingChoice]) -> [Scenario]?
+
+    /// The number of seeds that suffices for settings far from the limits.
+    private static let minSeedCount = 3
+    /// The maximum number of seeds for a close verdict, as a multiple of `seedCount`.
+    private static let maxSeedFactor = 16
+    /// The work limit for a close verdict: the operations of all runs times the node count.
+    private static let maxWork = 2_000_000.0
+    /// The number of values in a shortened run.
+    private static let shortenedValueCount = 200.0
+
+    init(
+        goals: [Goal], cost: Quantity, seedCount: Int,
+        scenarios: @escaping @Sendable ([SearchSpace.SettingChoice]) -> [Scenario]?
+    ) {
+        self.goals = goals
+        self.cost = cost
+        self.seedCount = seedCount
+        self.scenarios = scenarios
+        isAboutFailureDetection = goals.contains(where: \.isAboutFailureDetection)
+    }
+
+    // MARK: Choosing the number of seeds
+
+    /// Returns a rough trial of each choice, from one shortened run per condition.
+    ///
+    /// A single crash says little, so failure detection gets a third of the seeds, and all of them
+    /// if the verdict is close.
+    func quickTrials(
+        of choices: [[SearchSpace.SettingChoice]], with runs: RunCache
+    ) throws -> [Trial?] {
+        guard isAboutFailureDetection else {
+            return try trials(of: choices, seedCount: 1, isShortened: true, with: runs)
+        }
+        var results = try trials(of: choices, seedCount: max(2, seedCount / 3), with: runs)
+
+        let closeIndices = results.indices.filter { index in
+            guard let trial = results[index] else { return false }
+            return !trial.hasClearVerdict
+        }
+        let closeChoices = closeIndices.map { choices[$0] }
+        let fullTrials = try trials(of: closeChoices, seedCount: seedCount, with: runs)
+        for (index, trial) in zip(closeIndices, fullTrials) { results[index] = trial }
+        return results
+    }
+
+    /// Runs `settings` with few seeds if they are far from the limits, and with more if the verdict
+    /// is close.
+    func trialWithSeedsAsNeeded(
+        of settings: [SearchSpace.SettingChoice], with runs: RunCache
+    ) throws -> Trial? {
+        let firstCount = isAboutFailureDetection ? seedCount : min(Self.minSeedCount, seedCount)
+        let first = try trial(of: settings, seedCount: firstCount, with: runs)
+        if let first, first.hasClearVerdict { return first }
+
+        return try trialUntilDecided(of: settings, with: runs)
+    }
+
+    /// Samples sequentially: doubles the number of seeds until the confidence intervals decide the
+    /// verdict. If a limit on the seeds or the work comes first, the goals count as missed.
+    func trialUntilDecided(
+        of settings: [SearchSpace.SettingChoice], with runs: RunCache
+    ) throws -> Trial? {
+        var count = seedCount
+        while let trial = try trial(of: settings, seedCount: count, with: runs) {
+            guard trial.isUndecided, mayDouble(count, for: trial.scenarios) else { return trial }
+            count *= 2
+        }
+        return nil
+    }
+
+    /// Returns true if `count` seeds are below their limit, and twice as many runs of `conditions`
+    /// stay within `maxWork`.
+    private func mayDouble(_ count: Int, for conditions: [Scenario]) -> Bool {
+        guard count < Self.maxSeedFactor * seedCount else { return false }
+
+        var workPerSeed = 0.0
+        for scenario in conditions {
+            // By default, half of the operations broadcast a value, and the others are reads.
+            let operationRate = 2 * scenario.workload.valueRate
+            let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
+            workPerSeed += operationRate * seconds * Double(scenario.nodeCount)
+        }
+        return Double(2 * count) * workPerSeed <= Self.maxWork
+    }
+
+    // MARK: Running
+
+    func trial(
+        of settings: [SearchSpace.SettingChoice], seedCount: Int, with runs: RunCache
+    ) throws -> Trial? {
+        try trials(of: [settings], seedCount: seedCount, with: runs)[0]
+    }
+
+    /// Returns a trial for each choice. If `isShortened` is true, runs without faults end sooner.
+    func trials(
+        of choices: [[SearchSpace.SettingChoice]], seedCount: Int, isShortened: Bool = false,
+        with runs: RunCache
+    ) throws -> [Trial?] {
+        let conditionsPerChoice = choices.map(conditions(with:))
+
+        // 1. Make all runs in one batch, so that they run in parallel.
+        var batch: [Scenario] = []
+        for condition in conditionsPerChoice.compactMap(\.self).joined() {
+            let scenario = isShortened ? shortened(condition) : condition
+            for number in 0..<runCount(of: condition, seedCount: seedCount) {
+                batch.append(scenarioForRun(number, of: scenario))
+            }
+        }
+        let results = try runs.runs(
+            of: batch, measuring: goals.quantities, isAboutFailureDetection: isAboutFailureDetection
+        )
+
+        // 2. Hand the results out to the choices and their conditions, in the same order.
+        var remaining = results[...]
+        return zip(choices, conditionsPerChoice).map { settings, conditions in
+            guard let conditions else { return nil }
+
+            var runsPerCondition: [[TrialRun]] = []
+            for condition in conditions {
+                let count = runCount(of: condition, seedCount: seedCount)
+                runsPerCondition.append(Array(remaining.prefix(count)))
+                remaining = remaining.dropFirst(count)
+            }
+            return Trial(
+                settings: settings, scenarios: conditions, runs: runsPerCondition,
+                packetsPerSecond: probePacketsPerSecond(under: conditions), goals: goals,
+                costQuantity: cost)
+        }
+    }
+
+    /// Returns the cost in a question about failure detection; nil in other questions.
+    private func probePacketsPerSecond(under conditions: [Scenario]) -> Double? {
+        guard isAboutFailureDetection else { return nil }
+        return Experiment(conditions[0]).probeTraffic.packetsPerSecond
+    }
+
+    // MARK: The scenarios of the runs
+
+    /// Returns the scenario under each condition; nil if the settings are inconsistent.
+    ///
+    /// For failure detection, each faulty condition is also run without its faults. Those runs get
+    /// a crash from `scenarioForRun`.
+    private func conditions(with settings: [SearchSpace.SettingChoice]) -> [Scenario]? {
+        guard let given = scenarios(settings) else { return nil }
+        guard isAboutFailureDetection else { return given }
+        return given.flatMap { $0.hasFaults ? [$0.withoutFaults, $0] : [$0] }
+    }
+
+    private func runCount(of condition: Scenario, seedCount: Int) -> Int {
+        // A crash samples one node and other faults sample many, so those need fewer runs.
+        let needsFewerRuns = isAboutFailureDetection && condition.hasFaults
+        return needsFewerRuns ? max(2, seedCount / 3) : seedCount
+    }
+
+    /// Returns run `number` of a scenario, which has a seed of its own.
+    ///
+    /// For failure detection without other faults, a different node crashes in each run, at a
+    /// different time. Of 10 nodes, n9 crashes at 10 s in run 0, and n8 at 10.217 s in run 1. After
+    /// the upper half of the nodes, n9 is next again.
+    func scenarioForRun(_ number: Int, of scenario: Scenario) -> Scenario {
+        var run = scenario.seeded(scenario.seed &+ UInt64(number))
+        guard isAboutFailureDetection, !scenario.hasFaults else { return run }
+
+        let victimCount = run.nodeCount / 2
+        let victim = NodeID(run.nodeCount - 1 - number % victimCount)
+        let crash = Fault.kill(.nodes(.nodes(NodeSet([victim]))))
+        let crashTime = TimeSpan.seconds(10) + .milliseconds(Int64(number) * 217)
+        run.faults = [ScheduledFault(crash, from: crashTime)]
+        return run
+    }
+
+    /// Returns a shorter scenario, with fewer values and no recovery time beyond what the goals
+    /// allow. A scenario with faults is unchanged.
+    private func shortened(_ scenario: Scenario) -> Scenario {
+        let workload = scenario.workload
+        guard !scenario.hasFaults, !isAboutFailureDetection, workload.rate > 0,
+            let timeLimit = workload.timeLimit
+        else { return scenario }
+        var shortened = scenario
+
+        let seconds = workload.warmUp.inSeconds + Self.shortenedValueCount / workload.valueRate
+        let timeForValues = TimeSpan.microseconds(Int64(seconds.rounded(.up) * 1_000_000))
+        shortened.workload.timeLimit = min(timeLimit, timeForValues)
+
+        // The last value gets the longest time that any goal allows, and a second more.
+        let limitsInMilliseconds = goals.filter(\.metric.isTime).compactMap(\.upperLimit)
+        let longestMicroseconds = Int64((limitsInMilliseconds.max() ?? 0) * 1_000)
+        shortened.recovery = min(scenario.recovery, .microseconds(longestMicroseconds + 1_000_000))
+        return shortened
+    }
+}
+
+extension Scenario {
+    /// The scenario without any faults, random or scheduled.
+    var withoutFaults: Scenario {
+        var scenario = self
+        scenario.nemesis.families = []
+        scenario.faults = []
+        return scenario
+    }
+}
