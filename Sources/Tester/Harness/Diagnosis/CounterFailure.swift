@@ -99,9 +99,9 @@ struct CounterFailure {
 
     /// Returns the deviation in words: `3 too low`, `1 too high` or `right`.
     func describeDeviation(of sum: Int) -> String {
-        let error = deviation(of: sum)
-        guard error != 0 else { return "right" }
-        return "\(error.magnitude) too \(error < 0 ? "low" : "high")"
+        let deviation = deviation(of: sum)
+        guard deviation != 0 else { return "right" }
+        return "\(deviation.magnitude) too \(deviation < 0 ? "low" : "high")"
     }
 
     /// Returns the sum of all adds that clients have sent to a node.

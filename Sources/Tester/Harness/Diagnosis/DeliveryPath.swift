@@ -7,7 +7,7 @@ import Text
 /// until they send it on, such as in their next batch.
 struct DeliveryPath: Hashable, Sendable {
     var hopCount = 0
-    /// The total time between its arrival at a node and its departure.
+    /// The time between the value's arrival at a node and its departure, summed over the path.
     var wait = TimeSpan.zero
 
     /// Returns the path in words, such as `2 hops of 100 ms, and waited 450 ms at nodes`. A wait of

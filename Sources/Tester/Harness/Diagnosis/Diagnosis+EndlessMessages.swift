@@ -8,8 +8,11 @@ import Workloads
 /// in the last second, long after it has arrived. Either the sender does not recognize the replies,
 /// or a value circulates among the nodes, as in n0 → n1 → n2 → n0.
 extension Diagnosis {
-    /// The number of copies at which a repetition is not accidental.
-    private static var retransmissionThreshold: Int { 10 }
+    /// The numbers of copies at which a repetition is not accidental, for each of the two rules.
+    private static var minCopiesOfRequest: Int { 5 }
+    private static var minCopiesInLoop: Int { 10 }
+    /// The number of messages whose timing is examined.
+    private static var timingSampleSize: Int { 10 }
 
     // MARK: Replies that name no request
 
@@ -21,7 +24,7 @@ extension Diagnosis {
     /// - Ruled out: if any reply of that type names a request with its `in_reply_to`.
     func findEndlessRetransmission() -> Mistake? {
         guard let copies = retransmission?.copies, let request = copies.first, request.id != nil,
-            copies.count >= Self.retransmissionThreshold / 2
+            copies.count >= Self.minCopiesOfRequest
         else { return nil }
 
         let replyType = request.type + "_ok"
@@ -55,8 +58,10 @@ extension Diagnosis {
     func findForwardingLoop() -> Mistake? {
         // Cheap tests come before the flow of values, since this rule is tried on valid runs.
         guard !workload.valueKeys.isEmpty, let copies = retransmission?.copies,
-            copies.count >= Self.retransmissionThreshold, let flow = valueFlow
+            copies.count >= Self.minCopiesInLoop, let flow = valueFlow
         else { return nil }
+
+        // Follow one value of the repeated message. A carrier is a message with its values.
         let repeated = flow.carriers.first { $0.message.sendOrder == copies[0].sendOrder }
         guard let value = repeated?.values.min(), let addition = flow.additions[value] else {
             return nil
@@ -69,16 +74,13 @@ extension Diagnosis {
 
         // The timers of several nodes can produce the same pattern, but they are slower than the
         // network.
-        guard keepsPaceWithNetwork(Array(copies.prefix(Self.retransmissionThreshold))) else {
-            return nil
-        }
+        guard keepsPaceWithNetwork(Array(copies.prefix(Self.timingSampleSize))) else { return nil }
 
         // Timers also delay a new value, instead of forwarding it as soon as it arrives.
         let arrivals = [addition] + forwards.filter { $0.arrivalOrder != nil }
-        let sample = arrivals.prefix(Self.retransmissionThreshold)
-        let promptCount = sample.count { flow.forwardsAtOnce(value, after: $0) }
-        let isMostlyPrompt = promptCount * 2 > sample.count
-        guard isMostlyPrompt, flow.forwardsFirstValuesAtOnce else { return nil }
+        guard flow.mostlyForwardsAtOnce(value, after: arrivals.prefix(Self.timingSampleSize)),
+            flow.forwardsFirstValuesAtOnce
+        else { return nil }
 
         return Mistake(
             .forwardingLoop, of: copies[0].source, at: copies[1].sentAt,
@@ -126,8 +128,16 @@ extension ValueFlow {
         }
     }
 
+    /// Returns true if `value` was forwarded at once after more than half of its `arrivals`.
+    fileprivate func mostlyForwardsAtOnce(_ value: ValueID, after arrivals: ArraySlice<Message>)
+        -> Bool
+    {
+        let promptCount = arrivals.count { forwardsAtOnce(value, after: $0) }
+        return promptCount * 2 > arrivals.count
+    }
+
     /// Returns true if the receiver of `trigger` sent `value`, and no other, within 20 ms.
-    fileprivate func forwardsAtOnce(_ value: ValueID, after trigger: Message) -> Bool {
+    private func forwardsAtOnce(_ value: ValueID, after trigger: Message) -> Bool {
         guard let arrival = trigger.arrivalOrder else { return false }
 
         return carriers.contains { carrier in

@@ -16,6 +16,9 @@ extension Diagnosis {
         var node: String { read.node }
     }
 
+    /// True for a set workload. No other has keys under which messages carry values.
+    private var spreadsValues: Bool { !workload.valueKeys.isEmpty }
+
     /// The successful reads of a node, in order.
     func successfulReads(of node: String) -> [CompletedCall] {
         completedCalls("read", by: node).filter(\.answer.isOk)
@@ -23,7 +26,7 @@ extension Diagnosis {
 
     /// Returns the flow of values; nil for other workloads, or if the traffic log is incomplete.
     func traceValueFlow() -> ValueFlow? {
-        guard !workload.valueKeys.isEmpty, trafficLog.isComplete else { return nil }
+        guard spreadsValues, trafficLog.isComplete else { return nil }
 
         var shownValuesByNode: [String: ValueSet] = [:]
         for node in nodeNames {
@@ -39,9 +42,7 @@ extension Diagnosis {
 
     /// Returns the final reads that lack a value which was lost, or which another final read shows.
     func findIncompleteReads() -> [IncompleteRead] {
-        guard !workload.valueKeys.isEmpty, let start = trafficLog.timing.finalReadsStart else {
-            return []
-        }
+        guard spreadsValues, let start = trafficLog.timing.finalReadsStart else { return [] }
         let lastReads = nodeNames.compactMap { successfulReads(of: $0).last }
         let finalReads = lastReads.filter { $0.request.sentAt >= start }
 
@@ -49,7 +50,7 @@ extension Diagnosis {
         var lostOrShown = ValueSet(lostNumbers.compactMap(ValueID.init(ofClient:)))
         for read in finalReads { lostOrShown.formUnion(read.answer.shownValues) }
 
-        // The checker also reports values that no client added.
+        // The checker also reports values that no client added. Clients count theirs up from 0.
         let expected = ValueSet(lostOrShown.filter { $0.index < trafficLog.additionCount })
 
         return finalReads.compactMap { read in

@@ -9,6 +9,11 @@ import Workloads
 /// *coordinates* a request if it hears from a peer or a service before it replies. The `start` and
 /// `end` of an operation are positions in the traffic log.
 extension Diagnosis {
+    /// The number of a key's earlier changes that are searched for an overlapping `cas`.
+    private static var maxSearchedChanges: Int { 50 }
+    /// The number of reads that are searched for stale ones.
+    private static var maxSearchedReads: Int { 2_000 }
+
     // MARK: A cas that is not atomic
 
     /// Finds a node that compares and writes in two steps: `n0 handled two cas of key 7 at the same
@@ -25,9 +30,12 @@ extension Diagnosis {
 
         for changes in keyOperations.changeHistories {
             for (index, second) in changes.enumerated() {
+                // Only a `cas` has an expected value, which it replaces by its own.
                 guard let replaced = second.expected, replaced != second.value else { continue }
-                let first = changes[..<index].suffix(50).last {
-                    $0.expected == replaced && $0.value != replaced && $0.end > second.start
+
+                let earlierChanges = changes[..<index].suffix(Self.maxSearchedChanges)
+                let first = earlierChanges.last { earlier in
+                    earlier.replaces(replaced) && earlier.end > second.start
                 }
                 guard let first else { continue }
 
@@ -127,7 +135,7 @@ extension Diagnosis {
         guard isOrderingAnomaly, !nonClientMessages.isEmpty else { return nil }
 
         var outdated: [OutdatedRead] = []
-        for read in keyOperations.reads.prefix(2_000) {
+        for read in keyOperations.reads.prefix(Self.maxSearchedReads) {
             guard let change = change(missedBy: read) else { continue }
             outdated.append(OutdatedRead(read: read, missedChange: change))
         }
@@ -163,7 +171,10 @@ extension Diagnosis {
 
     /// Returns a change that proves a read stale: it completed before the read began, and replaced
     /// or extended the value that was read.
+    ///
+    /// If `write 3`, `write 4` and a read of 3 follow each other, the read has missed `write 4`.
     private func change(missedBy read: KeyOperation) -> KeyOperation? {
+        // The search may also return changes that began later.
         let past = keyOperations.changes(of: read.key, before: read.end)
             .filter { $0.start < read.end }
         if isListAppendWorkload {
@@ -176,6 +187,7 @@ extension Diagnosis {
             return nil
         }
 
+        // The missed change must follow every write of the value that was read.
         let writesOfValue = past.filter { $0.value == read.value }
         guard let lastWritten = writesOfValue.map(\.end).max() else { return nil }
         return past.first { $0.start > lastWritten && $0.end < read.start }
@@ -186,10 +198,18 @@ extension Diagnosis {
         return Set(allChanges.filter { !hasCoordinated(during: $0.call) }.map(\.node))
     }
 
+    /// Returns true if some read shows the value of `change`, which therefore was not lost.
     private func isShownByAnyRead(_ change: KeyOperation) -> Bool {
         keyOperations.reads.contains { read in
             guard read.key == change.key, read.end > change.start else { return false }
             return read.value == change.value || read.value.arrayOrEmpty.contains(change.value)
         }
+    }
+}
+
+extension KeyOperation {
+    /// Returns true if this is a `cas` that changed `oldValue` to another value.
+    fileprivate func replaces(_ oldValue: JSONValue) -> Bool {
+        expected == oldValue && value != oldValue
     }
 }

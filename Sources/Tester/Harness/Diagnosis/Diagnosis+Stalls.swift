@@ -51,8 +51,8 @@ extension Diagnosis {
         guard let last else { return nil }
 
         let silence = trafficLog.timing.end - last.sentAt
-        let isAboutATimeout = silence * 10 >= trafficLog.timing.timeout * 9
-        return isAboutATimeout ? last : nil
+        let lastsNearlyATimeout = silence * 10 >= trafficLog.timing.timeout * 9
+        return lastsNearlyATimeout ? last : nil
     }
 
     // MARK: Reporting stalls
@@ -103,8 +103,8 @@ extension Diagnosis {
         }
         guard let lastTimedOut else { return false }
 
-        // 1. A recent fault explains it. Before the final reads, nodes have already had a recovery
-        // period, so they get no more time.
+        // 1. A recent fault explains it. Nodes get 10 s to recover, except in a workload with final
+        // reads, which has a recovery period of its own before them.
         let grace: TimeSpan = workload.hasFinalReads ? .zero : .seconds(10)
         if let fault = timing.lastFault, lastTimedOut.sentAt <= fault + grace { return false }
 

@@ -17,6 +17,7 @@ struct StackSummary {
     /// The text about one group. Lines sort with the most informative activity first, and then with
     /// the largest group first.
     private struct Line: Comparable {
+        /// The rank of the activity; the lowest is the most informative.
         let rank: Int
         let stackCount: Int
         let text: String

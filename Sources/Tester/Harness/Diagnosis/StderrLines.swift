@@ -25,7 +25,8 @@ struct StderrLines {
     }
 
     /// Reads about `length` bytes of lines from the end of the file at `path`, but nothing before
-    /// the offset `start`, and no stacks; none if the file cannot be read.
+    /// the offset `start`; none if the file cannot be read. A dump of the program's stacks at the
+    /// end of the file is left out.
     init(endOf path: String, from start: Int64 = 0, length: Int64 = 1 << 16) {
         let end = NodeLogs.lengthWithoutStacks(of: path)
         // If `start` is beyond the end, the file was too long and has been truncated.

@@ -69,6 +69,7 @@ private struct Goroutine {
         let shownCalls = ownCalls.isEmpty ? [innermostNonstandard] : ownCalls
         let shownFunction = shownCalls[0].function
 
+        // The calls inside the shown function tell what it is waiting for.
         let libraryCalls = calls.prefix { $0.function != shownFunction }
         let activity = activity(in: libraryCalls)
 

@@ -13,7 +13,8 @@
 /// This thread is at `node.py:12`. The text has no states, so a thread's activity mostly comes from
 /// the kernel's view of the thread with that ID.
 extension ThreadStack {
-    /// Returns the threads and tasks that are in the author's code, or in `maelstrom.py`.
+    /// Returns the threads and tasks that are in the author's code, or in Maelstrom's library for
+    /// nodes, `maelstrom.py`.
     static func pythonStacks(in lines: [Substring], kernelStates: [ThreadState]) -> [ThreadStack] {
         let sections = sections(of: lines[...]) { line in
             line.hasPrefix("Python ") && line.hasSuffix("(most recent call first):")
@@ -124,7 +125,8 @@ private struct PythonStack {
     private func threadActivity(in innermost: Frame, _ kernelStates: [ThreadState]) -> Activity {
         if innermost.path.hasSuffix("/selectors.py") { return .events }
 
-        // A thread that has run since the kernel's samples may do something else by now.
+        // A state is steady if it has not changed between two samples. A thread that has run since
+        // the kernel's samples may do something else by now.
         let steadyState = kernelStates.first { state in
             state.id == threadID && state.isSteady && state.activity != .running
         }

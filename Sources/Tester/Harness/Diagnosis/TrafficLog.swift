@@ -130,7 +130,8 @@ struct TrafficLog: Sendable {
 
     // MARK: Recording
 
-    /// Adds a message. It arrives at once, unless it has a number in the simulated network.
+    /// Adds a message, whose `body` has the JSON `text`. It arrives at once, unless it has a number
+    /// in the simulated network.
     mutating func recordSend(
         _ body: JSONObject, _ text: [UInt8], from sender: String, source: String? = nil,
         to destination: String, number: Int? = nil, at instant: Instant

@@ -10,9 +10,11 @@ import Maelstrom
 /// values are inferred:
 ///
 /// 1. The *candidates* are the fields that hold only numbers which clients have added, and that do
-///    not look like constants.
-/// 2. A replay of the run *refutes* each candidate that ever holds a number which its sender had
-///    not received before. Candidates that may be counters take part only as a *fallback*.
+///    not look like constants. A single number under an unknown name, as in `"seq":7`, is
+///    *doubtful*: it may be a counter. The other candidates are *strong*.
+/// 2. A replay of the run *refutes* each strong candidate that ever holds a number which its sender
+///    had not received before. If the rest cannot explain the reads, the replay is repeated with
+///    the *fallbacks* too: the doubtful candidates in types of message that have no strong one.
 /// 3. The fields that pass the replay carry values. A message with such values is a *carrier*.
 ///
 /// Values in other encodings, such as ranges or bitmaps, are not found, and `explainsAllReads` is
@@ -41,7 +43,7 @@ struct ValueFlow {
         /// The values in this field, over all messages.
         var seenValues = ValueSet()
         var isCandidate = true
-        /// True for a doubtful candidate whose type of message has no better candidate.
+        /// True for a doubtful candidate whose type of message has no strong candidate.
         var isFallback = false
         /// True if the field was chosen for the replay, and is not refuted.
         var carriesValues = false
@@ -107,8 +109,8 @@ struct ValueFlow {
         let contents = readContents(of: trafficLog)
         rateCandidates()
 
-        // A sender that knows all values never refutes an index. So a doubtful field counts only if
-        // its message has no better field, and the reads cannot be explained without it.
+        // The replay cannot refute a counter such as `"seq":7` if its sender has the value 7
+        // anyway. So the fallbacks count only if the reads cannot be explained without them.
         let recording = Recording(
             log: trafficLog, steps: trafficLog.sendsAndArrivals, contents: contents)
         inferFields(from: recording, toExplain: shownValues, usesFallbacks: false)
@@ -175,6 +177,7 @@ struct ValueFlow {
             if hasFewValues { fields[index].isCandidate = false }
         }
 
+        // Where a type of message has no strong candidate, all its candidates are doubtful.
         let typesWithStrongCandidate = Set(fields.filter(\.isStrongCandidate).map(\.messageType))
         for index in fields.indices where fields[index].isCandidate {
             fields[index].isFallback = !typesWithStrongCandidate.contains(fields[index].messageType)
@@ -253,43 +256,6 @@ struct ValueFlow {
             }
             if !carried.isEmpty { carriers.append(Carrier(message: message, values: carried)) }
         }
-    }
-}
-
-extension JSONObject {
-    /// The value that a client's request adds to the set; nil for other messages. It is 3 for
-    /// `{"type":"broadcast","message":3}` and for `{"type":"add","element":3}`.
-    var addedValue: ValueID? {
-        let key: String
-        switch type {
-        case "broadcast": key = "message"
-        case "add": key = "element"
-        default: return nil
-        }
-        guard let number = self[key]?.integer else { return nil }
-        return ValueID(ofClient: number)
-    }
-}
-
-extension TrafficLog.Message {
-    var addedValue: ValueID? { body.addedValue }
-
-    /// The values in the reply to a client's read, such as `{"type":"read_ok","messages":[3,4]}`.
-    var shownValues: ValueSet {
-        if let longReadList { return longReadList.values }
-        let list = (body["messages"] ?? body["value"])?.arrayOrEmpty ?? []
-        return ValueSet(list.compactMap { $0.integer.flatMap(ValueID.init(ofClient:)) })
-    }
-}
-
-extension ValueID {
-    /// Clients add only values whose numbers are below this limit.
-    private static var clientNumberLimit: Int { 1 << 24 }
-
-    /// Creates the value with this number; nil if no client can have added it.
-    init?(ofClient number: Int) {
-        guard (0..<Self.clientNumberLimit).contains(number) else { return nil }
-        self.init(number)
     }
 }
 
