@@ -8,6 +8,7 @@ package import Engine
 /// therefore never depends on which names exist.
 package enum Command: Hashable, Sendable {
     case fault(FaultCommand)
+    /// Drops, duplicates or delays a single message: `drop next n12>n13`.
     case message(MessageCommand.Effect, MessageReference)
     case broadcast(NodeReference)
     /// Adds or removes a link. A single reference may stand for both ends: `n0-n3`.
@@ -27,6 +28,7 @@ package enum FaultCommand: Hashable, Sendable {
     case partitionNodes([NodeReference])
     case loss(LinkReference, share: Double)
     case duplicate(LinkReference, share: Double)
+    /// Adds a fixed delay to the links.
     case clog(LinkReference, by: TimeSpan)
     case kill([NodeReference])
     case pause([NodeReference])

@@ -78,6 +78,7 @@ extension TimedCommandText.Time {
     fileprivate init(reading reader: inout CommandReader) throws {
         let words = reader.remainingWords
         _ = reader.readWord()
+        // In a series, another command may follow the time, and must not be taken for its unit.
         start = try reader.read(beforeCommand: .time)
 
         if reader.skip("for") {

@@ -21,7 +21,7 @@ struct TermParser {
 
     /// The whole text, for error messages.
     private let text: String
-    /// The names of the clusters that a lesson runs side by side.
+    /// The names of the *scenes*: the clusters that a lesson runs side by side.
     private let scenes: [String]
     private let suggestsNames: Bool
     /// The text that is not read yet.
@@ -195,7 +195,8 @@ struct TermParser {
     private mutating func skipStartOfName(_ word: Substring) {
         rest = isAtSetting ? rest.dropFirst("--".count) : rest[word.endIndex...]
 
-        // The character after `mark.` may be an operator.
+        // `mark.L` counts the nodes with the mark `L`. Skip the dot and that one character, which
+        // may look like an operator.
         if word == "mark", rest.first == "." { rest = rest.dropFirst(2) }
 
         if rest.first == "/" {

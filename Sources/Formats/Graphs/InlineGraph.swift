@@ -4,9 +4,12 @@ import Engine
 /// A graph as one word, for command lines and stored runs: `graph:NAME:NODES:LINKS`, such as
 /// `graph:path:3:0-1/1-2`.
 ///
-/// NODES is their number, or a list such as `a/b=label/c==0.5=2` of names with optional labels and
-/// positions. LINKS is a list such as `0-1/1-2`, with `0>1` for a one-way link. Texts are
-/// percent-encoded. The order of each node's neighbours is kept, because it decides a run.
+/// NODES is their number, or a list of NAME, NAME=LABEL or NAME=LABEL=X=Y. In `a/b=label/c==0.5=2`,
+/// `c` has no label, and the position (0.5, 2). LINKS is a list such as `0-1/1-2`, with `0>1` for a
+/// one-way link.
+///
+/// Texts are percent-encoded. The order of each node's neighbours is kept, because it decides a
+/// run.
 enum InlineGraph {
     static let prefix = "graph:"
 

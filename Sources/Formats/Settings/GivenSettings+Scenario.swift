@@ -96,7 +96,8 @@ extension GivenSettings {
         var scenario = base
         var settings = settings
 
-        // A challenge overrides the preset, and all other settings override the challenge.
+        // A challenge, an exercise such as `--challenge 3d`, overrides the preset. All other
+        // settings override the challenge.
         if let challenge {
             scenario = Scenario()
             settings.removeValue(forKey: "preset")?.apply(&scenario)
@@ -122,7 +123,8 @@ extension GivenSettings {
             scenario.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults
         else { return }
 
-        // The base keeps its own recovery period unless the exchanges have changed.
+        // The period depends on the interval of anti-entropy exchanges. The base keeps its own
+        // period unless the exchanges have changed.
         let hasSameExchanges =
             !contains("preset") && base.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults
             && base.recoveryForExchanges == scenario.recoveryForExchanges

@@ -52,9 +52,11 @@ extension Scenario {
         var protocolArguments = ["--protocol", name]
         var after = Array(arguments[dissemination.upperBound...])
 
-        // Relaying is on, unless a preset has switched it off.
+        // Relaying is the default, so its option is needed only to override a preset.
         if !arguments.contains("--preset") { after.removeAll { $0 == "--gossip-relay" } }
 
+        // Remove the option of each setting that the name stands for. If its value is not the
+        // implied one, put it directly after the name.
         let implied = adoptingProtocol(called: name)
         for setting in textbookGossipSettingNames.map(Setting.requireNamed) {
             let value = setting.value(self)

@@ -7,6 +7,8 @@ import Engine
 ///
 /// - `isLive: false` if a change restarts the run;
 /// - `steps`, the values that the menu steps through;
+/// - `hasCommas: true` if a value may contain commas, so that a list needs another separator;
+/// - `neutral`, a value that may be given even where the setting has no use;
 /// - `get` and `set`, which read and write the value in a `Scenario`;
 /// - `ifAbsent`, the reason why the setting has no use where `get` returns nil.
 extension Setting {

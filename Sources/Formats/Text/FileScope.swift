@@ -39,6 +39,7 @@ package enum FileScope: Hashable, Sendable {
         let isNameAlone = subfolder == "" || subfolder == "./"
         let resolvedPath = FileIdentity.resolved("\(folder)/\(file)")
 
+        // Reading may block at a pipe or a device.
         guard isNameAlone, !TextFile.mayBlock(path: resolvedPath),
             resolvedPath == pathWithoutFollowingLink(to: file, in: folder)
         else {

@@ -5,8 +5,9 @@
 struct KeyedEntry {
     typealias Token = ListScanner.Token
 
-    /// The sign of an entry such as `a:b,c`, which may also be an address with a port.
-    private static let tightColon = "::"
+    /// The `sign` that is recorded for `a:b,c`, which has no space after its colon. It differs from
+    /// `:` because such a line is weaker evidence of a list: it may be an address with a port.
+    private static let tightColonSign = "::"
     /// The marks before an item of a list.
     private static let bullets = ["-", "*", "•"]
     /// The words that suggest that a key is a title.
@@ -40,7 +41,8 @@ struct KeyedEntry {
             if isNearTop, let members = members(ofDictionary: line[...]) {
                 var lookahead = scanner
                 guard let nextLine = lookahead.nextLine() else { return members }
-                // A line such as `a = {b: 3}` may be the first of several lists.
+
+                // Nothing may follow `{a: [b]}`. But `a = {b: 3}` may be the first of many lists.
                 if line[0].kind == .openingBracket {
                     throw GraphFileError(
                         "expected nothing after the dictionary", line: nextLine[0].line)
@@ -52,6 +54,8 @@ struct KeyedEntry {
 
             let entry = entry(ofLine: line[...])
             if scanner.bracketDepth > 0 {
+                // An open bracket is an error in `a: [b, c` and in `{0: [1`. Any other line with
+                // one may belong to another form.
                 guard entry.sign == ":" || line[0].text == "{" else { return nil }
                 throw GraphFileError("a bracket is not closed", line: entry.line)
             }
@@ -142,7 +146,7 @@ struct KeyedEntry {
         else { return }
 
         key = String(Substring(halves[0]))
-        sign = Self.tightColon
+        sign = Self.tightColonSign
         items[0].text = String(Substring(halves[1]))
     }
 
@@ -162,6 +166,7 @@ struct KeyedEntry {
         let isNeighbor = rest.contains { entry in entry.items.contains { $0.text == key } }
         if isNeighbor { return false }
 
+        // A bullet adds 1 to `indent`, which alone does not count as indentation here.
         let enclosesRest =
             items.isEmpty && rest.first?.key != nil && rest.allSatisfy { $0.indent > indent + 1 }
         if enclosesRest { return true }
@@ -198,7 +203,8 @@ struct KeyedEntry {
             joined.append(entry)
         }
 
-        // An empty list says nothing about the signs in the other lines.
+        // `KeyedLists` takes the first entry's sign for that of the file. An empty list says
+        // nothing about the signs in the other lines, so use the sign of the first list with items.
         if let firstFilled = joined.first(where: { !$0.items.isEmpty }) {
             joined[0].sign = firstFilled.sign
         }
