@@ -7,7 +7,12 @@ import Text
 ///
 /// A *move* is one change to the cluster: `link n0 n8`, `drop n1>n0`, `kill n3`, or a setting such
 /// as `batch-interval 50ms`. Moves come as text, or as changes on the screen. A change on the
-/// screen is written as text and read again, so that the same rules apply to both.
+/// screen is written as text and read again, so that the same rules apply to both:
+///
+///     attempt(_:applying:)    a command on the screen ──┐
+///     attempt(_:changedTo:)   a changed scenario ───────┴─▶ text ─▶ attempt(_:within:)
+///
+/// An attempt keeps its moves in *canonical form*: as its differences from the initial cluster.
 extension Puzzle {
     private static let maxMoveCount = 300
     /// The kind of change that each verb makes. Moves that change settings have no verb.
@@ -55,7 +60,8 @@ extension Puzzle {
         let configured = try scenario(with: arguments)
         let otherMoves = moves.filter { $0.settingArguments == nil }
 
-        // Each move of a link or a message builds the links, to see which there are.
+        // A move that changes a link or drops a message has to build the whole topology, to see
+        // which links there are. Charge that work to the budget first.
         let linkBuildCount = otherMoves.count { !$0.isCrash }
         if linkBuildCount > 0 {
             let linkWork = configured.overlay.work(nodeCount: configured.nodeCount)
@@ -77,49 +83,6 @@ extension Puzzle {
     private static func check(moveCount: Int) throws {
         guard moveCount > maxMoveCount else { return }
         throw ValidationError("a solution has at most \(maxMoveCount) moves")
-    }
-
-    /// Returns the text of each move. A comma, a semicolon or the time 0 ends a move, so
-    /// `kill n2,n5; link n0 n8@0 unlink n0 n1` has three moves.
-    static func moveTexts(in line: String) throws -> [String] {
-        let words = CommandWord.split(normalized(line), punctuation: ",;")
-        var moves: [String] = []
-        for part in words.split(whereSeparator: { $0.text == "," || $0.text == ";" }) {
-            for timed in try TimedCommandText.parseSeries(part.text) where !timed.command.isEmpty {
-                if let time = timed.time, time.start > .zero || time.end != nil {
-                    throw ValidationError(
-                        "every move takes effect at the start: leave out the time '\(time.text)'")
-                }
-                append(timed.command, to: &moves)
-            }
-        }
-        return moves
-    }
-
-    /// Returns `line` with ASCII punctuation and single spaces, and without `--` or a full stop at
-    /// its end: `--batch-interval  50ms.` becomes `batch-interval 50ms`.
-    private static func normalized(_ line: String) -> String {
-        var text = line.withASCIIPunctuation.replacing("--", with: "")
-            .split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        if text.last == "." { text.removeLast() }
-        return text
-    }
-
-    /// Adds `text` as a new move, or to the last move if it continues a list, as `n2` does in
-    /// `kill n1,n2`.
-    private static func append(_ text: String, to moves: inout [String]) {
-        let firstWord = CommandWord.split(text).first?.text ?? ""
-        let rest = text.dropFirst(firstWord.count)
-        // Phones write the first letter as a capital.
-        let verb = firstWord.lowercased()
-
-        let lastMoveHasArgument = moves.last?.contains(" ") ?? false
-        let continuesList = rest.isEmpty && lastMoveHasArgument && !Command.canBegin(with: verb)
-        if continuesList {
-            moves[moves.count - 1] += "," + firstWord
-        } else {
-            moves.append(verb + rest)
-        }
     }
 
     /// Parses one move, such as `drop n1>n0`. Throws a `ValidationError` unless it changes
@@ -152,6 +115,7 @@ extension Puzzle {
     func scenario(with arguments: [String]) throws -> Scenario {
         guard !arguments.isEmpty else { return initialScene.scenario }
 
+        // Without a scenario, 'fanout' passes if the puzzle allows the fan-out of any protocol.
         try checkAllows(arguments, in: nil)
         let given = try GivenSettings(arguments: arguments)
         guard !given.contains(Setting.protocolFile.name) else {
@@ -159,7 +123,7 @@ extension Puzzle {
         }
 
         let scenario = try given.scenario(base: initialScene.scenario)
-        // Only the chosen protocol says which setting 'fanout' is.
+        // Check again, because only the chosen protocol says which setting 'fanout' is.
         try checkAllows(arguments, in: scenario)
 
         let overlay = scenario.overlay
@@ -265,6 +229,7 @@ private struct DraftAttempt {
             case .change(let change):
                 change.apply(to: &scenario)
             case .strike(.kill(.nodes(.nodes(let nodes)))):
+                // A kill of an explicit set of nodes, as in `kill n3`.
                 crashes = crashes.union(nodes)
             case .message(let drop):
                 try checkHasLink(for: drop)

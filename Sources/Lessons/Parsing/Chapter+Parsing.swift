@@ -90,7 +90,8 @@ extension Chapter {
 
     /// Returns `around-the-ring` for the heading "Around the ring".
     private static func defaultName(for heading: MarkdownBlock) -> String {
-        // A name must be easy to type, so formulas, entities and tags count as they are written.
+        // A name must be easy to type, so formulas (`$x$`), entities (`&alpha;`) and tags (`<b>`)
+        // count as they are written, and not as they are shown.
         let mayHaveSymbols = heading.text.contains(where: "$&<".contains)
         let title = mayHaveSymbols ? heading.text.clipped.terminalEscaped : heading.plain.title
         return title.lowercased().split { !$0.isLetter && !$0.isNumber }.joined(separator: "-")

@@ -11,6 +11,11 @@ import Text
 ///     survive: any crash
 ///     minimize: links
 ///     solution: link n0 n7
+///     optimal: Each node needs two links.
+///
+/// The learner makes *moves*, such as `link n0 n7`, of the kinds that `change` allows. The cluster
+/// must then meet the `goal`, also under the faults in `survive`. The line `optimal` is the
+/// author's reason why no solution has a better score.
 extension Puzzle {
     /// Settings that would make it another puzzle, or read a file.
     private static let fixedSettings = [
@@ -29,6 +34,7 @@ extension Puzzle {
         try Self.checkRequiredAndForbiddenLines(in: fields, goalField: goalField)
 
         let changes = try Self.allowedChanges(in: fields, over: scenes[0].scenario)
+        // A puzzle has a single cluster, which needs no name in conditions.
         self.init(
             initialScene: scenes[0], triesEveryOrigin: try Self.hasAnyOrigin(fields),
             allowedChanges: changes, goal: try fields.conditions("goal", sceneNames: [""]))
@@ -37,6 +43,7 @@ extension Puzzle {
         }
 
         if let field = fields["solution"] {
+            // Quotes as on a command line are dropped: `'link n0 n7'` is `link n0 n7`.
             solution = field.value.filter { $0 != "'" }
             solutionLine = field.line
         }
@@ -109,7 +116,8 @@ extension Puzzle {
         return true
     }
 
-    /// Throws if a command would overwrite a move, or could be taken for one.
+    /// Throws if one of the puzzle's own commands (`cues`) would overwrite a learner's move, or
+    /// could be taken for one.
     private func checkLeavesMovesAlone(_ cues: [Chapter.Cue], in field: ChapterFields.Field)
         throws(LessonError)
     {
@@ -152,8 +160,8 @@ extension Puzzle {
     private static func allowedChanges(in fields: ChapterFields, over scenario: Scenario)
         throws(LessonError) -> [Change]
     {
-        // 'fanout' means the setting of the scenario's protocol. With a choice of protocols, it
-        // means that of each.
+        // 'fanout' means the fan-out setting of the scenario's protocol. If the learner may choose
+        // the protocol, read the lines again without a scenario, so that it means those of all.
         let forOwnProtocol = try changes(in: fields, over: scenario)
         let mayChooseProtocol = forOwnProtocol.contains(.setting("dissemination"))
         guard mayChooseProtocol else { return forOwnProtocol }
