@@ -17,6 +17,7 @@ struct TranslatedArguments {
     /// Throws a `ValidationError` for a configuration file, or for a memberlist setting that does
     /// not affect the question. Probe settings are accepted only if `isAboutFailureDetection`.
     init(_ arguments: [String], isAboutFailureDetection: Bool = false) throws {
+        // A word without an option gets one first: `heap` becomes `--topology heap`.
         let original = try BareWord.insertingOptions(arguments)
         self.arguments = original
         try Self.refuseFiles(in: original)

@@ -10,8 +10,8 @@ extension Array where Element == String {
     /// read again.
     func withInlineInputs(of combinations: [Scenario]) -> [String] {
         var arguments = self
-        for name in ["topology", "latency-map", "link-latency"] {
-            guard let setting = Setting.named(name) else { continue }
+        for settingName in ["topology", "latency-map", "link-latency"] {
+            guard let setting = Setting.named(settingName) else { continue }
             let contentsByName = setting.inlineValues(in: combinations)
             arguments = arguments.replacingValues(of: setting, with: contentsByName)
         }
@@ -46,15 +46,17 @@ extension Array where Element == String {
 }
 
 extension Setting {
-    /// Returns the contents of the setting's inputs that cannot be read again, by their names. A
-    /// name that stands for different contents, such as a column of two graphs, is left out.
+    /// Returns the contents of the setting's inputs that cannot be read again, by the names that
+    /// were typed for them: `["/dev/fd/63": "graph:…"]`.
+    ///
+    /// A name that stands for different contents, such as a column of two graphs, is left out.
     fileprivate func inlineValues(in combinations: [Scenario]) -> [String: String] {
         var contentsByName: [String: Set<String>] = [:]
         for scenario in combinations {
-            guard let argument = scenario.fileArgument(of: name) else { continue }
-            let typedName = scenario.text(of: name)
-            let isInline = argument != typedName
-            guard isInline else { continue }
+            // The argument is the input's name if it can be read again, and otherwise its contents.
+            guard let argument = scenario.fileArgument(of: self.name) else { continue }
+            let typedName = scenario.text(of: self.name)
+            guard argument != typedName else { continue }
 
             // A comma would separate the values of a list.
             contentsByName[typedName, default: []].insert(argument.replacing(",", with: "%2C"))

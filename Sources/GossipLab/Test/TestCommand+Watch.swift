@@ -63,7 +63,8 @@ extension TestCommand {
     ) throws -> MinimalRun? {
         guard let path = Self.folderToShrink(minimal, or: failure) else { return nil }
 
-        // The notice appears at most once, and not if a minimal run is known already.
+        // The search polls `shouldContinue`, which therefore also prints the notice about a slow
+        // search: at most once, and not if a minimal run is known already.
         let start = ContinuousClock.now
         let skipsNotice = Atomic(minimal != nil)
         let shouldContinue = { @Sendable in
@@ -87,8 +88,9 @@ extension TestCommand {
         } catch {
             reasonForNone = "\(error)"
         }
-        skipsNotice.store(true, ordering: .relaxed)
 
+        // Print nothing after a change or Ctrl-C. The search is over, so its notice is not due.
+        skipsNotice.store(true, ordering: .relaxed)
         guard shouldContinue() else { return found }
         if let found {
             try StandardOutput.writeLine(found.text)
@@ -102,7 +104,8 @@ extension TestCommand {
     private static func folderToShrink(
         _ minimal: MinimalRun?, or failure: TestPool.Outcome?
     ) -> String? {
-        // An interrupted search resumes from its best run.
+        // A minimal run that has failed in each of several runs is final. From any other, such as
+        // the best run of an interrupted search, the search resumes.
         if let minimal { return minimal.isReproducible ? nil : minimal.path }
 
         guard let failure, failure.canBeShrunk else { return nil }
@@ -115,8 +118,12 @@ extension TestCommand {
     /// the runs that still fail.
     ///
     /// A program that is correct for the whole test may fail a smaller run, such as one without
-    /// its hub. So any other failure counts only if a seed fails in the same way. Otherwise the
-    /// minimal run is reported as `inconclusive`.
+    /// its hub. So a new failure of the minimal run counts only in two cases:
+    ///
+    /// - It is a *proof*: the replies have an anomaly that no size of the test excuses.
+    /// - A seed, which is a run of full size, fails in the same way.
+    ///
+    /// Otherwise the minimal run is reported as `inconclusive`.
     private func retry(_ minimal: inout MinimalRun?, _ failures: inout [TestPool.Outcome]) throws {
         // 1. Repeat the minimal run. The repetition is nil unless it fails again.
         let progress = ProgressLine()
