@@ -4,13 +4,20 @@ import Files
 /// A Python process that runs the nodes of a user's protocol, with a record of each node's state.
 ///
 /// The process keeps each node in a numbered *slot*. A state is identified by its *version*, a hash
-/// of the events that have led to it. The process is only a cache: if a slot has another version
-/// than the node that the engine passes, as after a rewind, the node is restored from its
+/// of the events that have led to it, which is 0 before the first event. A `Transition` is an event
+/// with the versions before and after it. The process is only a cache: if a slot has another
+/// version than the node that the engine passes, as after a rewind, the node is restored from its
 /// checkpoint and its history.
 ///
-/// A round trip costs more than most handlers, so events go to Python in batches. A slot may thus
-/// be ahead of the simulation, and its results wait until the simulation asks for them. The Python
-/// object may also lag behind its slot's version, after events that were passed to `skip`.
+/// A round trip costs more than most handlers, so events go to Python in batches of two kinds:
+///
+/// - `result` sends the event that is due, with the events that `expect` has announced.
+/// - `prefetch` sends a *sequence*: the simulation's next events in order. Python ends it before
+///   the first event that an earlier event may have changed.
+///
+/// A slot may thus be *ahead* of the simulation, and its results wait until the simulation asks for
+/// them. The Python object may also *lag* behind its slot's version: `skip` advances the version
+/// without running the event, and `prepare` lets the object catch up.
 struct LiveNodes {
     /// The outcome of a request. A batch that fails midway has both a reply and a failure.
     struct Answer {
@@ -26,6 +33,8 @@ struct LiveNodes {
         var lagBytes = 0
         /// The results that are ahead of the simulation, the last one first.
         var resultsAhead: [WaitingResult] = []
+
+        var isEmpty: Bool { version == 0 }
     }
 
     private struct WaitingResult {
@@ -62,10 +71,10 @@ struct LiveNodes {
     mutating func end() { process.take()?.end() }
 
     /// Lets the process forget the nodes in these slots.
-    mutating func release(_ numbers: [Int]) {
-        for slot in numbers where slot < slots.count { slots[slot] = SlotState() }
-        expectedEvents.removeAll { [slots] event in slots[event.slot].version == 0 }
-        unsentRequests += Frame.request(.release, argumentCount: 1) { $0.append(list: numbers) }
+    mutating func release(_ slotNumbers: [Int]) {
+        for slot in slotNumbers where slot < slots.count { slots[slot] = SlotState() }
+        expectedEvents.removeAll { [slots] event in slots[event.slot].isEmpty }
+        unsentRequests += Frame.request(.release, argumentCount: 1) { $0.append(list: slotNumbers) }
     }
 
     // MARK: Events
@@ -100,13 +109,13 @@ struct LiveNodes {
     }
 
     /// Runs a sequence of events ahead of the simulation, each in the slot with the same index in
-    /// `numbers`. Returns the number of events that have run.
-    mutating func prefetch(_ events: [ExpectedEvent], in numbers: [Int]) -> Int {
+    /// `slotNumbers`. Returns the number of events that have run.
+    mutating func prefetch(_ events: [ExpectedEvent], in slotNumbers: [Int]) -> Int {
         guard isRunning else { return 0 }
 
         var batch: [SlotEvent] = []
         var slotsInBatch = Set<Int>()
-        for (next, slot) in zip(events, numbers) {
+        for (next, slot) in zip(events, slotNumbers) {
             // `next.node` has the state from before the whole sequence, so it can be compared with
             // the slot only at the node's first event.
             let version = slots[slot].version
@@ -122,7 +131,8 @@ struct LiveNodes {
 
     /// Notes an event whose result is known. The node runs it only if it is needed again.
     mutating func skip(_ transition: Transition, in slot: Int) {
-        guard slot < slots.count, transition.versionBefore != 0 else { return }
+        let isNewNode = transition.versionBefore == 0
+        guard slot < slots.count, !isNewNode else { return }
         guard slots[slot].version == transition.versionBefore else { return }
 
         slots[slot].version = transition.versionAfter
@@ -183,7 +193,6 @@ struct LiveNodes {
     }
 
     /// Returns the request for a batch, with the arguments `((slot, event), …)` and `isSequence`.
-    /// Python ends a sequence before the first event that an earlier event may have changed.
     private static func request(for batch: [SlotEvent], isSequence: Bool) -> [UInt8] {
         Frame.request(.batch, argumentCount: 2) { frame in
             frame.begin(.tuple, count: batch.count)
