@@ -1,7 +1,8 @@
-package import Engine
+import Engine
 
-/// A way in which earlier releases ran a scenario. Their files and their `--do` lines keep that
-/// behaviour, so that they still give the same run.
+/// A way in which earlier releases ran a scenario. Their files and their *lines* keep that
+/// behaviour, so that they still give the same run. A line is the value of `--do`, a list of timed
+/// commands such as `kill n3@2 end@9`.
 ///
 /// For example, up to release 0.6.0, memberlist sent values to nodes that were declared dead. Today
 /// the flag `--legacy-memberlist` selects that *model*, and a file of 0.6.0 *implies* it: the file
@@ -29,16 +30,16 @@ package struct LegacyModel: Sendable, Equatable {
     package let lastRelease: ReleaseNumber
     /// The last release whose files have the model without saying so.
     var lastImplyingRelease = ReleaseNumber(0, 10)
-    /// True if later releases mark the `--do` lines that the model would affect. A line without
-    /// such a mark may then be an old one.
+    /// True if a line that names no release may be taken for an old one with this model. To prevent
+    /// that, later releases put a mark such as `version=0.8.0` on the lines that it would affect.
     var isInferredForLines = false
     /// The settings, besides the flag, that rule the model out if the user gives them.
     var overrulingSettingNames: [String] = []
     /// The mistake of which reports warn, as a clause; nil if the run is as sound as today's.
     package var flaw: String?
-    /// Returns true if the model changes the run.
+    /// Returns true if the model would make a difference to the run, whether it is selected or not.
     let affects: @Sendable (PlannedRun) -> Bool
-    /// Returns true if an earlier file implies the model for the run; nil to ask `affects`.
+    /// Replaces `affects` when we decide whether an earlier file implies the model; usually nil.
     var isImplied: (@Sendable (PlannedRun) -> Bool)?
 
     /// All models, sorted by `lastRelease`.
@@ -143,75 +144,11 @@ package struct LegacyModel: Sendable, Equatable {
     }
 }
 
-extension [LegacyModel] {
-    /// Returns what `command` means under these models, in a cluster that runs `scenario`: a switch
-    /// to another protocol gets the models' flags, and any other command stays as it is.
-    func reinterpreting(command: LiveCommand, in scenario: Scenario) -> LiveCommand {
-        guard case .change(.broadcastProtocol(let next)) = command else { return command }
-
-        var switched = scenario
-        switched.broadcastProtocol = next
-        for model in self where model.flag != nil { model.apply(to: &switched) }
-        return .change(.broadcastProtocol(switched.broadcastProtocol))
-    }
-
-    /// Returns the settings that a command must name under these models: those in `typed`, and the
-    /// flags that the models turn on. A flag that a model turns off is left out.
-    func settingNames(typedAs typed: [String]) -> [String] {
-        let flags = compactMap(\.flag)
-        let flagNames = flags.map(\.setting.name)
-        let otherNames = typed.filter { !flagNames.contains($0) }
-        return otherNames + flags.filter(\.isSet).map(\.setting.name)
-    }
-
-    /// Returns the node at which a `--do` line begins under these models; nil for the usual node.
-    func origin(in scenario: Scenario) -> NodeID? {
-        for case .firstBroadcastInTheMiddle in map(\.effect) {
-            if case .broadcast(let node)? = scenario.broadcastAtMiddleNode { return node }
-        }
-        return nil
-    }
-}
-
-extension PlannedRun {
-    /// The flawed models that the run uses, of which its report warns.
-    package var flawedLegacyModels: [LegacyModel] {
-        LegacyModel.all.filter { $0.flaw != nil && $0.affects(self) && $0.isSelected(in: self) }
-    }
-}
-
 extension Scenario {
-    /// True if the scenario has a script in the form of `Session.scenarioWithExplicitNodes`.
+    /// True if the scenario's script names the nodes of one run, as sweeps up to 0.11.0 stored it.
     fileprivate var hasScriptWithExplicitNodes: Bool {
         guard let script else { return false }
         let explicit = try? session(scriptText: script.text).scenarioWithExplicitNodes()
         return explicit?.script == script
-    }
-
-    /// A phrase for the oldest flawed model that the settings select, such as `model of 0.6.0`; nil
-    /// if there is none.
-    package var legacyPhrase: String? {
-        let run = PlannedRun(self)
-        let oldest = LegacyModel.all.first { $0.flaw != nil && $0.isSelected(in: run) }
-        return oldest.map { "model of \($0.lastRelease)" }
-    }
-
-    /// The same run without any flawed model; nil if its commands have no text.
-    package var withoutLegacyModels: Scenario? {
-        if let script, script.text.isEmpty { return nil }
-        let flawedModels = PlannedRun(self).flawedLegacyModels
-        return try? adopting(flawedModels.map(\.withInvertedFlag))
-    }
-
-    /// Returns the scenario with `models`. They also change its script's commands, unless
-    /// `keepsCommands` is true. Throws a `ValidationError` if the script does not fit.
-    func adopting(_ models: [LegacyModel], keepsCommands: Bool = false) throws -> Scenario {
-        guard !models.isEmpty else { return self }
-
-        var start = PlannedRun(self).scenarioWithoutScript
-        for model in models { model.apply(to: &start) }
-
-        guard let script else { return start }
-        return try start.withScript(script.text, with: keepsCommands ? [] : models)
     }
 }

@@ -32,9 +32,8 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     package init(from decoder: any Decoder) throws {
         let values = try decoder.container(keyedBy: Label.self)
         let settings = try Setting.allOptions.flatMap { try Self.decode($0, from: values) }
-        guard settings.count(where: { $0.name == "dissemination" }) < 2 else {
-            throw GivenSettings.twoProtocolsError
-        }
+        let protocolCount = settings.count { $0.name == "dissemination" }
+        guard protocolCount < 2 else { throw GivenSettings.twoProtocolsError }
         given = GivenSettings(settings).markedAsTyped(true)
     }
 
@@ -136,6 +135,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         reading arguments: [String], isTyped: Bool = false
     ) throws -> ScenarioOptions {
         do {
+            // The argument parser is slow, so plain options such as `--rate 5` go around it.
             let given = try GivenSettings(plainArguments: arguments) ?? parse(arguments).given
             var options = ScenarioOptions()
             options.given = given.markedAsTyped(isTyped)

@@ -72,6 +72,7 @@ struct RaceArguments {
 
     /// Returns false for a flag, and for an option with its value, such as `--seed=4`.
     private static func needsNextWord(_ option: String) -> Bool {
+        // Only a flag parses without a value.
         let isComplete = option.contains("=") || (try? ScenarioOptions.parse([option])) != nil
         return !isComplete
     }

@@ -47,7 +47,7 @@ extension GivenSettings {
             if setting.refusalAdvice(of: given, in: scenario) != nil { refused.append(given) }
         }
 
-        // `--fanout` is not in the table: it stands for a setting of the protocol, if there is one.
+        // `--fanout` is not in `Setting.all`: it stands for the protocol's own setting, if any.
         if let fanout = settingsByName[Setting.fanout.name] {
             let ownSetting = try? scenario.fanoutSetting(fanout.text)
             if ownSetting == nil { refused.append(fanout) }
@@ -66,12 +66,14 @@ extension GivenSettings {
         if let reason = scenario.reasonToIgnore(setting.name) {
             return "'\(given.option)' has no effect here: \(reason)"
         }
+        // The setting belongs to a feature that is not in use. A stored run may well have it.
         if !given.isStored, let reason = setting.inactiveReason(in: scenario) {
             return "'\(given.option)' has no effect here: \(reason)"
         }
 
         // What memberlist calls its gossip interval is our batch interval.
         guard given.option == "--gossip-interval" else { return nil }
+        // Only under memberlist is the option usually spelled `--push-pull-interval`.
         let setsPushPullInterval = scenario.usualSpelling(of: [given.option]) != [given.option]
         guard setsPushPullInterval, !contains("batch-interval") else { return nil }
         return "'--gossip-interval' sets memberlist's push/pull interval here, like "
@@ -111,7 +113,8 @@ extension GivenSettings {
     /// Returns a warning if a duration without a unit is far from the usual one, in the direction
     /// that the other unit would correct: too long in seconds, or too short in milliseconds.
     ///
-    /// Maelstrom's options are plain numbers, and get no warning.
+    /// Maelstrom's options, such as `--time-limit`, get no warning, because their values are plain
+    /// numbers, and never a `.duration`.
     private func unitWarning(about given: GivenSetting, of setting: Setting, in scenario: Scenario)
         -> String?
     {
@@ -121,6 +124,7 @@ extension GivenSettings {
             let usual = usualDuration(of: setting, in: scenario)
         else { return nil }
 
+        // The unit of a plain number depends on the setting, and shows in the result.
         let isInSeconds = Double(given.text) == duration.inSeconds
         let isSuspicious =
             if isInSeconds {
@@ -136,7 +140,7 @@ extension GivenSettings {
     }
 
     /// Returns the default of a setting under the preset and the protocol of `scenario` or, if that
-    /// is zero or absent, the example in the table.
+    /// is zero or absent, the setting's `example`.
     private func usualDuration(of setting: Setting, in scenario: Scenario) -> TimeSpan? {
         var defaults = presetName.flatMap(NamedScenario.named) ?? Scenario()
         if defaults.protocolName != scenario.protocolName {

@@ -10,47 +10,56 @@ extension RowFileParser {
     /// without a mistake.
     static func isNonJSONLiteral(_ bytes: [UInt8]) -> Bool {
         if let json = try? JSONValue.first(in: bytes[...]), json.rest.isEmpty { return false }
+
+        // [(0, 1), (1, 2)]
         guard bytes.first?.ascii == "{" else { return BracketedRows.rows(in: bytes) != nil }
 
+        // If the text cannot be read as lists either, a first key in double quotes suggests JSON.
         let firstAfterBrace = bytes.dropFirst().first { $0 > UInt8(ascii: " ") }
         let hasJSONKey = firstAfterBrace?.ascii == "\""
         guard let keyed = try? KeyedLists(bytes) else { return !hasJSONKey }
 
+        // {0: [1], 1: [0]} has a list for every node, which decides whatever the keys look like.
         let graph = NeighborListGraph(keyed.lists)
         if graph.hasListForEveryNode && graph.linkCount > 0 { return true }
 
+        // A key such as `nodes` shows JSON that merely lacks its quotes.
         let sectionsOfJSON = ["nodes", "links", "edges", "body"]
         return !hasJSONKey && !keyed.lists.contains { sectionsOfJSON.contains($0.node) }
     }
 
     /// Returns true if `keyed`, whose best reading is `graph`, are neighbour lists, and false if
-    /// the file should be read as a table instead. The first rule that applies decides:
+    /// the file should be read as a table instead. Throws if it is neither.
     ///
-    /// 1. Each link is listed at both ends, and some node has several neighbours: lists.
-    /// 2. The lines may be links with arrows, or one of the keys is `edges` or `links`: a table.
-    /// 3. No line chains arrows, and every neighbour has a list or the names are consecutive:
-    ///    lists, but a table if lines with arrows repeat a node.
-    /// 4. The lines have a colon or an arrow, and form a plausible graph: lists.
-    ///
-    /// Otherwise, lines with colons are an error, because no edge list looks like that.
+    /// The first rule that applies decides. In the examples, a slash stands for a line break.
     static func areNeighborLists(
         _ keyed: KeyedLists, graph: NeighborListGraph
     ) throws(GraphFileError) -> Bool {
+        // 1. Each link is at both ends, and some node has several: `a: b c / b: a / c: a`.
         if graph.isSymmetric && graph.maximumDegree > 1 && !graph.hasRepetitions { return true }
 
+        // 2. The lines may be links (`a -> b`) or paths (`a -> b -> c`), or a key is `edges` or
+        // `links`.
         let mayBePaths = keyed.hasChainedArrows && !keyed.hasColonAfterNodes
         guard keyed.hasListNotation, !mayBePaths, !hasLinkSection(graph.lists) else { return false }
 
+        // Only an arrow states a direction.
         let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
+
+        // 3. All names are evidently nodes: `a: b / b: c / c: a`, or `n0: n1, n2`. But lines with
+        // arrows that repeat a node are a table: `a -> b, c / a -> d`.
         let areAllNodes =
             (graph.hasListForEveryNode && graph.linkCount > 0) || graph.hasConsecutiveNames
         if areAllNodes && !keyed.hasChainedArrows {
-            return !(hasArrowAfterNodes && graph.hasRepetitions)
+            let isTableWithArrows = hasArrowAfterNodes && graph.hasRepetitions
+            return !isTableWithArrows
         }
 
+        // 4. The names may well be nodes: `ams: fra, lon`.
         let hasColonOrArrow = keyed.hasColonAfterNodes || hasArrowAfterNodes
         if hasColonOrArrow && isPlausibleGraph(keyed, graph: graph) { return true }
 
+        // 5. No edge list has colons after its nodes, so `port: 80` is an error.
         if keyed.hasColonAfterNodes { throw refusal(of: graph.lists) }
         return false
     }

@@ -81,6 +81,7 @@ struct StackedTables {
         let top = rows.prefix(RowFileParser.maximumTitleRowCount + 1)
         let nodeHeaderAtTop = top.firstIndex(where: isNodeHeader)
 
+        // Below a table of nodes, a header of links is expected, however far down it is.
         var start = EdgeListColumns.headerIndex(in: rows, isExpected: nodeHeaderAtTop != nil)
         if start == nil, let nodeHeaderAtTop { start = endOfNodes(in: rows[nodeHeaderAtTop...]) }
         guard let start else { return nil }
@@ -99,13 +100,18 @@ struct StackedTables {
             !NodeAttributes.isCoordinate(header[0])
         else { return nil }
 
-        var names = Set<String>()
+        var nodeNames = Set<String>()
         let firstLink = table.dropFirst().firstIndex { row in
-            canBeName(row[0]) && !names.insert(row[0]).inserted
+            guard canBeName(row[0]) else { return false }
+            let isNewName = nodeNames.insert(row[0]).inserted
+            return !isNewName
         }
-        guard let firstLink,
-            table[firstLink...].allSatisfy({ isName($0[0], in: names) && isName($0[1], in: names) })
-        else { return nil }
+        guard let firstLink else { return nil }
+
+        let linksOnlyTheseNodes = table[firstLink...].allSatisfy { row in
+            isName(row[0], in: nodeNames) && isName(row[1], in: nodeNames)
+        }
+        guard linksOnlyTheseNodes else { return nil }
 
         // The row above may still be a header of another kind, such as 'node1,node2'.
         let rowAbove = firstLink - 1
@@ -151,9 +157,11 @@ struct StackedTables {
     private mutating func readRowsWithoutHeader(
         _ rows: [TableRow], columns: EdgeListColumns, linkedNames: Set<String>
     ) {
+        // As nodes, each row must begin with a name of its own, and some link must use one.
         let firstNames = Set(rows.map { $0[0] }.filter(Self.canBeName))
         let canBeNodes = firstNames.count == rows.count && !firstNames.isDisjoint(with: linkedNames)
 
+        // As links, the rows must fit under the header, have both ends, and touch the other links.
         let pairs = rows.map { [$0[columns.source], $0[columns.target]] }
         let ends = pairs.joined()
         let canBeLinks =
@@ -161,10 +169,10 @@ struct StackedTables {
             && !ends.contains("")
             && (linkedNames.isEmpty || ends.contains { Self.isName($0, in: linkedNames) })
 
-        // The links 'a,b', 'b,c', 'c,a' also begin with every node, but each ends at another one.
+        // If both fit, the rows are nodes if they begin with every linked name. The exception is
+        // links such as 'a,b', 'b,c', 'c,a', which do so too.
         let listsAllNodes =
-            firstNames.isSuperset(of: linkedNames)
-            && !pairs.allSatisfy { $0[0] != $0[1] && Self.isName($0[1], in: firstNames) }
+            firstNames.isSuperset(of: linkedNames) && !Self.areLinks(pairs, among: firstNames)
 
         if canBeNodes && (listsAllNodes || !canBeLinks) {
             nodeRows = rows
@@ -182,6 +190,11 @@ struct StackedTables {
                     "\(rows.count) rows from this line on are ignored: put links below their "
                         + "header, and nodes below one such as 'id,x,y'", line: rows[0].line))
         }
+    }
+
+    /// Returns true if each of the `pairs` leads from its first name to another of the `names`.
+    private static func areLinks(_ pairs: [[String]], among names: Set<String>) -> Bool {
+        pairs.allSatisfy { pair in pair[0] != pair[1] && isName(pair[1], in: names) }
     }
 
     private mutating func warnAboutUnlistedNodes(among linkedNames: Set<String>) {

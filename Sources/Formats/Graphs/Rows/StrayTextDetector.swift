@@ -3,14 +3,16 @@ import Text
 /// The checks that tell a file of rows from other text, such as a log or the output of a program.
 ///
 /// Almost any line can be split into two fields, and would then be a link: `EdgeView([(0, 1), …`
-/// between the nodes `EdgeView([(0` and `1)`. These checks refuse the traces of such a split. Text
-/// that could also be a valid graph only gets a warning. They do not apply if the user names the
-/// format.
+/// between the nodes `EdgeView([(0` and `1)`. These checks look for the traces of such a split.
+/// They do not apply if the user names the format.
+///
+/// A check *throws* a `GraphFileError` if the text cannot be the graph that was read. If it could
+/// also be a valid graph, the check *returns* one, which is only a warning.
 struct StrayTextDetector {
-    private static let openingBrackets = Array("([{".utf8)
+    static let openingBrackets = Array("([{".utf8)
     private static let closingBrackets = Array(")]}".utf8)
     /// The number of names and rows that are examined where that is slow.
-    private static let sampleSize = 100
+    static let sampleSize = 100
 
     private let bytes: [UInt8]
 
@@ -28,8 +30,8 @@ struct StrayTextDetector {
         return GraphFileError("\(error.problem); the line is \(excerpt)", line: error.line)
     }
 
-    /// Throws if the text cannot have the nodes with these `names`, and returns warnings if it may
-    /// not. `linkRows` are its rows if it was read as an edge list, and otherwise empty.
+    /// Makes all checks on the `names` of the nodes that were read, and returns the warnings.
+    /// `linkRows` are the rows of the text if it was read as an edge list, and otherwise empty.
     func checkNodeNames(
         _ names: [String], linkRows: [TableRow]
     ) throws(GraphFileError) -> [GraphFileError] {
@@ -47,7 +49,8 @@ struct StrayTextDetector {
         return warnings
     }
 
-    private static func refusal(_ cause: String, line: Int) -> GraphFileError {
+    /// Returns the error for stray text: its `cause`, and advice on how to write the file.
+    static func refusal(_ cause: String, line: Int) -> GraphFileError {
         GraphFileError(
             "\(cause): keep only the graph, for example with one link per line, as in 'a b', or as "
                 + "a list, as in '[(0, 1), (1, 2)]'; if each line does begin with the two ends of "
@@ -61,7 +64,7 @@ struct StrayTextDetector {
     ///
     ///     got topology {"n0": ["n1"], "n1": ["n0"]}
     ///
-    /// The attributes of a link are a dictionary too, but their values are not its keys.
+    /// A dictionary with the attributes of a link, such as `{'path': [1, 2]}`, is no graph.
     private func checkHasNoTopology(_ rows: [TableRow]) throws(GraphFileError) {
         let rowsWithBraces = rows.prefix(Self.sampleSize).filter { row in
             (row.fields + [row.pythonDictionary]).contains { $0.contains("{") && $0.contains("[") }
@@ -190,130 +193,21 @@ struct StrayTextDetector {
         return isQuoted ? nil : (text, index + 1)
     }
 
-    // MARK: A single link
-
-    /// Returns a warning unless each of `rows`, which have given only two nodes, is plainly one
-    /// link, such as `a b 5 ms`. Throws if the two names are pieces of a list.
-    ///
-    /// In a longer list, names recur and confirm the reading. Here nothing does, so every part of
-    /// the line must be understood.
-    private static func checkIsSingleLink(
-        _ rows: [TableRow]
-    ) throws(GraphFileError) -> GraphFileError? {
-        guard !rows.isEmpty else { return nil }
-        let columns = EdgeListColumns(of: rows)
-        let headingCount = columns.header?.fields.count ?? 0
-
-        for row in rows.dropFirst(columns.firstLinkRowIndex).prefix(sampleSize) {
-            // Headings or an arrow already say what the fields are.
-            let fields = row.nonEmptyIndices.map { row[$0] }
-            let hasArrow = fields.contains(where: EdgeListParser.arrows.keys.contains)
-            guard row.fields.count > headingCount, fields.count > 1, !hasArrow else { continue }
-
-            if arePiecesOfList(fields) {
-                throw refusal("there is more than one link here, or other text", line: row.line)
-            }
-
-            let mayBeList = fields.prefix(2).contains(where: hasNestedBrackets)
-            let isDoubtful =
-                mayBeList || mayBeLinks(fields[0], fields[1]) || !hasOnlyAttributes(row, in: fields)
-            guard isDoubtful else { continue }
-            return GraphFileError(
-                "this is read as one link, between \(fields[0].quotedExcerpt) and "
-                    + "\(fields[1].quotedExcerpt): for more, write one link per line, as in 'a b'",
-                line: row.line)
-        }
-        return nil
-    }
-
-    /// Returns true for `a->b c->d`, `a b; b c; c a`, or a word before a nested list.
-    private static func arePiecesOfList(_ fields: [String]) -> Bool {
-        let names = fields.prefix(2)
-        if names.allSatisfy({ $0.contains("->") }) { return true }
-
-        let nestedListCount = names.count { name in
-            let beginsWithBracket = openBracketCount(in: String(name.prefix(1))) > 0
-            return beginsWithBracket && hasNestedBrackets(name)
-        }
-        if nestedListCount == 1 { return true }
-
-        // Two pairs may be coordinates, but a third of the same form is no attribute.
-        let punctuations = fields.map { field in field.filter { !$0.isLetter && !$0.isNumber } }
-        let haveSameForm = Set(punctuations).count == 1
-        return fields.count > 2 && haveSameForm && fields.allSatisfy(isPairOfNames)
-    }
-
-    /// Returns true if the two names look like links themselves, as in `a-b b-c` or `0-1 0-2`.
-    private static func mayBeLinks(_ first: String, _ second: String) -> Bool {
-        let firstEnds = words(in: first)
-        let secondEnds = words(in: second)
-        guard firstEnds.count == 2, firstEnds[0] != firstEnds[1],
-            secondEnds.count == 2, secondEnds[0] != secondEnds[1]
-        else { return false }
-
-        let formPath = firstEnds[1] == secondEnds[0]
-        let areAlike = isPairOfNames(first) && isPairOfNames(second)
-        return formPath || (areAlike && first.contains("-"))
-    }
-
-    /// Returns true for two names of one kind, such as `a-b` or `n0-n1`. `us-east` is one name.
-    private static func isPairOfNames(_ text: String) -> Bool {
-        let pair = words(in: text)
-        guard pair.count == 2, !text.contains("."), !text.contains(":") else { return false }
-
-        let areSingleLetters = pair.allSatisfy { $0.count == 1 && $0.allSatisfy(\.isLetter) }
-        let haveSameLetters = pair[0].filter(\.isLetter) == pair[1].filter(\.isLetter)
-        return areSingleLetters || haveSameLetters
-    }
-
-    /// Returns true unless the `fields` of `row` after its two nodes are one of these:
-    ///
-    /// - Nested lists, which may be a graph: `a b {'path': [[1, 2], [3, 4]]}`.
-    /// - Further links: `dc-1,dc-2,link-1`.
-    /// - A sentence: `Graph with 4 nodes and 4 edges`.
-    private static func hasOnlyAttributes(_ row: TableRow, in fields: [String]) -> Bool {
-        let rest = fields.dropFirst(2)
-        let columns = rest.prefix { !$0.hasPrefix("{") }
-        let dictionary = rest.dropFirst(columns.count).joined() + row.pythonDictionary
-        guard dictionary.utf8.count(where: openingBrackets.contains) <= 2 else { return false }
-
-        let texts = columns.filter { Double($0) == nil && !LinkLatencyReader.isUnit($0) }
-        guard !texts.contains(where: hasNestedBrackets) else { return false }
-
-        let nodeWords = fields.prefix(2).flatMap(words)
-        guard !texts.contains(where: { mayBeFurtherLink($0, nodeWords: nodeWords) }) else {
-            return false
-        }
-
-        let isSentence = row.separator == nil && texts.count { !$0.looksLikeNumber } > 1
-        return !isSentence
-    }
-
-    /// Returns true if `text` has an unmatched bracket, or is a pair that shares a word with the
-    /// nodes, as `link-1` does with `dc-1` and `dc-2`. `nodeWords` are the words of both nodes.
-    private static func mayBeFurtherLink(_ text: String, nodeWords: [Substring]) -> Bool {
-        if openBracketCount(in: text) != 0 { return true }
-
-        let textWords = words(in: text)
-        let isPair = textWords.count == 2 && !text.contains(".")
-        let hasCompoundNode = nodeWords.count > 2
-        return isPair && hasCompoundNode && textWords.contains(where: nodeWords.contains)
-    }
-
     // MARK: Words and brackets
 
-    private static func words(in text: String) -> [Substring] {
+    /// Returns the runs of letters and digits: `dc` and `1` for `dc-1`.
+    static func words(in text: String) -> [Substring] {
         text.split { !$0.isLetter && !$0.isNumber }
     }
 
     /// Returns the number of brackets that `text` leaves open; negative if it closes more.
-    private static func openBracketCount(in text: String) -> Int {
+    static func openBracketCount(in text: String) -> Int {
         text.utf8.count(where: openingBrackets.contains)
             - text.utf8.count(where: closingBrackets.contains)
     }
 
     /// Returns true if two brackets open before the first closes, as in `node[a[1]]`.
-    private static func hasNestedBrackets(_ text: String) -> Bool {
+    static func hasNestedBrackets(_ text: String) -> Bool {
         let start = text.utf8.prefix { !closingBrackets.contains($0) }
         return start.count(where: openingBrackets.contains) > 1
     }

@@ -11,22 +11,28 @@ extension TableReader {
     /// Creates a reader for an edge list, with the separator that splits most of its first rows.
     init(edgeList bytes: [UInt8]) {
         self.init(bytes.withPlainTypography, dialect: Self.edgeList)
-        detectSeparator { $0.nonEmptyIndices.count > 1 && !$0[0].isPartOfSpacedLine }
 
+        // 1. Look for a mark that splits the rows. Without one, `separator` is nil: white space.
+        detectSeparator { row in row.nonEmptyIndices.count > 1 && !row[0].isPartOfSpacedLine }
+
+        // 2. The mark may belong to the names, as in `Paris,+France12 Lyon,+France7 4`.
         if let separator, separator != "\t", isPartOfNames(separator) { separateAtWhiteSpace() }
 
+        // 3. A list of nodes above the links has no marks, and may have hidden theirs.
         if separator == nil, let mark = separatorBelowNames {
-            detectSeparator { $0.separator == mark }
+            detectSeparator { row in row.separator == mark }
         }
     }
 
-    /// The separator in a header such as `source,target` that follows a list of single names.
+    /// The separator in a header such as `source,target` that follows a list of single names: the
+    /// comma in the lines `a`, `b`, `source,target`, `a,b`.
     private var separatorBelowNames: Unicode.Scalar? {
         let marks: [Unicode.Scalar] = [",", ";"]
         for mark in marks {
             let sample = rows(separatedBy: mark, atMost: Self.sampleRowCount)
             let firstSplitRow = sample.first { $0.fields.count > 1 }
-            guard firstSplitRow?.linkColumns != nil else { continue }
+            let isHeaderOfLinks = firstSplitRow?.linkColumns != nil
+            guard isHeaderOfLinks else { continue }
 
             let beginsWithSingleName = rows(separatedBy: nil, atMost: 1).first?.fields.count == 1
             if beginsWithSingleName { return mark }
@@ -65,7 +71,8 @@ extension TableReader {
         return sources.intersection(targets).count
     }
 
-    /// Returns the remaining rows, without rules and without empty fields at their ends.
+    /// Returns the remaining rows, without empty fields at their ends. Lines that only underline
+    /// a title or the header of a Markdown table, such as `===` or `---|:--`, are left out.
     func graphRows() throws(GraphFileError) -> [TableRow] {
         var reader = self
         var rows: [TableRow] = []
@@ -75,9 +82,8 @@ extension TableReader {
             }
             row.removeTrailingEmptyFields()
 
-            // The rule below the header of a Markdown table, or below a title: '---|:--' or '==='.
-            let isRule = row.fields.allSatisfy { $0.utf8.allSatisfy("-:=+".utf8.contains) }
-            if !isRule { rows.append(row) }
+            let isUnderline = row.fields.allSatisfy { $0.utf8.allSatisfy("-:=+".utf8.contains) }
+            if !isUnderline { rows.append(row) }
         }
         return rows
     }
@@ -95,24 +101,6 @@ extension TableRow {
 }
 
 extension String {
-    /// True for a number in any notation, with or without a unit: `-3`, `.5` or `40ms`.
-    var looksLikeNumber: Bool {
-        let firstAfterSigns = utf8.first { !"+-.".utf8.contains($0) }
-        return firstAfterSigns?.isASCIIDigit ?? false
-    }
-
-    /// The text of a whole number without its point; nil for other text. numpy and pandas write
-    /// whole numbers as `1.0` or `1.000e+00`.
-    var wholeNumberText: String? {
-        if utf8.allSatisfy(\.isASCIIDigit) { return self }
-
-        let hasPointOrExponent =
-            utf8.contains(UInt8(ascii: ".")) || utf8.dropFirst().contains(UInt8(ascii: "+"))
-        guard hasPointOrExponent, let number = Double(self), let whole = Int(exactly: number)
-        else { return nil }
-        return String(whole)
-    }
-
     /// True for text such as `0 1 10`, `a b {'x': 1` or `a: b`, which a comma or a tab has cut off
     /// from a line with spaces between its fields.
     fileprivate var isPartOfSpacedLine: Bool {

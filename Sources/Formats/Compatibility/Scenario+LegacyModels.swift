@@ -1,0 +1,72 @@
+package import Engine
+
+/// Putting a scenario and its commands under `LegacyModel`s, the ways in which earlier releases
+/// ran it, and taking it out again.
+///
+/// A model is *flawed* if it has a known mistake, as memberlist had up to 0.6.0. Reports warn of
+/// such models, and offer the same run without them.
+extension Scenario {
+    /// A phrase for the oldest flawed model that the settings select, such as `model of 0.6.0`; nil
+    /// if there is none.
+    package var legacyPhrase: String? {
+        let run = PlannedRun(self)
+        let oldest = LegacyModel.all.first { $0.flaw != nil && $0.isSelected(in: run) }
+        return oldest.map { "model of \($0.lastRelease)" }
+    }
+
+    /// The same run without any flawed model; nil if its commands have no text.
+    package var withoutLegacyModels: Scenario? {
+        if let script, script.text.isEmpty { return nil }
+        let flawedModels = PlannedRun(self).flawedLegacyModels
+        return try? adopting(flawedModels.map(\.withInvertedFlag))
+    }
+
+    /// Returns the scenario with `models`. They also change its script's commands, unless
+    /// `keepsCommands` is true. Throws a `ValidationError` if the script does not fit.
+    func adopting(_ models: [LegacyModel], keepsCommands: Bool = false) throws -> Scenario {
+        guard !models.isEmpty else { return self }
+
+        var start = PlannedRun(self).scenarioWithoutScript
+        for model in models { model.apply(to: &start) }
+
+        guard let script else { return start }
+        return try start.withScript(script.text, with: keepsCommands ? [] : models)
+    }
+}
+
+extension PlannedRun {
+    /// The flawed models that the run uses, of which its report warns.
+    package var flawedLegacyModels: [LegacyModel] {
+        LegacyModel.all.filter { $0.flaw != nil && $0.affects(self) && $0.isSelected(in: self) }
+    }
+}
+
+extension [LegacyModel] {
+    /// Returns what `command` means under these models, in a cluster that runs `scenario`: a switch
+    /// to another protocol gets the models' flags, and any other command stays as it is.
+    func reinterpreting(command: LiveCommand, in scenario: Scenario) -> LiveCommand {
+        guard case .change(.broadcastProtocol(let next)) = command else { return command }
+
+        var switched = scenario
+        switched.broadcastProtocol = next
+        for model in self where model.flag != nil { model.apply(to: &switched) }
+        return .change(.broadcastProtocol(switched.broadcastProtocol))
+    }
+
+    /// Returns the settings that a command must name under these models: those in `typed`, and the
+    /// flags that the models turn on. A flag that a model turns off is left out.
+    func settingNames(typedAs typed: [String]) -> [String] {
+        let flags = compactMap(\.flag)
+        let flagNames = flags.map(\.setting.name)
+        let otherNames = typed.filter { !flagNames.contains($0) }
+        return otherNames + flags.filter(\.isSet).map(\.setting.name)
+    }
+
+    /// Returns the node at which a `--do` line begins under these models; nil for the usual node.
+    func origin(in scenario: Scenario) -> NodeID? {
+        for case .firstBroadcastInTheMiddle in map(\.effect) {
+            if case .broadcast(let node)? = scenario.broadcastAtMiddleNode { return node }
+        }
+        return nil
+    }
+}

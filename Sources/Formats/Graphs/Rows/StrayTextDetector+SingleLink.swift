@@ -1,0 +1,116 @@
+import Text
+
+/// The check of an edge list that has given at most two nodes. It may be a whole graph on one line,
+/// such as `a-b b-c`, which was read as a link between `a-b` and `b-c`.
+///
+/// In a longer list, names recur and confirm the reading. Here nothing does, so every part of the
+/// line must be understood.
+extension StrayTextDetector {
+    /// Returns a warning unless each of `rows` is plainly one link, such as `a b 5 ms`. Throws if
+    /// the two names are pieces of a list.
+    static func checkIsSingleLink(
+        _ rows: [TableRow]
+    ) throws(GraphFileError) -> GraphFileError? {
+        guard !rows.isEmpty else { return nil }
+        let columns = EdgeListColumns(of: rows)
+        let headingCount = columns.header?.fields.count ?? 0
+
+        for row in rows.dropFirst(columns.firstLinkRowIndex).prefix(sampleSize) {
+            // Headings or an arrow already say what the fields are.
+            let fields = row.nonEmptyIndices.map { row[$0] }
+            let hasArrow = fields.contains(where: EdgeListParser.arrows.keys.contains)
+            guard row.fields.count > headingCount, fields.count > 1, !hasArrow else { continue }
+
+            if arePiecesOfList(fields) {
+                throw refusal("there is more than one link here, or other text", line: row.line)
+            }
+
+            let mayBeList = fields.prefix(2).contains(where: hasNestedBrackets)
+            let isDoubtful =
+                mayBeList || mayBeLinks(fields[0], fields[1])
+                || hasMoreThanAttributes(row, in: fields)
+            guard isDoubtful else { continue }
+            return GraphFileError(
+                "this is read as one link, between \(fields[0].quotedExcerpt) and "
+                    + "\(fields[1].quotedExcerpt): for more, write one link per line, as in 'a b'",
+                line: row.line)
+        }
+        return nil
+    }
+
+    /// Returns true if the first two `fields` are no nodes, but parts of a longer list.
+    private static func arePiecesOfList(_ fields: [String]) -> Bool {
+        let names = fields.prefix(2)
+
+        // a->b c->d
+        if names.allSatisfy({ $0.contains("->") }) { return true }
+
+        // A word beside a nested list, as in the fields `graph` and `[[0,1],[1,2]]`.
+        let nestedListCount = names.count { name in
+            let beginsWithBracket = openBracketCount(in: String(name.prefix(1))) > 0
+            return beginsWithBracket && hasNestedBrackets(name)
+        }
+        if nestedListCount == 1 { return true }
+
+        // a b; b c; c a
+        // Two pairs may be coordinates, but a third of the same form is no attribute.
+        let punctuations = fields.map { field in field.filter { !$0.isLetter && !$0.isNumber } }
+        let haveSameForm = Set(punctuations).count == 1
+        return fields.count > 2 && haveSameForm && fields.allSatisfy(isPairOfNames)
+    }
+
+    /// Returns true if the two names look like links themselves, as in `a-b b-c` or `0-1 0-2`.
+    private static func mayBeLinks(_ first: String, _ second: String) -> Bool {
+        let firstEnds = words(in: first)
+        let secondEnds = words(in: second)
+        guard firstEnds.count == 2, firstEnds[0] != firstEnds[1],
+            secondEnds.count == 2, secondEnds[0] != secondEnds[1]
+        else { return false }
+
+        let formPath = firstEnds[1] == secondEnds[0]
+        let areAlike = isPairOfNames(first) && isPairOfNames(second)
+        return formPath || (areAlike && first.contains("-"))
+    }
+
+    /// Returns true for two names of one kind, such as `a-b` or `n0-n1`. `us-east` is one name.
+    private static func isPairOfNames(_ text: String) -> Bool {
+        let pair = words(in: text)
+        guard pair.count == 2, !text.contains("."), !text.contains(":") else { return false }
+
+        let areSingleLetters = pair.allSatisfy { $0.count == 1 && $0.allSatisfy(\.isLetter) }
+        let haveSameLetters = pair[0].filter(\.isLetter) == pair[1].filter(\.isLetter)
+        return areSingleLetters || haveSameLetters
+    }
+
+    /// Returns true if the `fields` of `row` after its two nodes may be more than the attributes of
+    /// one link.
+    private static func hasMoreThanAttributes(_ row: TableRow, in fields: [String]) -> Bool {
+        let rest = fields.dropFirst(2)
+        let columns = rest.prefix { !$0.hasPrefix("{") }
+
+        // Nested lists may be a graph: a b {'path': [[1, 2], [3, 4]]}
+        let dictionary = rest.dropFirst(columns.count).joined() + row.pythonDictionary
+        if dictionary.utf8.count(where: openingBrackets.contains) > 2 { return true }
+        let texts = columns.filter { Double($0) == nil && !LinkLatencyReader.isUnit($0) }
+        if texts.contains(where: hasNestedBrackets) { return true }
+
+        // Further links: dc-1,dc-2,link-1
+        let nodeWords = fields.prefix(2).flatMap(words)
+        if texts.contains(where: { mayBeFurtherLink($0, nodeWords: nodeWords) }) { return true }
+
+        // A sentence: Graph with 4 nodes and 4 edges
+        let isSplitAtSpaces = row.separator == nil
+        return isSplitAtSpaces && texts.count { !$0.looksLikeNumber } > 1
+    }
+
+    /// Returns true if `text` has an unmatched bracket, or is a pair that shares a word with the
+    /// nodes, as `link-1` does with `dc-1` and `dc-2`. `nodeWords` are the words of both nodes.
+    private static func mayBeFurtherLink(_ text: String, nodeWords: [Substring]) -> Bool {
+        if openBracketCount(in: text) != 0 { return true }
+
+        let textWords = words(in: text)
+        let isPair = textWords.count == 2 && !text.contains(".")
+        let hasCompoundNode = nodeWords.count > 2
+        return isPair && hasCompoundNode && textWords.contains(where: nodeWords.contains)
+    }
+}
