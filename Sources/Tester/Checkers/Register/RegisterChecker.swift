@@ -189,6 +189,8 @@ package struct RegisterChecker: HistoryChecker {
     /// 3. A read returned a value that no request tried to write.
     /// 4. A read returned a value whose writes all failed.
     /// 5. A read returned a value that the key did not have during the read.
+    ///
+    /// In Maelstrom, error 20 means that the key does not exist, and 13 leaves the outcome open.
     private func explanation(
         of operation: HistoryOperation, onKey key: JSONValue, in history: RegisterHistory
     ) -> Explanation {

@@ -3,8 +3,10 @@ import Engine
 /// The values that one node has exchanged with one peer, as that node sees them.
 ///
 /// `TrafficAudit` asks it why a message may be redundant. If the node learned 7 from the peer and
-/// now sends 7 to it, that message is *sent back*, and another message with 7 is a *retry*. To
-/// *push* values is to send them unasked, other than in a whole set.
+/// now sends 7 to it, that message is *sent back*, and another message with 7 is a *retry*.
+///
+/// A node sends values in three ways: in a reply, in a *whole set*, which repeats about all that it
+/// holds, or else in a *push*.
 struct LinkHistory: Sendable {
     /// A message from the peer that the node may answer.
     struct Request: Sendable {
@@ -13,7 +15,8 @@ struct LinkHistory: Sendable {
         /// The index of its kind in the audit.
         let kindIndex: Int
         let arrivedAt: Instant
-        /// Nil for a control message or an error.
+        /// The way in which it carries values, such as a push or an empty batch; nil for an error
+        /// and for a control message, such as a heartbeat.
         let habit: Habit?
     }
 
@@ -33,7 +36,7 @@ struct LinkHistory: Sendable {
     private(set) var pushedCopyCount = 0
     /// The number of messages that have added to `pushedValues`.
     private(set) var firstPushCount = 0
-    /// The number of those messages that also had old values.
+    /// The number of those messages that also repeated values of earlier pushes.
     private(set) var mixedPushCount = 0
 
     /// The number of the node's messages other than replies.
@@ -64,11 +67,14 @@ struct LinkHistory: Sendable {
         return nil
     }
 
-    /// Records that the node pushes `values`. Returns the role that the message has unless it
-    /// proves useful.
+    /// Records that the node pushes `values`. Returns the role, such as `retry`, that the message
+    /// gets unless it brings the peer a new value.
     mutating func recordPush(_ values: [ValueID]) -> MessageRole {
         pushedCopyCount += values.count
-        let newOnLink = values.filter { pushedValues.insert($0) }
+        let newOnLink = values.filter { value in
+            let isFirstPush = pushedValues.insert(value)
+            return isFirstPush
+        }
         guard !newOnLink.isEmpty else { return .retry }
 
         firstPushCount += 1

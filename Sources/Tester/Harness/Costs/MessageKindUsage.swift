@@ -1,26 +1,29 @@
 /// The use that a program has made of one kind of message.
 ///
 /// Programs name their messages as they like, so the purpose of a kind is inferred from its use.
-/// For example, `got_it` is an acknowledgement if it nearly always follows a message with values. A
-/// *control message* is one that spreads no values, and is neither an empty batch nor an error.
+/// For example, `got_it` is an acknowledgement if it nearly always follows a message with values.
+///
+/// A message *spreads* a value if the sender did not get that value from the receiver. A *control
+/// message*, such as an acknowledgement or a heartbeat, spreads no values, and is neither an empty
+/// batch nor an error.
 struct MessageKindUsage: Sendable {
     let name: String
     /// True if the messages have `in_reply_to`, or the name of a reply.
     let isReply: Bool
 
-    /// The keys of the messages that have carried a value which their receiver had not sent.
+    /// The JSON keys, such as `type` and `messages`, of the messages that have spread a value.
     var spreadingKeys: Set<String> = []
 
-    /// The number of control messages that were sent.
+    /// The number of control messages of this kind that were sent.
     var controlCount = 0
-    /// The number of those control messages that have arrived.
+    /// The number of them that have arrived.
     var deliveredControlCount = 0
-    /// The number of control messages, of any kind, that have replied to those control messages.
+    /// The number of control messages that came back in reply to them, as `pong` does to `ping`.
     var replyCount = 0
 
     /// The number of *answers*: control messages that were a reaction to values or an empty batch.
     var answerCount = 0
-    /// The number of answers, by the habits of the messages that they answered.
+    /// The number of answers, by what they answered: a push, a whole set, and so on.
     var answerCountsByHabit: [Habit: Int] = [:]
 
     init(_ kind: MessageHeading.Kind) {
@@ -30,7 +33,7 @@ struct MessageKindUsage: Sendable {
 
     var isError: Bool { name == "error" }
 
-    /// False if the messages at most list what they acknowledge.
+    /// True if some message has spread a value. Listing the values that it confirms is not enough.
     var spreadsValues: Bool { !spreadingKeys.isEmpty }
 
     /// True if the control messages of this kind are acknowledgements. A heartbeat may follow a

@@ -18,7 +18,8 @@ package struct TrafficFindings: Hashable, Sendable {
     /// 0.12.0 has none, and is not shown, because it can make a node lose values.
     var predictedCost: Double?
 
-    /// The messages by outcome; nil if the values could not be found.
+    /// The messages by outcome, which is coarser than a role: a retry is merely redundant. Nil if
+    /// the values could not be found.
     package var outcomes: OutcomeCounts? {
         guard !countsByRole.isEmpty else { return nil }
 
@@ -27,7 +28,7 @@ package struct TrafficFindings: Hashable, Sendable {
         return outcomes
     }
 
-    /// The parts of the redundant messages, the acknowledgements and the errors.
+    /// The counts that `outcomes` merges: each redundant role, acknowledgements and errors.
     package var details: [(label: String, count: Int)] {
         MessageRole.allCases.compactMap { role in
             let isDetail = role.outcome == .redundant || role == .acknowledgement || role == .error

@@ -44,6 +44,7 @@ extension Diagnosis {
         // A node that is blocked or overloaded has not even read the values that it holds back.
         guard !trafficLog.messages.contains(where: \.hasTimedOut) else { return nil }
 
+        // A carrier is a message together with the values that it contains.
         let requests = flow.carriers.filter { !$0.message.isReply }
         let links = Dictionary(grouping: requests) { [$0.message.sender, $0.message.destination] }
         let arrivalsByNode = firstArrivals(in: flow)
@@ -84,10 +85,10 @@ extension Diagnosis {
     ///
     /// - Parameters:
     ///   - link: The requests with values from one sender to one receiver, in order; not empty.
-    ///   - received: The message by which the sender first got each value.
+    ///   - arrivals: The message by which the sender first got each value.
     ///   - quietTime: The time from the last addition until the final reads.
     private func backlog(
-        on link: [ValueFlow.Carrier], from received: [ValueID: Message],
+        on link: [ValueFlow.Carrier], from arrivals: [ValueID: Message],
         in quietTime: Range<Instant>
     ) -> Backlog? {
         // The symptom: the receiver lacks values that the sender had, and did not send.
@@ -96,7 +97,7 @@ extension Diagnosis {
             return nil
         }
         let (sent, batches) = progress(on: link, in: quietTime)
-        let waitingCount = finalRead.missingValues.subtracting(sent).count { received[$0] != nil }
+        let waitingCount = finalRead.missingValues.subtracting(sent).count { arrivals[$0] != nil }
         guard waitingCount > 0 else { return nil }
 
         // The evidence: the sender kept sending new values until the end.
@@ -111,7 +112,7 @@ extension Diagnosis {
         // its messages has all that its sender knows.
         let previous = batches[batches.count - 2].message
         for value in last.values {
-            guard let arrival = received[value], arrival.time < previous.sentAt else { continue }
+            guard let arrival = arrivals[value], arrival.time < previous.sentAt else { continue }
             return Backlog(
                 previousMessage: previous, lastMessage: last.message, heldBackValue: value,
                 arrival: arrival, batchSize: last.values.count, waitingCount: waitingCount)

@@ -81,7 +81,8 @@ package final class RunStore {
 
     /// The number of buffered bytes beyond which the files are flushed.
     private static let flushThreshold = 1 << 18
-    /// The maximum size of a history in bytes. Each read of a set lists all its values.
+    /// The maximum size of a history in bytes. It can grow fast, because each read of a set lists
+    /// all its values.
     private static let maxHistorySize: Int64 = 1 << 28
 
     /// The path of the folder.
@@ -198,6 +199,7 @@ package final class RunStore {
     /// Appends the latest entries of operations to the history, in Maelstrom's form. With that
     /// file, Elle, Porcupine and Maelstrom can check our verdicts.
     func append(_ operations: [HistoryOperation]) {
+        // While the file is out of `history`, its buffer grows without being copied.
         guard failure == nil, var file = history.take() else { return }
         for operation in operations {
             operation.writeEDNEntry(into: &file.buffer, writeReadValues: Self.writeReadValues)

@@ -53,9 +53,11 @@ extension TestPlan {
 
 /// Decides whether a finished run is repeated.
 extension TestRun {
-    /// The CPU wait beyond which load may explain a failure. Time-outs are seldom shorter than
-    /// this. Under stress, nodes must tolerate stalls of 0.2 s anyway, and a real-time rerun would
-    /// have none.
+    /// The time that a node may wait for a CPU before load may explain a failure.
+    ///
+    /// Time-outs are seldom shorter than 0.1 s. Under stress, when the tester disturbs the schedule
+    /// on purpose, nodes must tolerate stalls of 0.2 s anyway, and a real-time rerun would have
+    /// none.
     private var toleratedCPUWait: TimeSpan { .milliseconds(record.plan.isStressed ? 500 : 100) }
 
     /// The rerun that replaces this finished run; nil if the result stands.
@@ -66,14 +68,14 @@ extension TestRun {
             followsRealTime: !record.plan.usesVirtualTime)
     }
 
-    /// The second attempt at a run whose limits could not be judged, because the machine was busy.
+    /// The second attempt at a valid run whose limits, such as a challenge's latency, could not be
+    /// judged because the machine was busy. A run on the dashboard gets none.
     private var rerunForLimits: Rerun? {
-        guard record.exitStatus == 0, record.plan.isUnattended, !record.plan.isSecondAttempt else {
-            return nil
-        }
+        let isValid = record.exitStatus == 0
+        guard isValid, record.plan.isUnattended, !record.plan.isSecondAttempt else { return nil }
 
-        let gaps = record.judgement.reasonsNotJudged
-        guard !gaps.isEmpty, gaps.allSatisfy(\.isBusyMachine) else { return nil }
+        let reasons = record.judgement.reasonsNotJudged
+        guard !reasons.isEmpty, reasons.allSatisfy(\.isBusyMachine) else { return nil }
 
         var plan = record.plan.untraced(because: record.plan.reasonForRealTime)
         plan.isSecondAttempt = true
@@ -90,25 +92,30 @@ extension TestRun {
             return nil
         }
         let plan = record.plan
+        let isPacedByUser = plan.isPaced
 
-        // On the dashboard, the user may have caused a wrong result on purpose.
-        let mayBeIntended = plan.isPaced && record.isJudged
+        // 1. A user who paces the run on the dashboard may have caused a wrong result on purpose.
+        let mayBeIntended = isPacedByUser && record.isJudged
         if let refusal = processRun.machine.tracingRefusal, !mayBeIntended {
             return Rerun(plan: plan.untraced(because: refusal), cause: .tracingRefusal)
         }
 
-        // A second start catches effects of tracing that nobody has foreseen. It costs 10 s if a
+        // 2. A second start catches effects of tracing that nobody has foreseen. It costs 10 s if a
         // node never replies to `init`.
-        if let failure = record.failure, !processRun.clientTracker.pendingSetupCalls.isEmpty {
+        if let failure = record.failure, isSetupUnanswered {
             // A node that is starved of CPU time misses its deadline with or without tracing.
             let wasStarved = record.nodeExits.isEmpty && longestCPUWait > toleratedCPUWait
             let reason = wasStarved ? nil : "\(failure) in virtual time"
             return Rerun(plan: plan.untraced(because: reason), cause: .failedStartup)
         }
 
-        guard mayBeDueToLoad, !plan.isPaced else { return nil }
+        // 3. The load of the machine.
+        guard mayBeDueToLoad, !isPacedByUser else { return nil }
         return Rerun(plan: plan.untraced(because: nil), cause: .busyMachine)
     }
+
+    /// True if a node has not replied to a setup request, such as `init` or `topology`.
+    private var isSetupUnanswered: Bool { !processRun.clientTracker.pendingSetupCalls.isEmpty }
 
     /// True if a node exited after the tracer refused an operation, which guarantees a rerun.
     var failedDueToTracing: Bool {
@@ -120,7 +127,8 @@ extension TestRun {
     private var mayBeDueToLoad: Bool {
         guard record.isJudged else { return false }
 
-        let wasStarved = record.skippedTime > .zero && longestCPUWait > toleratedCPUWait
+        let hasSkippedIdleTime = record.skippedTime > .zero
+        let wasStarved = hasSkippedIdleTime && longestCPUWait > toleratedCPUWait
         let mayHaveBeenLate = wasStarved && !record.isProvenInvalid
         guard mayHaveBeenLate || hasBacklog else { return false }
 
@@ -134,9 +142,10 @@ extension TestRun {
     /// True if the nodes were busy for most of the recovery period after stress, and more time
     /// might repair every anomaly. Stalls slow traced nodes down on a busy machine.
     private var hasBacklog: Bool {
+        let stayedInVirtualTime = record.virtualTimeObstacle == nil
+        let wasStoppedAsInvalid = provenInvalidAt != nil
         guard let skippedBeforeRecovery = processRun.skippedUnderStress,
-            record.plan.workload.hasFinalReads, record.virtualTimeObstacle == nil,
-            provenInvalidAt == nil
+            record.plan.workload.hasFinalReads, stayedInVirtualTime, !wasStoppedAsInvalid
         else { return false }
 
         // Time is skipped only while all nodes sleep.

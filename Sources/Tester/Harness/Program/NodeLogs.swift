@@ -37,6 +37,7 @@ package enum NodeLogs {
 
     /// Returns the length of the file at `path` in bytes; 0 if it cannot be read.
     static func length(of path: String) -> Int64 {
+        // A part that starts at the end has the file's length as its offset.
         let emptyEnd = FilePart(of: path, atMost: 0) { length in length }
         return emptyEnd.offset
     }

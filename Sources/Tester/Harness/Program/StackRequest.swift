@@ -21,6 +21,7 @@ final class StackRequest {
     private static let byteLimit = 8 << 20
 
     private let nodeIndex: Int
+    /// The path of the node's log, which is its standard error.
     private let errorPath: String
     private let workers: [Worker]
     /// The workers that got SIGQUIT.
