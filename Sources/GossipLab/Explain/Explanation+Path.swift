@@ -119,17 +119,20 @@ extension Explanation {
 
     // MARK: The heading
 
-    /// The index in `journey.learnings` of the end of the path. It is the event that completed the
-    /// value, by which every live node had it.
+    /// The end of the path, as an index in `journey.learnings`, the events in which a node learned
+    /// the value. It is the later of these two; nil if there is neither:
     ///
-    /// The latest first arrival at a node takes its place if that hop has parts, and if it came
-    /// later or no arrival completed the value.
+    /// - The event that completed the value, by which every live node had it.
+    /// - The last event in which a node learned it for the first time, but only if that message was
+    ///   subject to a bandwidth limit or a validation time.
     private var lastLearningIndex: Int? {
         let completing = journey.completion?.learning
-        guard let latest = firstArrivalIndices.last,
-            let carrier = journey.learnings[latest].carrier, carrier.hasTimeBreakdown
+        guard let lastFirstArrival = firstArrivalIndices.last,
+            let message = journey.learnings[lastFirstArrival].carrier, message.hasTimeBreakdown
         else { return completing }
-        return max(latest, completing ?? latest)
+
+        guard let completing else { return lastFirstArrival }
+        return max(lastFirstArrival, completing)
     }
 
     private func nameOfPath(toLearningAt index: Int) -> String {

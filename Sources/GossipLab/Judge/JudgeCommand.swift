@@ -192,6 +192,7 @@ struct JudgeCommand: ParsableCommand {
             if !isFinished { throw Self.noVerdict }
         } else {
             if !isFinished { try refuseUnfinished(path) }
+            // The report says where the models come from, unless the user has named them.
             let fallbackSource = recorded == nil ? "the default" : RecordedCommand.logFileName
             let modelSource = models == nil ? fallbackSource : nil
             try format.write(check.text(modelSource: modelSource), check.json)

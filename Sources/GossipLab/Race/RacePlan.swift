@@ -70,6 +70,7 @@ struct RacePlan: Equatable {
     /// Returns the names for the reports: the `given` names, or else the options in which the
     /// scenarios differ. Letters replace names that are equal, empty or too long.
     private static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
+        // A sweep names its combinations by the options in which they differ, even without runs.
         let combinations = scenarios.map { SweepReport.Combination(scenario: $0, outcomes: []) }
         let sweepNames = CombinationNames(SweepReport(combinations))
         // A comma would split the name when it is part of a sentence.

@@ -24,7 +24,8 @@ extension SweepReport {
         guard !challenges.isEmpty else { return frontEndFacts(names).map(\.line) }
 
         var lines: [String] = []
-        if !isChallenge || areChallengesUndecided { lines = frontEndFacts(names).map(\.line) }
+        let doLimitsApply = isChallenge
+        if !doLimitsApply || areChallengesUndecided { lines = frontEndFacts(names).map(\.line) }
 
         lines.append("fewest messages per operation among the combinations that pass:")
         for set in challengeSets {
@@ -95,7 +96,8 @@ extension SweepReport {
         let verdicts = combinations.flatMap { combination in
             challenges.map { combination.result(in: $0).overallVerdict }
         }
-        return !verdicts.contains(.passed) && verdicts.contains { !$0.gaps.isEmpty }
+        let isAnyNotJudged = verdicts.contains { !$0.gaps.isEmpty }
+        return !verdicts.contains(.passed) && isAnyNotJudged
     }
 
     /// Returns the cheapest combination that passes all `challenges`, or the reason why none does.

@@ -38,6 +38,7 @@ struct RunCommand: ParsableCommand {
     @Option(help: ReportFormat.help)
     var format = ReportFormat.text
 
+    /// The value of `--runs`, which is also called `--seeds`; nil for a single run.
     @Option(runs: "The number of runs, with seeds from --seed on. Their means are reported.")
     var seeds: Int?
 
@@ -56,13 +57,15 @@ struct RunCommand: ParsableCommand {
         transform: SweepJob.init(argument:))
     var job: SweepJob?
 
+    /// The options, such as `--do`, that repeat a session: a run with the user's commands.
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 
     @OptionGroup(title: "Scenario")
     var options: ScenarioOptions
 
-    /// The run. It is kept because a pipe can be read only once.
+    /// The run that `validate` has built. It is kept because an option may name a pipe, which can
+    /// be read only once.
     private var request = RunRequest()
 
     /// The properties that come from the command line: all but `request`.
@@ -87,7 +90,7 @@ struct RunCommand: ParsableCommand {
         request = try RunRequest(repetition, options, isExact: isOrdinaryRun, isJob: isJob)
 
         // This throws if the last seed would overflow.
-        if let seeds { _ = try request.scenario.seed.consecutiveSeeds(seeds) }
+        if let runCount = seeds { _ = try request.scenario.seed.consecutiveSeeds(runCount) }
     }
 
     func run() throws {
@@ -99,15 +102,15 @@ struct RunCommand: ParsableCommand {
         request.printWarnings()
         if format != .text { LegacyNotice(on: [request.scenario]).printWarnings() }
 
-        if let seeds {
-            try runSeries(of: seeds)
+        if let runCount = seeds {
+            try runSeries(of: runCount)
         } else {
             try runOnce(request)
         }
     }
 
-    /// Prints the line of `job`, and succeeds even if the run is invalid. The notices have come
-    /// with the list of jobs.
+    /// Prints the line of `job`, and succeeds even if the run is invalid. The warnings about the
+    /// scenario are left out, because they have come with the list of jobs.
     private func runJob(_ job: SweepJob) throws {
         let line = ProgressLine()
         let report = RunResults(running: request.scenario, hasDetails: false, showing: line).report
@@ -124,8 +127,9 @@ struct RunCommand: ParsableCommand {
         let report = results.report
         line.clear()
 
-        // A session that another version has saved may end with a different digest today. It is
-        // then run again, with its commands placed by their times alone.
+        // A saved session has the digest of its run, a hash of the events. If another version has
+        // saved it, today's digest may differ. The session is then run again, with its commands
+        // placed by their times alone.
         let checksDigest = !asSweep && !report.isInterrupted
         if checksDigest, let fallback = try request.fallbackRequest(afterDigest: report.digest) {
             Scenario.printWarnings([fallback.session?.replayWarning].compactMap(\.self))

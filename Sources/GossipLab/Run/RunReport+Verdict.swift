@@ -9,14 +9,15 @@ import Text
 ///     missing      2 values were stopped by a cut
 ///
 /// A value is *missing* if some node lacks it in the end. The word *lost* is kept for the verdict
-/// of Maelstrom, the test bench, which sees only the clients' reads.
+/// of Maelstrom, the test bench, which sees only the clients' reads. `missingValues` counts the
+/// missing values by their *state*, such as blocked or still in flight.
 extension RunReport {
     /// The verdict, by the first rule that applies:
     ///
     /// 1. The run was stopped before its end: `PARTIAL`.
     /// 2. It is invalid, and all nodes are down.
-    /// 3. The protocol's own goal decides.
-    /// 4. The values decide.
+    /// 3. The protocol has a goal of its own, other than spreading values: the verdict on that.
+    /// 4. The values decide. A run that spreads a single value says where it is missing.
     var verdictFact: Fact {
         if isPartial { return Fact("PARTIAL", partialText) }
         if areAllDown && !isValid { return Fact("INVALID", "all nodes are down in the end") }
@@ -74,13 +75,14 @@ extension RunReport {
         guard !missingValues.isEmpty, !hasOwnGoal else { return [] }
         let run = PlannedRun(scenario)
 
-        // In a disconnected topology, several states have one cause.
-        let statesByCause = missingValues.grouped { Self.cause(of: $0.state, count: 1, in: run) }
+        // States with the same words share a sentence, as several do in a disconnected topology.
+        // The singular serves as the key.
+        let groups = missingValues.grouped { Self.cause(of: $0.state, count: 1, in: run) }
         var sentences: [String] = []
-        for (_, states) in statesByCause {
-            let count = states.map(\.count).reduce(0, +)
-            let cause = Self.cause(of: states[0].state, count: count, in: run)
-            sentences.append("\(count.groupedWithNoun("value")) \(cause)")
+        for (_, stateCounts) in groups {
+            let valueCount = stateCounts.map(\.count).reduce(0, +)
+            let cause = Self.cause(of: stateCounts[0].state, count: valueCount, in: run)
+            sentences.append("\(valueCount.groupedWithNoun("value")) \(cause)")
         }
         var facts = [Fact("missing", sentences.joined(separator: "; "))]
 
@@ -99,6 +101,7 @@ extension RunReport {
         let were = count == 1 ? "was" : "were"
         let usual = state.verbPhrase(count: count)
         return switch state {
+        // The inner case is the reason why a message with the value was dropped.
         case .lost(.cut): "\(were) stopped by a cut"
         case .lost(.lost): "\(were) not sent again after a message was dropped"
         case .lost(.down): "\(were) erased or stopped by a crash"
