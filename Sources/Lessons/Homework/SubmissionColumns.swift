@@ -161,7 +161,8 @@ struct SubmissionColumns {
             && cells.count > 1 && mostCells(in: 1, satisfy: \.isDateOrTime)
     }
 
-    /// The fullest possible column, unless many students share a value, as that of a tutor.
+    /// The fullest of the `possibleIDColumns` that have more than half as many distinct cells as
+    /// there are names. That rules out an address which many students share, such as their tutor's.
     private var likelyIDColumn: Int? {
         let nameCount = nameColumns.map(distinctCellCount(in:)).max() ?? 0
         let candidates = possibleIDColumns.filter {

@@ -88,8 +88,9 @@ extension SubmissionTable {
 
     // MARK: The solutions
 
-    /// Reads commands in every column but the teacher's. In the columns of solutions, also reads
-    /// bare moves, or else moves within a sentence.
+    /// Reads commands (`gossip-tui lesson lesson.md shortcut --solution 'link n0 n6'`) in every
+    /// column but the teacher's. In the columns of solutions, also reads bare moves (`link n0 n6`),
+    /// or else moves within a sentence (`my answer is link n0 n6`).
     private func readAnswers(
         in row: Row, _ columns: SubmissionColumns, addingWarningsTo file: inout SubmissionFile
     ) -> Answers {
