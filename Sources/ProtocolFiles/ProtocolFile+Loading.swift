@@ -34,8 +34,8 @@ extension ProtocolFile {
             path: path, hash: runner.loadReply.text(at: "hash"),
             declarations: Declarations(runner.loadReply), runner: runner)
 
-        // The file itself is the first source. With its earlier version, a save during the loading
-        // counts as a change.
+        // The file itself is the first source. Its version from before the reading is kept, so that
+        // a save during the loading counts as a change.
         let versions = [versionBeforeReading] + file.sourceVersions.dropFirst()
         loadedFiles.withLock { $0[path] = LoadedFile(file: file, sourceVersions: versions) }
         return file
