@@ -1,6 +1,7 @@
 /// The words for transactions in a report: evidence, parts of summaries, and notes.
 ///
 /// A line of *evidence* says what one transaction did, such as `read 3, then wrote 4 in key 1`.
+/// A *step* is one read or write of a transaction, and a *version* is one value of one key.
 /// Transactions, keys and versions are passed as their numbers in the log.
 extension TransactionLog {
     /// The most steps that one line shows.
@@ -28,8 +29,8 @@ extension TransactionLog {
             in: transaction, texts.joined(separator: ", then ") + " in key \(name(ofKey: key))")
     }
 
-    /// Returns a line with a read of a transaction, and the step on its key that it contradicts:
-    /// `wrote 4, then read 3 in key 1`.
+    /// Returns a line on a contradiction within one transaction: a read, and the step on its key
+    /// that it contradicts, as in `wrote 4, then read 3 in key 1`.
     func internalEvidence(_ read: Step, in transaction: Int32) -> Evidence {
         func matchesRead(_ step: Step) -> Bool {
             step.version == read.version && step.elements == read.elements

@@ -5,6 +5,10 @@ import Engine
 /// A set of changes, such as "use a star, and send batches", is a candidate if the nodes would then
 /// survive partitions and keep the latency limits, and if their messages can be predicted.
 /// `CostAdvisor` chooses among the candidates.
+///
+/// To *push* a value is to send it unasked, alone or in a batch. *Anti-entropy* sends a node's
+/// *whole set* of values periodically. The present habits of the nodes, such as `batchInterval`,
+/// are inferred from a run: `audit` has its messages by purpose, and `advisor` its plan and limits.
 extension PushDesign {
     /// The changes, the easiest first.
     private enum Change: CaseIterable {
@@ -116,31 +120,49 @@ extension PushDesign {
         // Repaired values may not be forwarded, and then need a round for each hop.
         let repairTime =
             paths(after: changes).maxHops * (antiEntropyInterval + advisor.hopLatency).inSeconds
-        return repairTime < 0.8 * Scenario().recovery.inSeconds
+        let recoveryPeriod = Scenario().recovery.inSeconds
+        let usableShare = 0.8
+        return repairTime < usableShare * recoveryPeriod
     }
+
+    // MARK: Predictability
 
     /// Returns false if the messages or the latency after `changes` cannot be predicted.
     private func isPredictable(after changes: Set<Change>) -> Bool {
-        // `pushCount` counts neither needless retries nor new acknowledgements of empty batches.
+        !leavesUncountedMessages(changes) && !movesRapidBatchesToStar(changes)
+            && !letsWholeSetsOvertake(changes) && !altersTimersOnUnknownPaths(changes)
+    }
+
+    /// Returns true if there would be messages that `pushCount` does not count: needless retries,
+    /// or new acknowledgements of empty batches.
+    private func leavesUncountedMessages(_ changes: Set<Change>) -> Bool {
         let replacesRetries = changes.contains(.waitBeforeRetry) || changes.contains(.batches)
-        if retries == .needless && !replacesRetries { return false }
-        if changes.contains(.acknowledge) && keepsEmptyBatches(after: changes) { return false }
+        if retries == .needless && !replacesRetries { return true }
+        return changes.contains(.acknowledge) && keepsEmptyBatches(after: changes)
+    }
 
-        // Maelstrom's inboxes release requests in bunches, so that short intervals may need only
-        // half of the expected batches.
+    /// Returns true if a star would keep the present, short batch interval. Maelstrom's inboxes
+    /// release requests in bunches, so such an interval may need only half of the expected batches.
+    private func movesRapidBatchesToStar(_ changes: Set<Change>) -> Bool {
         let hasShortInterval = batchInterval > .zero && batchInterval < advisor.hopLatency * 3 / 4
-        let movesBatches = changes.contains(.star) && !changes.contains(.batches)
-        if hasShortInterval && movesBatches && !sendsEmptyBatches { return false }
+        let keepsIntervalInStar = changes.contains(.star) && !changes.contains(.batches)
+        return hasShortInterval && keepsIntervalInStar && !sendsEmptyBatches
+    }
 
-        // A whole set can overtake a batch. If its values are not forwarded, they are late.
+    /// Returns true if the batches change while the nodes keep their own anti-entropy. A whole set
+    /// can overtake a batch, and if its values are not forwarded, they are late.
+    private func letsWholeSetsOvertake(_ changes: Set<Change>) -> Bool {
         let altersBatches =
             changes.contains(.batches) || (changes.contains(.star) && batchInterval > .zero)
-        if hasAntiEntropy && altersBatches && !changes.contains(.antiEntropy) { return false }
+        return hasAntiEntropy && altersBatches && !changes.contains(.antiEntropy)
+    }
 
-        // The effect of other timers depends on the paths of the values.
+    /// Returns true if an interval changes although the paths of the values, on which its effect
+    /// depends, are unknown. They are known in a star, or if pushes deliver nearly all values.
+    private func altersTimersOnUnknownPaths(_ changes: Set<Change>) -> Bool {
         let altersTimers = changes.contains(.batches) || changes.contains(.antiEntropy)
         let arePathsKnown = arePushesComplete || changes.contains(.star)
-        return arePathsKnown || !altersTimers
+        return altersTimers && !arePathsKnown
     }
 
     // MARK: Latency
@@ -155,6 +177,8 @@ extension PushDesign {
             return advisor.longestInterval(along: paths(after: changes))
         }
 
+        // A star's latency is predicted from the present interval, so that interval must explain
+        // how long values have waited at nodes.
         let isFastEnough =
             if changes.contains(.star) {
                 advisor.explainsWaits(batchInterval)
@@ -171,7 +195,7 @@ extension PushDesign {
         sendsEmptyBatches && !changes.contains(.batches)
     }
 
-    /// Returns the load of each one-way link.
+    /// Returns the *load* of each one-way link: the number of different values pushed over it.
     private func loads(after changes: Set<Change>) -> [Int] {
         let skipsSender = changes.contains(.skipSender)
         if changes.contains(.star) { return loadsOfStar(echoes: echoesToSender && !skipsSender) }

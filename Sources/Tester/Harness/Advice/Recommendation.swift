@@ -8,7 +8,8 @@ import Text
 ///     2. Do not send a value back to the node that it came from.
 struct Recommendation {
     /// One change. Its words must fix all that the prediction assumes, because users follow them
-    /// literally. Only a star defines "neighbours": a node may ignore its topology.
+    /// literally. They speak of "neighbours" only where a star defines them, because a node may
+    /// ignore the topology that it was given.
     enum Step {
         case star(hub: String, skipsSender: Bool, keepsBatches: Bool)
         case starForRounds(hub: String)

@@ -8,8 +8,8 @@ extension ErrorLog {
     /// none. Any earlier entry was not fatal.
     var finalEntry: Entry? {
         guard let last = entries.last else { return nil }
-        let laterRoles = roles[last.range.upperBound...]
-        return laterRoles.allSatisfy { $0 == .message || $0 == .trace } ? last : nil
+        let rolesOfLaterLines = roles[last.range.upperBound...]
+        return rolesOfLaterLines.allSatisfy { $0 == .message || $0 == .trace } ? last : nil
     }
 
     /// Returns true if the entry is a runtime's report of an uncaught error, and `end` is how that
@@ -55,7 +55,8 @@ extension ErrorLog {
         let isOfThreadOrTask = entryLines.contains(where: \.announcesPythonTrace)
         guard endsLog, isTraceback, !isOfThreadOrTask else { return false }
 
-        // The trace of a caught exception begins with the function that has caught it.
+        // The trace of a caught exception begins with the function that has caught it. That of
+        // an uncaught one begins in the script itself, or in `runpy`, which runs `python -m`.
         let outermostFrame = entryLines.first { $0.hasPrefix(Self.pythonFramePrefix) }
         guard let outermostFrame else { return true }
         return outermostFrame.hasSuffix("in <module>") || outermostFrame.contains("runpy")

@@ -28,13 +28,20 @@ struct KeyOperations {
 
     /// The changes of each key, with the keys ordered by their first change.
     var changeHistories: [[KeyOperation]] {
-        changes.values.sorted { ($0[0].end, "\($0[0].key)") < ($1[0].end, "\($1[0].key)") }
+        changes.values.sorted { one, other in
+            if one[0].end != other[0].end { return one[0].end < other[0].end }
+            // One transaction made the first change of both keys.
+            return "\(one[0].key)" < "\(other[0].key)"
+        }
     }
 
-    /// Returns the changes of a key that began before a position, and maybe more. O(log count).
+    /// Returns all changes of a key that began before a position. Some that began shortly after it
+    /// may be included too. O(log count).
     func changes(of key: JSONValue, before position: Int) -> ArraySlice<KeyOperation> {
-        // The changes are sorted by their ends, and each ends within `maxCallSpan` of its start.
-        (changes[key] ?? []).between(-1, and: position + maxCallSpan, by: \.end)
+        // The changes are sorted by their ends, so the search needs a bound on the end.
+        let endBound = position + maxCallSpan
+        let beforeFirstPosition = -1
+        return (changes[key] ?? []).between(beforeFirstPosition, and: endBound, by: \.end)
     }
 
     /// Returns true if a change of a key with an unknown outcome was sent before a position.
@@ -119,7 +126,7 @@ enum RegisterError {
 }
 
 extension CompletedCall {
-    /// The error in the reply; nil for a success, and for all other errors. O(length).
+    /// The error in the reply; nil for a success, and for all other errors. O(length of the reply).
     var registerError: RegisterError? {
         switch answer.body["code"] ?? .null {
         case 20: .keyDoesNotExist
@@ -135,8 +142,8 @@ extension Diagnosis {
         var operations = KeyOperations()
         guard workload.kind == .register else { return operations }
 
-        // A change that was refused with one of these errors has not taken effect. After any other
-        // error, or without a reply, it may have.
+        // A change that was refused with one of Maelstrom's definite errors, such as 14 (`abort`),
+        // has not taken effect. After any other error, or without a reply, it may have.
         let definiteErrorCodes: Set<JSONValue> = [10, 11, 12, 14, 20, 21, 22, 30]
         for (request, answer) in nodeNames.flatMap({ calls(to: $0, ["write", "cas"]) }) {
             if let answer {

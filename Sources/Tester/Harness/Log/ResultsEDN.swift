@@ -42,8 +42,12 @@ struct ResultsEDN {
     /// Converts the whole results.
     init(_ results: JSONValue) { self.init(results, under: "", isAnswer: false) }
 
-    /// Converts a value. `key` is the innermost enclosing key; empty if that key came from a node,
-    /// or is itself a value.
+    /// Converts a value.
+    ///
+    /// - Parameters:
+    ///   - key: The innermost enclosing key, which selects the notation; empty unless it is one of
+    ///     the tester's own names, such as `range`.
+    ///   - isAnswer: True if the value came from a node, so that keys within it have no meaning.
     private init(_ value: JSONValue, under key: String, isAnswer: Bool) {
         switch value {
         case .array(let values):
@@ -84,19 +88,21 @@ struct ResultsEDN {
     private static func elements(
         of object: JSONObject, under key: String, isAnswer: Bool
     ) -> [Element] {
-        let areKeysValues = !isAnswer && valueMapKeys.contains(key)
-        let areKeysOurs = !isAnswer && !areKeysValues
+        // The keys are values: `"duplicated":{"7":2}` becomes `:duplicated {7 2}`.
+        if !isAnswer && valueMapKeys.contains(key) {
+            return object.distinctMembers.map { member in
+                let value = ResultsEDN(member.value, under: "", isAnswer: false)
+                return Element(prefix: text(ofValueKey: member.key) + " ", value: value)
+            }
+        }
 
+        // The keys are names: `{"ok-count":2}` becomes `{:ok-count 2}`.
         return object.distinctMembers.map { member in
-            let value =
-                areKeysOurs
-                ? ResultsEDN(
-                    member.value, under: member.key, isAnswer: answerKeys.contains(member.key))
-                : ResultsEDN(member.value, under: "", isAnswer: isAnswer)
-            let keyText =
-                areKeysValues
-                ? text(ofValueKey: member.key) : JSONValue.ednKeywordOrString(for: member.key)
-            return Element(prefix: keyText + " ", value: value)
+            let ownKey = isAnswer ? "" : member.key
+            let holdsAnswer = isAnswer || answerKeys.contains(member.key)
+            let value = ResultsEDN(member.value, under: ownKey, isAnswer: holdsAnswer)
+            return Element(
+                prefix: JSONValue.ednKeywordOrString(for: member.key) + " ", value: value)
         }
     }
 
@@ -106,9 +112,10 @@ struct ResultsEDN {
             return JSONValue.ednKeywordOrString(for: key)
         }
 
-        // `range` is one of the `vectorKeys`, so a list gets square brackets.
+        // Under any of the `vectorKeys`, a list gets square brackets.
+        let anyVectorKey = "range"
         var text = ""
-        ResultsEDN(value, under: "range", isAnswer: true).write(at: nil, into: &text)
+        ResultsEDN(value, under: anyVectorKey, isAnswer: true).write(at: nil, into: &text)
         return text
     }
 

@@ -9,13 +9,14 @@ import Formats
 struct BuildAdvice: CustomStringConvertible {
     /// The shell command after `--build`.
     private let command: String
-    /// The words after `--bin`, quoted for a shell.
+    /// The words after `--bin`, quoted for a shell. The program's own arguments follow a `--`.
     private let program: String
 
     /// The options, such as `--build 'go build -o node .' --bin ./node`.
     var description: String { "--build \(command.shellQuoted) --bin \(program)" }
 
-    /// The name of the program that a compiler is told to write.
+    /// The name of the program that a compiler is told to write: `node`, unless a folder has that
+    /// name.
     private static var output: String { ProgramFile(path: "node") == .directory ? "app" : "node" }
 
     private init(_ command: String, program: String = "./\(Self.output)") {

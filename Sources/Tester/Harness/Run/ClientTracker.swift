@@ -5,12 +5,13 @@ import Workloads
 
 /// The clients of a run, and their pending requests.
 ///
-/// A client waits for one reply at a time. After a time-out it is replaced, unless the workload
-/// keeps its clients. As in Maelstrom, it is retired when the next request to its node begins;
-/// later messages to it have no receiver.
+/// Clients are called `c0`, `c1` …. Each waits for one reply at a time, and numbers its requests
+/// from 1.
 ///
-/// Clients are called `c0`, `c1` …, and each numbers its requests from 1. A *slot* is a position
-/// that successive clients fill: if `c3` is replaced by `c9`, then `c9` works in the slot of `c3`.
+/// A *slot* is a place that successive clients fill. Its number is the index of the workload's
+/// client, or else that of the node. After a time-out, a client is replaced, unless the workload
+/// keeps its clients. If `c9` replaces `c3`, it works in the slot of `c3`. As in Maelstrom, `c3` is
+/// *retired* only when that slot's next request begins; later messages to it have no receiver.
 ///
 ///     idle ──begin──▶ waiting ──end──▶ idle
 ///                        └─end(isReplaced: true)─▶ leaving ──its slot's next begin──▶ retired
@@ -20,7 +21,8 @@ struct ClientTracker {
         let operation: ClientOperation
         /// The type of the operation, such as `read`.
         let type: String
-        /// The client's index; nil for an additional client.
+        /// The index of the workload's client; nil for an extra broadcast, which
+        /// `LiveCommand.broadcast` makes.
         let client: Int?
     }
 
@@ -29,12 +31,13 @@ struct ClientTracker {
         /// The client's name, such as `c3`.
         let client: String
         let messageID: Int
+        /// The request's type and fields, without its `msg_id`.
         let call: ClientRequest
         let node: NodeID
         /// The request's operation; nil for setup requests such as `init`.
         let job: Job?
 
-        /// The client's slot. Setup requests use the slot with the node's index.
+        /// The client's slot. Setup requests and extra broadcasts use the node's index.
         var slot: Int { job?.client ?? node.index }
 
         /// The body of the message.
@@ -77,7 +80,8 @@ struct ClientTracker {
     private var clients: [String: Client] = [:]
     /// The retired clients, each with the IDs of its requests that timed out.
     private var retiredClients: [String: Set<Int>] = [:]
-    /// The idle clients of each slot, in the order in which they will be used.
+    /// The idle clients of each slot, in the order in which they will be used. A slot has several
+    /// clients if its requests have overlapped.
     private var idleClients: [Int: [String]] = [:]
     /// The number of clients so far, including retired clients.
     private var clientCount = 0

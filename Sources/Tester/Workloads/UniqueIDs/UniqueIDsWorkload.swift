@@ -10,6 +10,7 @@ package struct UniqueIDsWorkload: MaelstromWorkload {
     package let name = "unique-ids"
     package let kind = WorkloadKind.independent
     package let replyFieldsByType: [String: [ReplyField]] = ["generate": [("id", .anything)]]
+    /// There is one kind of request, `generate`, and it needs no argument.
     package let requestKinds: [RequestKind] = [.call(0...0)]
 
     package init() {}
@@ -148,6 +149,7 @@ extension JSONValue {
         case .number(let number):
             let isInteger = number.text.allSatisfy { $0 == "-" || $0.isWholeNumber }
             guard !isInteger, let double = Double(number.text) else { return self }
+            // A string with a suffix, such as "1.0f", cannot be mistaken for the integer.
             return .string("\(double)f")
         case .array(let elements):
             return .array(elements.map(\.normalized))

@@ -32,12 +32,16 @@ struct HistoryRecorder: Sendable {
     /// The history index of the oldest pending invocation; `entryCount` if there is none.
     var oldestPendingIndex: Int { pending.values.map(\.operation.begin.index).min() ?? entryCount }
 
+    /// True for a workload such as `broadcast`, whose nodes spread a set of values.
+    private var spreadsValues: Bool { !workload.valueKeys.isEmpty }
+
     init(_ workload: any MaelstromWorkload, clientCount: Int) {
         self.workload = workload
         self.clientCount = clientCount
     }
 
-    /// Returns the operations that an event begins or ends.
+    /// Returns the operations that an event begins or ends. `message` is the request or the reply
+    /// that belongs to the event, if there is one.
     mutating func record(
         _ event: RunEvent, at instant: Instant, _ message: ClientMessage?
     ) -> [HistoryOperation] {
@@ -76,6 +80,8 @@ struct HistoryRecorder: Sendable {
         } else {
             request = reconstructedRequest(of: operation, at: instant)
         }
+
+        // If the message names no client, the node's index stands in for it.
         let client = message?.client ?? operation.node.index
         let process = client + replacementCounts[client, default: 0] * clientCount
 
@@ -106,10 +112,12 @@ struct HistoryRecorder: Sendable {
         guard let ended = pending.removeValue(forKey: number) else { return [] }
         if outcome == .indeterminate { replacementCounts[ended.client, default: 0] += 1 }
 
+        // Unless a successful reply gives a result, the entry repeats the value of the request.
         var operation = ended.operation
         var result = operation.request
-        if case .values(let values, _, _)? = message, !workload.valueKeys.isEmpty {
-            operation.compactReadValues = values
+        if case .values(let readValues, _, _)? = message, spreadsValues {
+            // A read of a set keeps its values compact, because a full list grows with the run.
+            operation.compactReadValues = readValues
         } else if outcome == .ok {
             result = workload.historyValue(of: message?.reply ?? JSONObject(), to: ended.request)
         }

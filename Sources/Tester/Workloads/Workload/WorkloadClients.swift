@@ -1,9 +1,6 @@
 package import Engine
 package import Maelstrom
 
-/// The description of an operation for the log, with its `type`, and its first step.
-package typealias Invocation = (request: JSONObject, step: ClientStep)
-
 /// The clients of a run: their requests, their state and their time-out.
 ///
 /// The simulation decides when a client begins an operation. Client i sends to node i modulo the
@@ -16,7 +13,8 @@ package protocol WorkloadClients: Sendable {
     var timeout: TimeSpan { get }
     /// True if a random idle client runs the next operation; false for round robin.
     var picksClientsAtRandom: Bool { get }
-    /// True if a client keeps its name after it got no usable reply.
+    /// True if a client keeps its name, such as `c3`, after an operation with an unknown outcome.
+    /// Otherwise, its next request comes from a new name.
     var keepsClientNames: Bool { get }
 
     /// Begins an operation.
@@ -25,7 +23,8 @@ package protocol WorkloadClients: Sendable {
     /// Returns the next step of an operation after a well-formed reply to `call`.
     mutating func receive(_ reply: JSONObject, to call: ClientRequest, by client: Int) -> ClientStep
 
-    /// Ends an indeterminate operation. As in Jepsen, a new process replaces the client.
+    /// Ends an *indeterminate* operation, whose outcome is unknown. As in Jepsen, a new process
+    /// replaces the client.
     mutating func replaceProcess(_ client: Int)
 
     /// Returns the delay before the client's next operation of the final phase; nil if it is done.
@@ -79,6 +78,10 @@ package struct ClientTurn: Sendable {
     }
 }
 
+/// The beginning of an operation. `request` describes the whole operation for the log, such as
+/// `{"type": "add", "element": 2}`, and `step` is the first thing that the client does.
+package typealias Invocation = (request: JSONObject, step: ClientStep)
+
 /// A step of an operation.
 package enum ClientStep: Sendable {
     /// The client sends a request.
@@ -108,31 +111,6 @@ package struct WorkloadSetup: Sendable {
         // The simulation draws its times from stream 0.
         random = RandomStream(seed: scenario.seed, purpose: .workload, index: 1)
     }
-}
-
-/// The request or the reply that belongs to an event of a client.
-package enum ClientMessage: Sendable {
-    /// The description of an operation that begins; `client` is nil for an additional client.
-    case request(JSONObject, client: Int?)
-    /// The reply, or the result of an operation with several requests. `from` is the node that
-    /// replied, if it is known and is not the node that was asked.
-    case reply(JSONObject, from: NodeID? = nil)
-    /// The reply to a read, with a placeholder for the list under `key`, and that list's values.
-    case values(ValueSet, key: String, in: JSONObject)
-
-    /// The whole reply; nil for a request. O(number of values).
-    package var reply: JSONObject? {
-        switch self {
-        case .request: return nil
-        case .reply(let reply, _): return reply
-        case .values(let values, let key, var reply):
-            reply[key] = .array(values.map { JSONValue($0.index) })
-            return reply
-        }
-    }
-
-    /// The number of the client that makes the request; nil for a reply.
-    package var client: Int? { if case .request(_, let client) = self { client } else { nil } }
 }
 
 /// A request of a client to a node, such as `ClientRequest("add", [("element", 2)])`.

@@ -1,0 +1,201 @@
+import Checkers
+import Engine
+import Maelstrom
+import Text
+
+/// The search for the change that made a counter wrong, if nodes keep it in a key-value service.
+///
+/// An *add* is a client's request to add a *delta* to the counter. It is *open* until its node
+/// replies. A *change* is a node's `write` or `cas` in the service, and its *difference* is the
+/// amount that it adds to the stored value. The rules look for changes that do not fit the deltas
+/// of the adds.
+extension Diagnosis {
+    /// Returns the first wrong change; nil if the final values are right.
+    func observationOfWrongChange(in stored: StoredCounter, _ failure: CounterFailure)
+        -> Observation?
+    {
+        guard failure.deviation(of: stored.total) != 0 else { return nil }
+        return observationOfLostData()
+            ?? unusualChange(stored, failure)
+            ?? unusualAdd(failure)
+            ?? firstMismatch(stored, failure)
+    }
+
+    /// Finds a change that matches no delta although nearly all other changes do, or else a change
+    /// that decreases a grow-only counter.
+    ///
+    ///     n0 changed "n" by -57, which was not the delta of any of its open adds
+    private func unusualChange(_ stored: StoredCounter, _ failure: CounterFailure) -> Observation? {
+        let changes = stored.changes
+        let unusual = unusualChanges(among: changes, failure)
+
+        // Prefer the last change of a key: a later write may have repaired an earlier one.
+        let unrepaired = unusual.last { change in
+            let lastOfKey = changes.last { $0.storeKey == change.storeKey }
+            return lastOfKey?.request.sendOrder == change.request.sendOrder
+        }
+        guard let change = unrepaired ?? unusual.first, let difference = change.difference else {
+            return nil
+        }
+
+        let arrival = change.request.arrivalOrder ?? 0
+        let previous = changes.last {
+            $0.storeKey == change.storeKey && ($0.request.arrivalOrder ?? 0) < arrival
+        }
+        return Observation(
+            .wrongResult, at: change.request.time,
+            "\(change.node) changed \(change.key.abridged) by \(difference), which was not the "
+                + "delta of any of its open adds",
+            evidence: [previous, change].compactMap { $0?.line })
+    }
+
+    /// Returns the changes that match no open add, if they are rare. Otherwise they may be the
+    /// program's habit, and only decreases of a grow-only counter are returned.
+    private func unusualChanges(among changes: [StoreAccess], _ failure: CounterFailure)
+        -> [StoreAccess]
+    {
+        let unmatched = changes.filter { change in
+            let openAdds = failure.openAdds(of: change.node, at: change.request.sendOrder)
+            return !openAdds.contains { $0.delta == change.difference }
+        }
+        let isAtMostAFifth = unmatched.count * 5 <= changes.count
+        if isAtMostAFifth { return unmatched }
+
+        guard failure.isGrowOnly else { return [] }
+        return changes.filter { ($0.difference ?? 0) < 0 }
+    }
+
+    /// An add, with the number of accepted changes by its delta that its node made meanwhile.
+    private struct CountedAdd {
+        let add: CounterFailure.Add
+        let changeCount: Int
+    }
+
+    /// Finds the first acknowledged add without exactly one accepted change, if most have one.
+    ///
+    ///     While n0 handled an add of 3, the service accepted 2 changes by 3 from it; for 80 other
+    ///     adds it accepted exactly one
+    private func unusualAdd(_ failure: CounterFailure) -> Observation? {
+        let counted = failure.allAdds.filter { $0.isAcknowledged && $0.delta != 0 }
+            .compactMap { countChanges(during: $0, failure) }
+        let usualCount = counted.count { $0.changeCount == 1 }
+        guard 2 * usualCount > counted.count,
+            let unusual = counted.first(where: { $0.changeCount != 1 }),
+            let answer = unusual.add.answer
+        else { return nil }
+
+        let add = unusual.add
+        return observation(
+            "While \(add.node) handled an add of \(add.delta), the service accepted "
+                + "\(unusual.changeCount.withNoun("change")) by \(add.delta) from it; "
+                + "for \(usualCount) other adds it accepted exactly one",
+            of: [CompletedCall(request: add.request, answer: answer)])
+    }
+
+    /// The number of a node's latest adds among which concurrent adds are sought.
+    private static var maxRecentAddCount: Int { 200 }
+
+    /// Counts the accepted changes by the delta of `add` that its node made while it was open.
+    /// Returns nil if they may belong to a concurrent add of the same delta at that node.
+    private func countChanges(during add: CounterFailure.Add, _ failure: CounterFailure)
+        -> CountedAdd?
+    {
+        let changeCount = nodeStoreAccesses(during: add).count {
+            $0.isAcceptedChange && $0.difference == add.delta
+        }
+
+        let addsOfNode = failure.adds[add.node] ?? []
+        let startedBeforeEnd = addsOfNode.between(-1, and: add.end, by: \.start)
+        let concurrentCount = startedBeforeEnd.suffix(Self.maxRecentAddCount).count {
+            $0.delta == add.delta && $0.end > add.start
+        }
+        // The count includes the add itself.
+        let hasConcurrentTwin = concurrentCount > 1
+        if hasConcurrentTwin && changeCount > 0 { return nil }
+
+        return CountedAdd(add: add, changeCount: changeCount)
+    }
+
+    /// Finds the first change by which a node departs from the sum of its clients' adds.
+    ///
+    ///     The changes that n0 made there add up to 40, and its clients added 45. The first that
+    ///     does not match is by 4, when 3 adds with a sum of 9 had not been stored
+    private func firstMismatch(_ stored: StoredCounter, _ failure: CounterFailure) -> Observation? {
+        let changesByNode = Dictionary(grouping: stored.changes, by: \.node)
+        for node in nodeNames {
+            let changes = changesByNode[node] ?? []
+            let storedTotal = changes.reduce(0) { $0 &+ ($1.difference ?? 0) }
+            let addedTotal = failure.total(at: node)
+            guard storedTotal != addedTotal else { continue }
+
+            let matching = ChangeMatching(of: changes, to: failure.adds[node] ?? [])
+            return Observation(
+                .wrongResult, at: matching.firstMismatch?.request.time ?? .zero,
+                "The changes that \(node) made there add up to \(storedTotal), and its clients "
+                    + "added \(addedTotal). \(matching.sentence)",
+                evidence: matching.timeline)
+        }
+        return nil
+    }
+}
+
+/// A node's changes, matched in order with its clients' adds until a change does not fit.
+///
+/// A node may batch several adds into one change: the adds 1, 2, 4 match the changes 3, 4.
+private struct ChangeMatching {
+    private var lastMatch: StoreAccess?
+    /// The first change that does not fit; nil if all do.
+    private(set) var firstMismatch: StoreAccess?
+    /// The adds before the mismatch, if there is one, that no change has stored.
+    private var unstoredAdds: ArraySlice<CounterFailure.Add>
+
+    init(of changes: [StoreAccess], to adds: [CounterFailure.Add]) {
+        unstoredAdds = adds.filter { $0.delta != 0 }[...]
+        for change in changes {
+            let earlierAdds = unstoredAdds.prefix { $0.start < change.request.sendOrder }
+            guard let count = Self.batchSize(of: change, among: earlierAdds) else {
+                firstMismatch = change
+                unstoredAdds = earlierAdds
+                return
+            }
+            unstoredAdds = unstoredAdds.dropFirst(count)
+            lastMatch = change
+        }
+    }
+
+    /// Returns the length of the longest prefix of `adds` whose sum is the change's difference; nil
+    /// if there is none.
+    private static func batchSize(
+        of change: StoreAccess, among adds: ArraySlice<CounterFailure.Add>
+    ) -> Int? {
+        var size: Int?
+        var sum = 0
+        for (offset, add) in adds.enumerated() {
+            sum += add.delta
+            if sum == change.difference { size = offset + 1 }
+        }
+        return size
+    }
+
+    /// The outcome, such as `No change followed its last 2 adds`.
+    var sentence: String {
+        let adds = unstoredAdds.count.withNoun("add")
+        let unstoredSum = unstoredAdds.reduce(0) { $0 + $1.delta }
+        guard let firstMismatch else { return "No change followed its last \(adds)" }
+        return "The first that does not match is by \(firstMismatch.difference ?? 0), when "
+            + "\(adds) with a sum of \(unstoredSum) had not been stored"
+    }
+
+    /// The last match, the mismatch and the first six unstored adds, one per line, in the order of
+    /// their arrival.
+    var timeline: [String] {
+        var steps: [(position: Int, line: String)] = []
+        for change in [lastMatch, firstMismatch].compactMap(\.self) {
+            steps.append((change.request.arrivalOrder ?? 0, change.line))
+        }
+        for add in unstoredAdds.prefix(6) {
+            steps.append((add.start, "\(add.request.time.secondsText)  \(add.request.line)"))
+        }
+        return steps.sorted { $0.position < $1.position }.map(\.line)
+    }
+}
