@@ -43,7 +43,8 @@ struct Term: Sendable {
         self.evaluate = evaluate
     }
 
-    /// Returns the value; nil if it is undefined, such as 0 / 0, or too large to be shown.
+    /// Returns the value; nil if it is undefined, such as 0 / 0, or too large to be shown. Positive
+    /// infinity, as from 1 / 0, counts as a value.
     private func value(in readings: Readings) -> Double? {
         guard let value = evaluate(readings) else { return nil }
         let canBeShown = value == .infinity || abs(value) < 1e12

@@ -73,7 +73,8 @@ package struct PlannedRun {
         return mayLast ? limit : nil
     }
 
-    /// True if nodes may crash, and only their protocol's announcement tells of their restart.
+    /// True if nodes may be killed, and some protocol of the run relies on a restarted node to
+    /// announce itself, because it has no anti-entropy.
     var announcesRestarts: Bool {
         let protocols = scenariosPerProtocol.map(\.broadcastProtocol)
         let reliesOnAnnouncements = protocols.contains {

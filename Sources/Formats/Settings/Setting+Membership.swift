@@ -73,7 +73,10 @@ extension Setting {
             (default: 30s)
             """,
             .duration(in: .seconds), example: "30s",
-            get: { ifLegacyOrNoProbes($0) == nil ? $0.membership.gossipToDeadTime : nil },
+            get: { scenario in
+                let isActive = ifLegacyOrNoProbes(scenario) == nil
+                return isActive ? scenario.membership.gossipToDeadTime : nil
+            },
             set: { $0.membership.gossipToDeadTime = $1 }, inactivity: ifLegacyOrNoProbes),
     ]
 
@@ -167,7 +170,7 @@ extension MembershipSettings {
 }
 
 extension Scenario {
-    /// Makes memberlist behave as in engine 3, which lacks the later settings.
+    /// Makes memberlist behave as in version 0.6.0, which lacks the later settings.
     fileprivate mutating func useLegacyMemberlist() {
         guard detectsFailures else { return }
         broadcastProtocol.rule.usesLegacyMemberlist = true

@@ -1,4 +1,3 @@
-import ArgumentParser
 import Engine
 
 /// The settings of the network between nodes, such as `--latency 50 --loss 0.05`.
@@ -74,9 +73,10 @@ extension Setting {
             scenario.network.linkLatencies?.isRoundTrip = isRoundTrip
         },
         inactivity: { scenario in
-            // Link latencies count if they come from a column, and not from distances.
+            // The flag needs latencies from a table: a column of the topology's file (`arcs`), or a
+            // map. It does not apply to latencies that are computed from distances.
             if case .arcs? = scenario.network.linkLatencies?.basis { return nil }
-            guard scenario.network.latencyMap == nil else { return nil }
+            if scenario.network.latencyMap != nil { return nil }
             return Inactivity(
                 reason: "no latency map",
                 advice: "needs a table of latencies: add '--latency-map FILE'.")
@@ -106,60 +106,5 @@ extension Scenario {
         network.removePerLinkLatencies()
         network.latencyMap = map.nodeCount > 0 ? map : map.divided(among: nodeCount)
         network.latency.meanMilliseconds = NetworkModel().latency.meanMilliseconds
-    }
-}
-
-/// The bandwidth limits of nodes and links.
-extension Setting {
-    static let bandwidth = [
-        bandwidthLimit(
-            "bandwidth", per: "node, shared by all its links",
-            get: { $0.network.nodeBandwidth }, set: { $0.network.nodeBandwidth = $1 }),
-        bandwidthLimit(
-            "link-bandwidth", per: "link",
-            get: { $0.network.linkBandwidth }, set: { $0.network.linkBandwidth = $1 }),
-    ]
-
-    /// Returns a setting in bits per second, such as `10Mbit`; `none` for no limit.
-    private static func bandwidthLimit(
-        _ name: String, per scope: String, get: @escaping @Sendable (Scenario) -> Int?,
-        set: @escaping @Sendable (inout Scenario, Int?) -> Void
-    ) -> Setting {
-        Setting(
-            name, .network,
-            "The outgoing bandwidth per \(scope). (default: none, no limit)",
-            SettingFormat(parse: BandwidthText.parse, value: { .text(BandwidthText.text(of: $0)) }),
-            placeholder: "bits", example: "10Mbit, or none for no limit",
-            steps: ["100kbit", "1Mbit", "10Mbit", "100Mbit", "1Gbit", "none"],
-            // Without a limit, the value is absent rather than `none`.
-            get: { scenario in get(scenario).map { bits in .some(bits) } }, set: set)
-    }
-}
-
-/// A number of bits per second as people write it.
-enum BandwidthText {
-    /// The units, the largest first.
-    private static let units: [(name: String, size: Int64)] = [
-        ("Gbit", 1_000_000_000), ("Mbit", 1_000_000), ("kbit", 1_000), ("bit", 1),
-    ]
-    private static let validRange = 1_000...1_000_000_000_000
-
-    /// Parses a number with its unit: `10Mbit`, `38Mbps`, `5MB/s`. Returns nil for `none`.
-    /// Throws a `ValidationError`.
-    static func parse(_ text: String) throws -> Int? {
-        if text == "none" { return nil }
-        if let bits = OptionText.bitsPerSecond(text[...]).map(Int.init), validRange.contains(bits) {
-            return bits
-        }
-        throw ValidationError(
-            "it must be bits, such as 10Mbit or 10Mbps, or bytes, such as 10MB/s, from 1kbit to "
-                + "1000Gbit, or none for no limit")
-    }
-
-    /// Returns the number in the largest unit that divides it, such as `1500kbit`; `none` for nil.
-    static func text(of bitsPerSecond: Int?) -> String {
-        guard let bitsPerSecond else { return "none" }
-        let unit = units.first { bitsPerSecond % Int($0.size) == 0 } ?? units[units.count - 1]
-        return "\(bitsPerSecond / Int(unit.size))\(unit.name)"
     }
 }

@@ -61,8 +61,8 @@ package struct Setting: Sendable {
     let isFanout: Bool
     /// The unit of the value in conditions; nil unless it is a number.
     let unit: MetricUnit?
-    /// The name of an earlier setting whose change also sets this one, as `d` sets `d-low`; nil if
-    /// there is none.
+    /// The name of an earlier setting whose change also sets this one, as GossipSub's `d` sets
+    /// `d-low`; nil if there is none.
     package private(set) var leadingSettingName: String?
 
     /// True if the setting may be given several times: a fault, or a setting of a protocol file.
@@ -168,7 +168,8 @@ package struct Setting: Sendable {
     /// is active.
     package func inactiveReason(in scenario: Scenario) -> String? { inactivity(scenario)?.reason }
 
-    /// Returns the advice with which `given` is refused in `scenario`; nil if it is accepted.
+    /// Returns the advice with which `given` is refused in `scenario`; nil if it is accepted. A
+    /// neutral value is always accepted, and so is a value from a stored run.
     func refusalAdvice(of given: GivenSetting, in scenario: Scenario) -> String? {
         if given.isNeutral || given.isStored { return nil }
         return inactivity(scenario)?.advice

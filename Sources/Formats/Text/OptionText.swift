@@ -12,8 +12,9 @@ package enum OptionText {
 
     /// Parses a whole number within `range`, such as `25` or `10k`.
     package static func wholeNumber(_ text: String, in range: ClosedRange<Int>) throws -> Int {
-        guard let number = Int(text) ?? count(text[...]).map(Int.init), range.contains(number)
-        else {
+        // `count` reads the other spellings, such as `10k` and `1_000`.
+        let number = Int(text) ?? count(text[...]).map(Int.init)
+        guard let number, range.contains(number) else {
             throw ValidationError(
                 "it must be a whole number from \(range.lowerBound) to \(range.upperBound)")
         }
