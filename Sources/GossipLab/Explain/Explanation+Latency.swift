@@ -7,7 +7,8 @@ import Text
 /// The true latency, or *propagation*, is the time from accepting the value until every live node
 /// has it. Maelstrom's checker sees only the clients' operations. For it, a value is *known* once
 /// its broadcast is acknowledged or a read shows it, and its *stable latency* is the time from then
-/// until the last read that lacks it.
+/// until the last read that lacks it. Both come from `journey`, the record of the value's spread,
+/// which may be incomplete if the run was ended early (`isPartial`).
 ///
 ///     LOST         known at 1.578 s, when n24 acknowledged it; the last read that
 ///                  showed it was asked at 30.000 s, of n24; a later one lacked it,
@@ -94,6 +95,7 @@ extension Explanation {
     /// A further sentence on why Maelstrom does not call the value lost although some node lacks it
     /// in the end; empty if no node lacks it.
     private var notLostText: String {
+        // A run that is judged by its live nodes excuses the nodes that are down at its end.
         let isMissing = journey.heldCount + excusedNodes.count < journey.nodeCount
         guard !isPartial, isMissing, let lastPresent = journey.reads.lastPresent else { return "" }
         return ". Maelstrom does not call it lost, because a later read of "

@@ -18,7 +18,8 @@ struct InvalidLine: Error, Equatable {
         case otherSweep(option: String?)
         /// The same run has a different result elsewhere, such as in `line 7 of a.ndjson`.
         case conflictingResult(at: String)
-        /// The same run has a different result elsewhere because another engine made it.
+        /// The same run has a different result elsewhere because another engine made it. `since`
+        /// is that other place, here and in `corrected`.
         case changedByEngine(since: String)
         /// The same run has a different result elsewhere, and `notice` says what was corrected.
         case corrected(since: String, notice: String)
@@ -79,7 +80,8 @@ struct InvalidLine: Error, Equatable {
         case .otherSweep, .unusable(.invalidScenario):
             "repeat the command that wrote the file, or name another file"
         case .unusable(let failure) where lineNumber == 1 || failure.isSyntactic:
-            // If no line is a run, or the first is other JSON, the file is of another kind.
+            // The first line is not a run, or this line is not even JSON. So the file is taken
+            // for one of another kind.
             "name a file of lines that a sweep or 'gossip-lab run --format ndjson' wrote"
         case .zeroFilled:
             "if it belongs to a sweep, delete the file and make its runs again"

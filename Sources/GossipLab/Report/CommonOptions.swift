@@ -31,6 +31,7 @@ struct CommonOptions {
         }
 
         let baseline = Self.baseline(for: report, beginningWith: first)
+        // Extra options are not in the table of settings, such as those of a protocol file.
         let extraNames = [first].extraOptionNames
         let actualOptions = first.reportedOptions(adding: extraNames)
         let defaultOptions = baseline.scenario.reportedOptions(adding: extraNames)
@@ -49,17 +50,22 @@ struct CommonOptions {
     }
 
     /// Returns the defaults that suit the kind of sweep, whose first combination is `first`.
+    ///
+    /// A preset or a protocol sets several options at once. With those values in the baseline, the
+    /// list shows its one name in their place.
     private static func baseline(for report: SweepReport, beginningWith first: Scenario) -> Baseline
     {
         var baseline = Baseline()
 
+        // Runs that end once the gossip has converged are compared with the preset `epidemic`.
         if report.endsAtConvergence {
             baseline.scenario = NamedScenario.epidemic.scenario
             baseline.shorthands = [Option(name: "preset", value: "epidemic")]
             baseline.basicNames = ["node-count", "topology", "gossip-mode"]
         }
 
-        // Textbook gossip, such as `push-pull`, is one name for several options.
+        // Textbook gossip, such as `push-pull`, is one name for several options. In an epidemic
+        // sweep, `gossip-mode` already tells the kind of gossip.
         if !report.isEpidemic, let gossipName = first.textbookGossipName {
             baseline.scenario = baseline.scenario.adoptingProtocol(called: gossipName)
             if report.combinations.allSatisfy({ $0.scenario.protocolName == gossipName }) {
@@ -67,7 +73,8 @@ struct CommonOptions {
             }
         }
 
-        // If the rule brings its own defaults, list the rule in place of them.
+        // A rule for spreading values may bring its own defaults: GossipSub turns anti-entropy off.
+        // A report on the latency and cost per delivery lists the rule in place of them.
         let ruleName = first.broadcastProtocol.rule.name
         if report.isAboutDeliveries, first.broadcastProtocol.traits.tuning.hasOwnDefaults,
             let rule = DisseminationRule.all.first(where: { $0.name == ruleName })
@@ -76,6 +83,7 @@ struct CommonOptions {
             baseline.basicNames.insert("dissemination")
         }
 
+        // An interval between values replaces the rate, and latencies per link replace the mean.
         if first.workload.valueInterval != nil { baseline.basicNames.remove("rate") }
         if !first.network.hasSingleMeanLatency { baseline.basicNames.remove("latency") }
         return baseline

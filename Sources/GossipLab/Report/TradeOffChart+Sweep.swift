@@ -7,6 +7,9 @@ import Text
 /// Each combination of options is a point. For `--topology grid,heap --batch-interval 0ms,50ms`,
 /// the numeric option labels the points (`50ms`), and each topology is a *series* with its own
 /// letter. A condition such as the value size may split the chart into several plots, or *panels*.
+///
+/// The axes show messages per operation against latency, unless the user has *chosen* other
+/// metrics. A point is on the Pareto *front* if no competing point beats it on both axes.
 extension TradeOffChart {
     // MARK: From a report
 
@@ -24,10 +27,12 @@ extension TradeOffChart {
             Series(name: group.key, sign: letter, points: group.elements.map(\.point))
         }
 
+        // Lines connect the points of a series along the numeric option, if there is one.
+        let numericOption = names.lineOption
         self.init(
-            series, isChallenge: report.isChallenge, hasLines: names.lineOption != nil,
+            series, isChallenge: report.isChallenge, hasLines: numericOption != nil,
             subtitle: Self.subtitle(of: report, names), axes: report.chosenAxes)
-        if hasChosenAxes, let option = names.lineOption { labelOptionName = "--\(option)" }
+        if hasChosenAxes, let numericOption { labelOptionName = "--\(numericOption)" }
     }
 
     /// Returns a point for each combination that has a mean on both axes.
@@ -108,7 +113,8 @@ extension TradeOffChart {
         }
 
         var lines: [String] = []
-        let heading = axes == nil ? "msgs/op" : yHeading
+        let hasDefaultAxes = axes == nil
+        let heading = hasDefaultAxes ? "msgs/op" : yHeading
         for (panel, plot) in zip(panels, plots) {
             lines.append(panel.name.isEmpty ? heading : "\(panel.name): \(heading)")
             for cells in plot.rows {

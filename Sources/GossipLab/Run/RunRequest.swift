@@ -9,7 +9,9 @@ import Text
 ///
 ///     --topology heap --seed 7      options alone
 ///     --do 'kill n3@2s end@9s'      a session that was typed
-///     --scenario session.json       a stored session, whose digest shows if a repetition is exact
+///     --scenario session.json       a stored session, which has a digest
+///
+/// A *digest* is a hash of a run's events. It shows whether a repetition is exact.
 struct RunRequest {
     /// The scenario, with the commands of the session as its script.
     private(set) var scenario: Scenario
@@ -22,15 +24,18 @@ struct RunRequest {
     /// Creates the request for a run of `scenario`, without any options.
     init(_ scenario: Scenario = Scenario()) { self.scenario = scenario }
 
-    /// Reads the options. If `isExact` is true, a stored session runs up to its last event, even if
-    /// no text of `--do` can express that. If `isJob` is true, the run belongs to a sweep, which
-    /// has checked the numbers of messages with its first seed.
+    /// Reads the options. Throws a `ValidationError` about the first mistake.
     ///
-    /// Throws a `ValidationError` about the first mistake.
+    /// - Parameters:
+    ///   - isExact: True to replay a stored session up to its very last event, even if no text of
+    ///     `--do` can express that end.
+    ///   - isJob: True if the run is one job of a sweep. The numbers of messages are then not
+    ///     checked, because the sweep has done so with its first seed.
     init(
         _ sessionOptions: SessionOptions, _ options: ScenarioOptions, isExact: Bool = false,
         isJob: Bool = false
     ) throws {
+        // A bare word stands for an option, as `heap` does for `--topology heap`.
         var sessionOptions = sessionOptions
         let options = try sessionOptions.moveBareWords(to: options)
         let session = try sessionOptions.session(with: options, checksMessages: !isJob)
@@ -78,8 +83,12 @@ struct RunRequest {
         Scenario.printWarnings([mismatch].compactMap(\.self))
     }
 
-    /// Returns the request to run instead if a stored session has not ended with its `digest`; nil
-    /// if it has. Throws a `ValidationError` unless the version may be the cause.
+    /// Compares the `digest` of the finished run with that of its stored session. Returns nil if
+    /// they agree or cannot be compared.
+    ///
+    /// If they differ, and the version that saved the session may have run it differently, returns
+    /// a request for the same commands at the same times. Any other difference throws a
+    /// `ValidationError`.
     func fallbackRequest(afterDigest digest: UInt64) throws -> RunRequest? {
         guard let session, let sessionOptions else { return nil }
         guard let fallback = try sessionOptions.fallbackSession(for: session, replayDigest: digest)

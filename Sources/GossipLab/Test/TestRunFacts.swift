@@ -47,7 +47,8 @@ struct TestRunFacts {
         return Fact("messages", parts.joined(separator: ", "))
     }
 
-    /// The messages per operation by outcome, and the parts of those that were not useful.
+    /// The messages per operation by outcome, such as useful or redundant, and then the kinds of
+    /// those that were not useful, such as acknowledgements.
     private var outcomeFacts: [Fact] {
         guard let findings = run.trafficFindings else { return [] }
         guard let outcomes = findings.outcomes else {
