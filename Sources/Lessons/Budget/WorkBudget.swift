@@ -12,7 +12,8 @@ import Text
 /// Parallel runs share a budget. The outcome does not depend on their order, because only the sum
 /// of their work counts.
 package final class WorkBudget: Sendable {
-    /// The limit for a chapter, or for an attempt at a puzzle: seconds of an optimized build.
+    /// The limit for a chapter, or for an attempt at a puzzle. An optimized build does this much
+    /// work in seconds.
     package static let chapterLimit = 5_000_000
     /// Reading a whole lesson may take as much work as running this many chapters.
     private static let chaptersPerLesson = 3
@@ -73,6 +74,7 @@ package final class WorkBudget: Sendable {
     /// is not counted yet.
     func checkCanAfford(_ work: Int) throws {
         let fits = spent + work <= limit
+        // Spending nothing still throws after a cancellation.
         try spend(fits ? 0 : work)
     }
 

@@ -8,6 +8,9 @@ import Text
 ///
 ///     link n0 n4
 ///     link n0 n8
+///
+/// A solution is either such *bare moves*, or a *command* with the moves after its option:
+/// `gossip-tui lesson lesson.md shortcut --solution 'link n0 n4, link n0 n8'`.
 struct SubmissionLineReader {
     struct Line {
         let number: Int
@@ -100,24 +103,37 @@ struct SubmissionLineReader {
         guard !hasOwnCommandOrLabel else { return nil }
 
         let nextHasOption = next.text.containsBytes(SolutionScanner.solutionOption)
-        if let command = scanner.commands(in: line.text).last {
-            guard !nextHasOption else { return nil }
 
-            // The line ends within the quotes or before them: `… --solution 'link n0 n4,`.
-            let lacksMoves =
-                command.solution.moves == nil || line.text.hasSuffix(SolutionScanner.solutionOption)
-            if lacksMoves { return .command }
-            return command.isUnquoted && scanner.beginsWithMove(next.text) ? .moves : nil
+        // 1. The line has a command with its option. A second option begins another solution.
+        if let command = scanner.commands(in: line.text).last {
+            if nextHasOption { return nil }
+            return continuation(ofCommand: command, endingLine: line, in: next)
         }
 
-        // The line ends before the option: `gossip-tui lesson lesson.md`.
+        // 2. The line has a command that ends before its option: `gossip-tui lesson lesson.md`.
         let beginsCommand =
             line.text.containsBytes("gossip-tui")
             || (line.text.containsBytes("lesson ") && nextHasOption)
         if beginsCommand { return .command }
 
+        // 3. Both lines have bare moves.
         guard !nextHasOption, scanner.beginsWithMove(next.text) else { return nil }
-        return scanner.bareMoves(inLine: line.text) == nil ? nil : .moves
+        let hasBareMoves = scanner.bareMoves(inLine: line.text) != nil
+        return hasBareMoves ? .moves : nil
+    }
+
+    /// Returns the way in which `next` continues the last `command` of `line`; nil if it does not.
+    private func continuation(
+        ofCommand command: SolutionScanner.Match, endingLine line: Line, in next: Line
+    ) -> Continuation? {
+        // `… --solution 'link n0 n4,`: the scanner finds no moves until the quote is closed.
+        if command.solution.moves == nil { return .command }
+
+        // `… --solution`
+        if line.text.hasSuffix(SolutionScanner.solutionOption) { return .command }
+
+        // `… --solution link n0 n4`: no quote has ended the moves.
+        return command.isUnquoted && scanner.beginsWithMove(next.text) ? .moves : nil
     }
 
     /// Returns true if `text` is a further item of a list of moves that begins with `first`, as

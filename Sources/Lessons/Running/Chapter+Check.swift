@@ -125,6 +125,7 @@ extension Chapter {
             mistakes.append(LessonError(line: puzzle.solutionLine, message))
         }
 
+        // The untouched cluster is the puzzle without any move.
         if let untouched = result.untouchedGrade, untouched.isSolved,
             !solution.beats(untouched, in: puzzle)
         {
@@ -141,6 +142,7 @@ extension Chapter {
     private func overflows(in result: ChapterResult) -> [LessonError] {
         var mistakes = texts.compactMap { overflow(of: $0, in: result) }
 
+        // The proof that no solution is better is the text of the lesson's line `optimal`.
         if let proof = puzzle?.proof, proof.wrapped(to: Self.textColumns).count > Self.taskRows {
             mistakes.append(LessonError(line: line, "shorten 'optimal' to \(Self.taskRows) lines"))
         }
