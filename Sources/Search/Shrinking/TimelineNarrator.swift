@@ -64,6 +64,7 @@ struct TimelineNarrator: Sendable {
             messageNumbers[reference] = message.number
         }
 
+        // A reply has the ID of its request in `in_reply_to`.
         guard let requestID = body.messageIDs.request else { return }
         let request = MessageReference(sender: message.destination, messageID: requestID)
         guard let requestNumber = messageNumbers[request] else { return }
