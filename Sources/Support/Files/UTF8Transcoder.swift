@@ -24,7 +24,7 @@ struct UTF8Transcoder: ~Copyable {
     /// The number of bytes needed to recognize every magic number and byte-order mark.
     private static var detectionLength: Int { 4 }
 
-    /// True if the bytes must not be transcoded, because the file will be modified.
+    /// True if the bytes must not be transcoded, because lines will be appended to the file.
     private let preservesBytes: Bool
     /// True if a file that begins with zeros counts as UTF-8, and is not refused.
     var allowsZeros = false
