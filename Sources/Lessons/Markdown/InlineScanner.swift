@@ -8,7 +8,8 @@
 struct InlineScanner {
     let scalars: [Unicode.Scalar]
     var position = 0
-    /// The start of the last run of backticks of each length.
+    /// The start of the last run of backticks of each length. It tells without a search whether a
+    /// code span is ever closed.
     private lazy var lastBacktickRuns: [Int: Int] = {
         var starts: [Int: Int] = [:]
         var index = 0

@@ -54,9 +54,9 @@ package struct Chapter: Hashable, Sendable {
 
     /// A multiple-choice question, at which the clock stops.
     ///
-    /// The introduction and the question share the picture at `instant`, so a lesson needs no time
-    /// for each. The question replaces the introduction on the screen. It should therefore repeat
-    /// the situation, and leave the mechanism to the explanation.
+    /// One time, `instant`, gives the picture for both the introduction and the question. The
+    /// question replaces the introduction on the screen. It should therefore repeat the situation,
+    /// and leave the mechanism to the explanation.
     package struct Question: Hashable, Sendable {
         /// One of the answers: ``- [x] after 600 ms `max = 600ms` ``.
         package struct Choice: Hashable, Sendable {

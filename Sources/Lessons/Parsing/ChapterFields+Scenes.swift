@@ -1,10 +1,9 @@
 import ArgumentParser
 import Engine
-import Files
 import Formats
 import Text
 
-/// Builds the clusters of a chapter, its *scenes*, and finds the time at which it ends.
+/// Builds the clusters of a chapter, its *scenes*.
 ///
 ///     scenario: --node-count 16
 ///     compare grid:
@@ -18,7 +17,6 @@ import Text
 extension ChapterFields {
     private static let maxNodeCount = 2_000
     private static let maxSceneCount = 4
-    private static let latestEnd = Instant.zero + .seconds(600)
 
     /// The scenario that `scenario:` changes: a grid of 25 nodes, exactly 100 ms apart, without
     /// clients or a time limit.
@@ -85,8 +83,7 @@ extension ChapterFields {
         for (index, field) in fields.enumerated() {
             let settings = try field.parse { text in
                 let words = try text.shellWords()
-                // Adding settings copies the faults so far, so each further field costs more.
-                try budget.spend(Self.optionsWork + index + Self.work(ofFilesIn: words))
+                try spendWork(ofOptions: words, afterFieldCount: index)
                 guard !words.contains("--do") else {
                     throw ValidationError("put the commands into a line of their own, 'do: …'")
                 }
@@ -142,112 +139,5 @@ extension ChapterFields {
     private static func unquoted(_ text: String) -> Substring {
         let isQuoted = text.count > 1 && text.first == text.last && "'\"".contains(text.prefix(1))
         return isQuoted ? text.dropFirst().dropLast() : text[...]
-    }
-
-    // MARK: Work
-
-    // Parsing counts against the lesson's `WorkBudget`, in the same unit as a run: events.
-
-    /// The work of parsing a list of options.
-    private static let optionsWork = 2_000
-    /// The work of parsing a line of commands, in addition to that of its words.
-    private static let commandLineWork = 1_000
-    /// The number of a file's bytes that count as one unit of work.
-    private static let fileBytesPerWork = 4
-
-    /// Counts the work of parsing `commands`: their words, the settings that they change, the files
-    /// that they name, and their edits of the topology.
-    private func spendWork(ofCommands commands: String, over scenario: Scenario) throws {
-        let words = commands.split { $0.isWhitespace || $0 == "@" || $0 == "," }.map(String.init)
-        let settingWords = words.filter { word in
-            Overlay.isFilelessTopology(word) || Setting(word: word) != nil
-        }
-        let editCount = words.count(where: { Scenario.editVerbs.contains($0) })
-        let nodeCount = scenario.nodeCount
-
-        let workPerWord = 20 + nodeCount / 20
-        try budget.spend(Self.commandLineWork + words.count * workPerWord)
-        try budget.spend(settingWords.count * Self.optionsWork)
-
-        if !settingWords.isEmpty || editCount > 0 {
-            // The name of a file may be in quotes, and a time may follow it.
-            let shellWords = try? commands.replacing("@", with: " ").shellWords()
-            try budget.spend(Self.work(ofFilesIn: shellWords ?? words))
-        }
-
-        // An edit builds all links. If the commands switch to another topology, its links are not
-        // known here, and are estimated from the pairs of nodes.
-        if editCount > 0 {
-            let switchesTopology = settingWords.contains {
-                $0 == "topology" || Overlay.isFilelessTopology($0)
-            }
-            let linkWork =
-                switchesTopology
-                ? nodeCount * nodeCount / 10 : scenario.overlay.work(nodeCount: nodeCount)
-            try budget.spend(editCount * (2 * linkWork + editCount))
-        }
-    }
-
-    /// Returns the work of reading the files that `words` name, with or without edits.
-    private static func work(ofFilesIn words: [String]) -> Int {
-        guard case .folder(let folder) = FileScope.current else { return 0 }
-
-        var work = 0
-        for name in words.flatMap(possibleFileNames(in:)) {
-            let size = FileVersion(path: "\(folder)/\(name)")?.size ?? 0
-            work += Int(size) / fileBytesPerWork
-        }
-        return work
-    }
-
-    /// Returns the files that `word` may name. For `--topology=towns.txt+n0-n3`, these are
-    /// `towns.txt+n0-n3`, and `towns.txt` without the edit.
-    private static func possibleFileNames(in word: String) -> Set<Substring> {
-        var value = word[...]
-        if word.hasPrefix("--") {
-            guard word.contains("=") else { return [] }
-            value = word.drop { $0 != "=" }.dropFirst()
-        }
-        return [value, value.prefix { $0 != "+" && $0 != "~" }]
-    }
-
-    // MARK: Times
-
-    private static func checkIsWithinLimit(_ instant: Instant) throws {
-        guard instant > latestEnd else { return }
-        throw ValidationError(
-            "a chapter lasts at most \(latestEnd.sinceStart.inSeconds.compactText) s")
-    }
-
-    /// Returns the time in the field with this key, such as `ask: 0.5`; nil if there is none.
-    func instant(_ key: String) throws(LessonError) -> Instant? {
-        guard let field = self[key] else { return nil }
-        return try field.parse { text in
-            let instant = try Instant(text: text)
-            try Self.checkIsWithinLimit(instant)
-            return instant
-        }
-    }
-
-    /// Returns the time of `until`. By default, runs with a time limit go to their end, and others
-    /// for 2 s after `ask` and the last command, which may be among `faults`.
-    func end(of scenes: [Chapter.Scene], faults: [Chapter.Cue]) throws(LessonError) -> Instant {
-        let lastCommand = (scenes.flatMap(\.cues) + faults).map(\.instant).max() ?? .zero
-
-        guard let until = self["until"], let end = try instant("until") else {
-            let haveTimeLimits = scenes.allSatisfy { $0.scenario.workload.timeLimit != nil }
-            if haveTimeLimits { return Self.latestEnd }
-            let questionTime = try instant("ask") ?? lastCommand
-            return max(lastCommand, questionTime) + .seconds(2)
-        }
-
-        guard end > lastCommand else {
-            throw until.error(
-                "'until' must be later than \(lastCommand.sinceStart.inSeconds.compactText) s")
-        }
-        if let ask = self["ask"], let questionTime = try instant("ask"), questionTime >= end {
-            throw ask.error("'ask' must be earlier than 'until', which is \(until.value)")
-        }
-        return end
     }
 }

@@ -13,6 +13,7 @@ package struct Grade: Hashable, Sendable {
     /// A condition of the goal in the run that is worst for it.
     package struct Finding: Hashable, Sendable {
         package let condition: Condition
+        /// The measured value of each quantity in that run.
         package let readings: Readings
         /// The index of that run, and its name: `from n0, n1 crashes`.
         fileprivate let runIndex: Int
@@ -88,38 +89,42 @@ extension Grade {
         throws
     {
         guard let puzzle = chapter.puzzle else { return nil }
-        try self.init(attempt, at: puzzle, until: chapter.end, measuring: [], within: budget)
+        try self.init(
+            screening: attempt, at: puzzle, until: chapter.end, measuring: [], within: budget)
     }
 
-    /// Grades the attempt with these moves, and also measures `others`.
+    /// Grades the attempt that the text `moves` describes, and also measures `others`.
     init(
         _ moves: String, at puzzle: Puzzle, until end: Instant, measuring others: [Quantity],
         within budget: WorkBudget
     ) throws {
         let attempt =
             moves.isEmpty ? puzzle.emptyAttempt : try puzzle.attempt(moves, within: budget)
-        try self.init(attempt, at: puzzle, until: end, measuring: others, within: budget)
+        try self.init(screening: attempt, at: puzzle, until: end, measuring: others, within: budget)
     }
 
-    /// Grades `attempt` with all seeds, or only with the first if it fails there and the others
-    /// would take long. A wasteful attempt is thus not solved, instead of exceeding the budget.
+    /// Screens `attempt` with the puzzle's first seed, and then grades it with all seeds.
+    ///
+    /// If it fails with the first seed and the others would take long, that grade stands. A
+    /// wasteful attempt is thus not solved, instead of exceeding the budget.
     private init(
-        _ attempt: Attempt, at puzzle: Puzzle, until end: Instant, measuring others: [Quantity],
-        within budget: WorkBudget
+        screening attempt: Attempt, at puzzle: Puzzle, until end: Instant,
+        measuring others: [Quantity], within budget: WorkBudget
     ) throws {
         func grade(seedCount: Int) throws -> (grade: Grade, work: Int) {
             var puzzle = puzzle
             puzzle.seedCount = seedCount
             return try budget.withChapterBudget { chapterBudget in
                 let grade = try Grade(
-                    attempt, at: puzzle, until: end, measuring: others, chapterBudget: chapterBudget
-                )
+                    inAllRuns: attempt, at: puzzle, until: end, measuring: others,
+                    within: chapterBudget)
                 return (grade, chapterBudget.spent)
             }
         }
 
         let firstSeed = try grade(seedCount: 1)
-        let isCostly = firstSeed.work * puzzle.seedCount > WorkBudget.chapterLimit / 10
+        let expectedWork = firstSeed.work * puzzle.seedCount
+        let isCostly = expectedWork > WorkBudget.chapterLimit / 10
         if puzzle.seedCount == 1 || (isCostly && !firstSeed.grade.isSolved) {
             self = firstSeed.grade
         } else {
@@ -127,10 +132,10 @@ extension Grade {
         }
     }
 
-    /// Grades `attempt` in all runs of `puzzle`.
+    /// Grades `attempt` in all runs of `puzzle`, within the `budget` of one chapter.
     private init(
-        _ attempt: Attempt, at puzzle: Puzzle, until end: Instant, measuring others: [Quantity],
-        chapterBudget budget: WorkBudget
+        inAllRuns attempt: Attempt, at puzzle: Puzzle, until end: Instant,
+        measuring others: [Quantity], within budget: WorkBudget
     ) throws {
         // The latency decides which run is shown if none fails.
         let latency = Quantity(.timeToAllNodes(1))
@@ -185,7 +190,8 @@ extension Grade {
     }
 
     /// Returns `condition` in its worst run. A run that misses the condition is worse than a run
-    /// that meets it; otherwise the run with the greater `excess` is worse.
+    /// that meets it; otherwise the worse run has the greater `excess`, which grows as the
+    /// quantity moves to the wrong side of its limit.
     private static func worstFinding(for condition: Condition, in runs: [Run]) -> Finding {
         let isMet = runs.map { condition.holds(in: $0.readings) }
         let excess = runs.map { condition.excess(in: $0.readings) }
@@ -209,5 +215,6 @@ extension Grade {
 }
 
 extension Condition {
+    /// False if the topology, the settings or the moves alone decide the condition.
     fileprivate var dependsOnRun: Bool { quantities.contains(where: \.metric.dependsOnRun) }
 }

@@ -1,0 +1,88 @@
+import Engine
+import Files
+import Formats
+import Text
+
+/// Counts the parsing of a chapter's options and commands against the lesson's `WorkBudget`.
+///
+/// The *work* of parsing is an estimate, in the same unit as that of a run: events. Spending more
+/// than the budget has left throws.
+extension ChapterFields {
+    /// The work of parsing a list of options.
+    private static let optionsWork = 2_000
+    /// The work of parsing a line of commands, in addition to that of its words.
+    private static let commandLineWork = 1_000
+    /// The number of a file's bytes that count as one unit of work.
+    private static let fileBytesPerWork = 4
+
+    /// Counts the work of parsing a field with the options in `words`, such as `--topology ring`,
+    /// and of adding them to those of the scene's earlier fields.
+    func spendWork(ofOptions words: [String], afterFieldCount earlierCount: Int) throws {
+        // Adding settings copies the faults so far, so each further field costs more.
+        try budget.spend(Self.optionsWork + earlierCount + Self.work(ofFilesIn: words))
+    }
+
+    /// Counts the work of parsing `commands`, such as `heap@1 link n0 n5@2`: their words, the
+    /// settings that they change (`heap`), the files that they name, and their edits of the
+    /// topology (`link`).
+    func spendWork(ofCommands commands: String, over scenario: Scenario) throws {
+        let words = commands.split { $0.isWhitespace || $0 == "@" || $0 == "," }.map(String.init)
+        let settingWords = words.filter { word in
+            Overlay.isFilelessTopology(word) || Setting(word: word) != nil
+        }
+        let editCount = words.count(where: { Scenario.editVerbs.contains($0) })
+
+        let workPerWord = 20 + scenario.nodeCount / 20
+        try budget.spend(Self.commandLineWork + words.count * workPerWord)
+        try budget.spend(settingWords.count * Self.optionsWork)
+
+        if !settingWords.isEmpty || editCount > 0 {
+            // The name of a file may be in quotes, and a time may follow it.
+            let shellWords = try? commands.replacing("@", with: " ").shellWords()
+            try budget.spend(Self.work(ofFilesIn: shellWords ?? words))
+        }
+
+        if editCount > 0 {
+            let linkWork = Self.workOfBuildingLinks(of: scenario, changedBy: settingWords)
+            let workPerEdit = 2 * linkWork + editCount
+            try budget.spend(editCount * workPerEdit)
+        }
+    }
+
+    /// Returns the work of building all links of the topology, as each edit does.
+    private static func workOfBuildingLinks(
+        of scenario: Scenario, changedBy settingWords: [String]
+    ) -> Int {
+        let nodeCount = scenario.nodeCount
+        let switchesTopology = settingWords.contains {
+            $0 == "topology" || Overlay.isFilelessTopology($0)
+        }
+
+        // The links of another topology are not known here, so estimate from the pairs of nodes.
+        if switchesTopology { return nodeCount * nodeCount / 10 }
+        return scenario.overlay.work(nodeCount: nodeCount)
+    }
+
+    /// Returns the work of reading the files that `words` name, with or without edits.
+    private static func work(ofFilesIn words: [String]) -> Int {
+        guard case .folder(let folder) = FileScope.current else { return 0 }
+
+        var work = 0
+        for name in words.flatMap(possibleFileNames(in:)) {
+            let size = FileVersion(path: "\(folder)/\(name)")?.size ?? 0
+            work += Int(size) / fileBytesPerWork
+        }
+        return work
+    }
+
+    /// Returns the files that `word` may name. For `--topology=towns.txt+n0-n3`, these are
+    /// `towns.txt+n0-n3`, and `towns.txt` without the edit.
+    private static func possibleFileNames(in word: String) -> Set<Substring> {
+        var value = word[...]
+        if word.hasPrefix("--") {
+            guard word.contains("=") else { return [] }
+            value = word.drop { $0 != "=" }.dropFirst()
+        }
+        return [value, value.prefix { $0 != "+" && $0 != "~" }]
+    }
+}
