@@ -43,7 +43,7 @@ struct GraphBuilder {
     var line = 0
     /// True if the file calls the graph directed, although each link may have its reverse.
     var isDeclaredDirected = false
-    /// True if semicolons separate the cells.
+    /// True if semicolons separate the cells. It helps later to tell a latency's decimal mark.
     var hasSemicolons = false
     var warnings: [GraphFileError] = []
 

@@ -29,7 +29,8 @@ package enum GraphFormat: String, CaseIterable, Sendable {
     ///
     /// 1. XML is GraphML, and `graph [` with a key is GML.
     /// 2. A format that is known but not read, such as Pajek, is an error.
-    /// 3. An object or an array is JSON, unless it is in the notation of a programming language.
+    /// 3. An object or an array is JSON, unless it is in the notation of a programming language,
+    ///    such as `{0: [1], 1: [0]}` or `[(0, 1), (1, 2)]`.
     /// 4. A file that begins like a Graphviz graph is DOT.
     /// 5. Any other file consists of rows. It is `edgeList` here, and `RowFileParser` looks closer.
     init(of bytes: [UInt8]) throws(GraphFileError) {

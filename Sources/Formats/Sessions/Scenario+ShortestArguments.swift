@@ -12,8 +12,10 @@ extension Scenario {
         var scenario: Scenario
     }
 
-    /// The options of a preset with a failure detector that the dashboard runs without its time
-    /// limit; nil for any other scenario.
+    /// The options for a scenario that is a preset with a failure detector, such as
+    /// `memberlist-lan`, but without a time limit, as the dashboard runs it; otherwise nil.
+    ///
+    /// No option lifts a time limit, so these options describe the scenario with the usual limit.
     var endlessPresetArguments: [String]? {
         guard detectsFailures, workload.timeLimit == nil else { return nil }
 
@@ -70,7 +72,10 @@ extension Scenario {
         let presets = NamedScenario.all.map {
             LineStart(options: ["--preset", $0.name], scenario: $0.scenario)
         }
-        let chosen = presets.filter { $0.options.last == preset }
+        let chosen = presets.filter { start in
+            let presetName = start.options.last
+            return presetName == preset
+        }
 
         if let challenge {
             var start = chosen.first ?? LineStart(options: [], scenario: Scenario())
@@ -93,6 +98,8 @@ extension Scenario {
         for setting in Setting.all.dropFirst() {
             let name = setting.name
             if isSettingNeedless(name, withTopology: topology) { continue }
+
+            // A protocol that may miss nodes gets a longer recovery period by default.
             if name == "recovery", broadcastProtocol.traits.sending.mayMissNodesWithoutFaults {
                 implied.recovery = recoveryForExchanges
             }
@@ -100,6 +107,7 @@ extension Scenario {
             let value = setting.value(self)
             guard value != setting.value(implied) else { continue }
 
+            // A topology or a file has its own text as an argument.
             let topologyOrFile = name == Setting.topology.name ? topology : fileArgument(of: name)
             if let topologyOrFile {
                 arguments += ["--\(name)", topologyOrFile]
@@ -107,13 +115,21 @@ extension Scenario {
             }
 
             arguments += value.arguments(of: name)
-            if name == Setting.protocolFile.name {
-                implied.broadcastProtocol.antiEntropy = nil
-            } else if !setting.isRepeatable {
-                setting.givenSetting(value)?.apply(&implied)
-            }
+            implied.adoptImplications(of: setting, value)
         }
         return arguments
+    }
+
+    /// Updates the defaults in this scenario, once a line has given `value` to `setting`.
+    ///
+    /// A protocol file is not loaded for that, and counts as a protocol without anti-entropy. The
+    /// repeatable options, `--fault` and `--set`, change nothing here.
+    private mutating func adoptImplications(of setting: Setting, _ value: SettingValue) {
+        if setting.name == Setting.protocolFile.name {
+            broadcastProtocol.antiEntropy = nil
+        } else if !setting.isRepeatable, let assignment = setting.givenSetting(value) {
+            assignment.apply(&self)
+        }
     }
 
     /// Returns true if the argument `topology` already decides the setting called `name`.

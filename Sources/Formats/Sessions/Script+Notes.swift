@@ -5,6 +5,7 @@ import Engine
 extension Script {
     /// Returns the notes for a run of `scenario`.
     func notes(in scenario: Scenario) -> [String] {
+        // A cut between `*` and a list of nodes isolates each of them, and makes no two sides.
         let isolationNote = fixedCommands.isolationNote(in: scenario)
         let editNote = randomTopologyNote(in: scenario)
         let idleEndNote = wrongVerbNote(in: scenario) ?? idleHealNote(in: scenario)
@@ -23,6 +24,7 @@ extension Script {
     ///     the topology is random, so 'link n0 n1' has no effect with seeds that draw this link
     private func randomTopologyNote(in scenario: Scenario) -> String? {
         for step in steps {
+            // Only an edit of a random topology is an `.edit`; any other is a `.fixed` command.
             guard case .edit(let edit) = step.command else { continue }
 
             let command = scenario.commandText(for: edit)
@@ -42,7 +44,8 @@ extension Script {
     private func wrongVerbNote(in scenario: Scenario) -> String? {
         guard !scenario.hasFaults else { return nil }
 
-        // The verbs that would end the faults so far.
+        // The verbs that would end the faults so far: `restart` for a kill, `resume` for a pause,
+        // and `heal` for a fault of links.
         var fittingVerbs: [FaultEnd] = []
         for step in steps {
             for command in step.command.resolved(in: scenario) {

@@ -2,9 +2,12 @@ package import Engine
 
 /// Sessions as arguments of a command line: options of a scenario, and `--do` with the commands and
 /// their times, such as `heap@2 cut n0-n9|n10-n24@5.1 heal@8 end@9`.
+///
+/// An *endless* run has no time limit, and begins with an automatic *first broadcast*. A line may
+/// name an earlier release, and then gets its *models*: the ways in which it ran a scenario.
 extension Session {
-    /// Creates a session of `scenario` from the text of `--do`. Unless the text names an earlier
-    /// version, the models are today's.
+    /// Creates a session of `scenario` from the text of `--do`. The models are today's unless the
+    /// text names an earlier release; no release is guessed from the way the line looks.
     ///
     /// Throws a `ValidationError` that says what is wrong.
     init(commandText text: String, in scenario: Scenario) throws {
@@ -26,6 +29,7 @@ extension Session {
     ///
     ///     ["--challenge", "3c", "--protocol", "hub", "--do", "heap@1 end@9"]
     package var arguments: [String]? {
+        // The options: those of a preset that runs endlessly, or with the challenge, or plain.
         let endlessPreset = scenario.endlessPresetArguments
         let withChallenge = challenge.flatMap { scenario.shortestArguments(challenge: $0) }
         guard let options = endlessPreset ?? withChallenge ?? scenario.shortestArguments() else {
@@ -33,6 +37,7 @@ extension Session {
         }
         guard let lines = timedLines, !lines.contains(where: \.isLongGraph) else { return nil }
 
+        // The value of `--do`.
         var words: [String] = []
         if !engine.hasSameEvents(as: .current) {
             words.append("\(SessionLine.enginePrefix)\(engine.number)")
@@ -58,6 +63,7 @@ extension PlannedRun {
     /// release (see `LegacyLineDetector`).
     package func linePrefixWords(hasEnd: Bool, isEndless: Bool) -> [String] {
         var words: [String] = []
+        // `modelsOfUnmarkedLines` would change this run if its line were taken for an old one.
         let mayLookOld = hasEnd && !modelsOfUnmarkedLines.isEmpty
         if mayLookOld { words.append("\(SessionLine.versionPrefix)\(ReleaseNumber.current)") }
         if isEndless { words.append(SessionLine.endlessKeyword) }

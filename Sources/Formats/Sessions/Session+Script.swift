@@ -6,8 +6,9 @@ package import Engine
 /// A session's `entries` are the commands of one run, such as "kill n2, n5 and n7". A `Script` is a
 /// part of the scenario, and may leave the choice of nodes to each run, as in `kill 30%@1`.
 extension Session {
-    /// Returns the scenario with the session's commands as its script, which files and commands can
-    /// express. Throws a `ValidationError`.
+    /// Returns the scenario with the session's commands as its script: as they were typed in
+    /// `--do`, or else as they were recorded. The script has a text, so a file or a command line
+    /// can contain it. Throws a `ValidationError`.
     package func scriptedScenario() throws -> Scenario {
         // A run that finished by itself may take longer with another seed.
         let scriptEnd = isFinished ? nil : end?.instant
@@ -20,8 +21,11 @@ extension Session {
         try scenario(with: recordedScript(endingAt: end?.instant, joinsNodes: false))
     }
 
-    /// Returns the scenario that repeats a stored session up to its last event. Unlike the result
-    /// of `scriptedScenario()`, its script may have no text. Throws a `ValidationError`.
+    /// Returns the scenario that repeats a stored session up to its last event. Throws a
+    /// `ValidationError`.
+    ///
+    /// This also works where `scriptedScenario()` cannot write the commands as text. The script
+    /// then has only its steps, which is enough to run it.
     package func replayScenario() throws -> Scenario {
         try checkEnd()
         guard hasActivity else { return scenario }
@@ -52,8 +56,8 @@ extension Session {
         return Script("", steps: steps, end: nil)
     }
 
-    /// Returns the script of the `entries`; nil if the first broadcast of an endless run is
-    /// missing, as in the scenes of a lesson.
+    /// Returns the script of the `entries`. A run without a time limit begins with an automatic
+    /// `firstBroadcast`; the result is nil if the entries lack that, as in the scenes of a lesson.
     ///
     /// If `joinsNodes` is true, the entries that restart or resume every node become one command.
     func recordedScript(endingAt end: Instant?, joinsNodes: Bool = true) -> Script? {
@@ -81,7 +85,8 @@ extension Session {
         return writer.script(endingAt: end)
     }
 
-    /// Returns `restart` or `resume` if the first of `entries` give it to all nodes at one instant.
+    /// Returns a plain `restart` if `entries` begin with `restart n0`, `restart n1` and so on for
+    /// all nodes, at one instant. The same goes for `resume`. Otherwise returns nil.
     private func commandForAllNodes(
         startingWith entries: ArraySlice<RunHistory.Entry>
     ) -> ScriptCommand? {
@@ -99,8 +104,8 @@ extension Session {
         return isForAll ? command : nil
     }
 
-    /// Returns the scenario with `script`. Throws a `ValidationError` if the session needs a script
-    /// and `script` is nil, or if the scenario has one already.
+    /// Returns the scenario with `script`, or unchanged if nothing has happened in the session.
+    /// Throws a `ValidationError` if a script is needed, but is nil or would replace another.
     private func scenario(with script: Script?) throws -> Scenario {
         try checkEnd()
         guard hasActivity else { return scenario }
@@ -123,6 +128,7 @@ extension Session {
         let suggestedEnd = lastSecond < usualSeconds ? usualSeconds : lastSecond + usualSeconds
 
         var advice = "add one, such as end@\(suggestedEnd) after the commands"
+        // With an end, a line may need `version=…`, or it is taken for that of an earlier release.
         if let versionWord = plannedRun.linePrefixWords(hasEnd: true, isEndless: false).first {
             advice += " with \(versionWord) before them"
         }

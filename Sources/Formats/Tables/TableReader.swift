@@ -36,7 +36,8 @@ struct TableReader {
     private mutating func readSeparatorDeclaration() {
         let keyword = "sep="
         let keywordLength = keyword.utf8.count
-        let lineStart = bytes[position...].prefix(12).prefix { $0 != .lineFeed }
+        let searchedByteCount = 12
+        let lineStart = bytes[position...].prefix(searchedByteCount).prefix { $0 != .lineFeed }
         let declaration = lineStart.filter { $0.ascii != "\"" }
         guard declaration.count > keywordLength,
             String(decoding: declaration[..<keywordLength], as: UTF8.self).lowercased() == keyword
@@ -49,8 +50,12 @@ struct TableReader {
         skipLine()
     }
 
-    /// Unless the file names its separator, chooses the one with which `isWellSplit` is true for
-    /// most of the first rows. If there is none, the separator stays, at first white space.
+    /// Chooses the separator with which `isWellSplit` is true for most of the first rows. Nothing
+    /// changes if the file names its separator, or if no candidate splits half of these rows well.
+    ///
+    /// The dialect's separators are tried in order of preference. In `a;b;1,5`, both `;` and `,`
+    /// split the row, but the comma is a decimal mark. So a later candidate needs a clear lead:
+    /// over 1.5 times as many rows.
     mutating func detectSeparator(isWellSplit: (TableRow) -> Bool) {
         guard !isSeparatorDeclared else { return }
 
@@ -61,7 +66,6 @@ struct TableReader {
             let wellSplitCount = sample.count(where: isWellSplit)
 
             let splitsAtLeastHalf = 2 * wellSplitCount >= sample.count
-            // A later candidate may be a decimal comma, so it needs over 1.5 times as many rows.
             let hasClearLead = 2 * wellSplitCount > 3 * bestCount
             if splitsAtLeastHalf && hasClearLead {
                 separator = candidate
@@ -73,8 +77,8 @@ struct TableReader {
     /// Makes white space separate the fields, unless the file names its separator.
     mutating func separateAtWhiteSpace() { if !isSeparatorDeclared { separator = nil } }
 
-    /// Returns the first of the dialect's separators that the next row has outside quotes, without
-    /// advancing; nil if it has none.
+    /// Returns the separator that the dialect prefers among those that the next row has outside
+    /// quotes, without advancing; nil if it has none. For `a,b;c`, that is `;` if it ranks higher.
     private func separatorOfRow() -> Unicode.Scalar? {
         var reader = self
         // The index of the best separator so far; beyond the last while there is none.
@@ -165,9 +169,12 @@ struct TableReader {
     private var isAtCommentLine: Bool {
         guard dialect.comments == .betweenFields else { return isAtCommentAnywhere }
 
-        // A first column may be called '#', as in `#,source,target`.
-        let isColumn = peek(1) == separator && separator != "\t"
-        return peek() == "%" || isAtComment(afterBlank: !isColumn)
+        if peek() == "#" {
+            // A first column may be called '#', as in `#,source,target`.
+            let isColumnName = peek(1) == separator && separator != "\t"
+            return !isColumnName && !isAtSpreadsheetError
+        }
+        return peek() == "%" || (peek() == "/" && peek(1) == "/")
     }
 
     /// Returns true at a comment after a field, as in `a b # slow` or `a b // slow`. With a
@@ -265,20 +272,21 @@ struct TableReader {
         let start = position
         let firstLine = line
         let maySpanLines = separator != nil || dialect.hasSeparatorPerRow
-        var (text, isClosed) = readToClosingMark(acrossLines: maySpanLines)
+        var quote = readToClosingMark(acrossLines: maySpanLines)
 
         // A stray quotation mark has swallowed the lines below it, so read its own line again.
         let isStray =
-            line > firstLine && (!isClosed || (dialect.expectsStrayQuotes && !isQuoteAtFieldEnd))
+            line > firstLine
+            && (!quote.isClosed || (dialect.expectsStrayQuotes && !isQuoteAtFieldEnd))
         if isStray {
             position = start
             line = firstLine
-            (text, isClosed) = readToClosingMark(acrossLines: false)
+            quote = readToClosingMark(acrossLines: false)
         }
-        if !isClosed { lineOfOpenQuote = lineOfOpenQuote ?? firstLine }
+        if !quote.isClosed { lineOfOpenQuote = lineOfOpenQuote ?? firstLine }
 
-        guard let transform = dialect.inlineQuoteTransform else { return text }
-        return Array(transform(String(decoding: text, as: UTF8.self)).utf8)
+        guard let transform = dialect.inlineQuoteTransform else { return quote.text }
+        return Array(transform(String(decoding: quote.text, as: UTF8.self)).utf8)
     }
 
     /// True if what follows a closing quotation mark is a blank, a line break or a separator.

@@ -79,7 +79,8 @@ struct DOTGraph {
     /// True if a second edge between two nodes only changes the attributes of the first.
     var isStrict = false
     var builder = GraphBuilder()
-    /// True if two names differ only in their escapes, and so have become one node.
+    /// True if two names differ only in their escapes, as `"a\\b"` and `"a\b"` do, and so have
+    /// become one node. The parser then reads the file again with `keepsEscapes`.
     private(set) var hasMergedNames = false
     /// The node of each mention, in the order of the file.
     private(set) var mentions: [Int] = []

@@ -113,9 +113,10 @@ extension GraphJSONParser {
     /// Returns the format of `table`, by the first rule that applies:
     ///
     /// 1. The user has given one of `formats`, or there is only one.
-    /// 2. The cells prove a format.
-    /// 3. Only one format fits the cells.
-    /// 4. Several formats fit, and the rows could be links: an edge list, with a warning.
+    /// 2. The cells prove a format: `[[1], [0, 2], [1]]` lists each link at both of its ends.
+    /// 3. Only one format fits the cells: `[["a", "b"], ["b", "c"]]` can only be links.
+    /// 4. Several formats fit, and the rows could be links: an edge list, with a warning. For
+    ///    example, `[[1, 2], [2, 3], [3, 0], [0, 1]]` could also be neighbour lists.
     ///
     /// Any other doubt throws.
     mutating func detectFormat(
@@ -128,16 +129,18 @@ extension GraphJSONParser {
         let evidence = JSONTableEvidence(table, allowsEdgeList: allowsEdgeList)
         if let proven = evidence.provenFormat { return proven }
 
-        // If no key such as 'adjacency' says that the rows belong to nodes, it is not enough that
-        // the other formats do not fit.
+        // An edge list is allowed unless a key such as 'adjacency' gives each row to a node. If it
+        // is allowed, another format needs more evidence than being the only one that fits.
         var fitting = evidence.fittingFormats
         if allowsEdgeList {
+            // Lists must contain the numbers of rows, unlike `[["a"], ["b", "c"]]`.
             if fitting == [.neighborList] && !evidence.areListsOfIndices {
                 throw makeError(
                     "the rows are neither links of two nodes, nor the neighbours of the nodes 0 to "
                         + "\(evidence.rowCount - 1), nor a square matrix: write "
                         + #"[["a", "b"], ["b", "c"]] or {"a": ["b"], "b": ["a"]}"#, at: table)
             }
+            // A square that is not a proven matrix is left to the user's choice, below.
             if fitting == [.matrix] { fitting = [.edgeList, .matrix] }
         }
         if fitting.count == 1 { return fitting[0] }
