@@ -157,8 +157,9 @@ struct LessonCommand: ParsableCommand {
             try StandardOutput.writeLine(line.trimmingTrailingBlanks)
         }
 
+        let fileName = self.lesson
         for remark in lesson.remarks {
-            try StandardOutput.writeLine(remark.diagnostic(asRemarkIn: self.lesson))
+            try StandardOutput.writeLine(remark.diagnostic(asRemarkIn: fileName))
         }
         guard mistakes.isEmpty else { throw report(mistakes) }
 

@@ -7,6 +7,9 @@ import Text
 /// A row has the version, the options of a run's scenario, and its metrics. Options and metrics
 /// alternate in groups, because a later version must not move the columns of an earlier one.
 /// `header` and `row(of:_:by:)` list the groups in the same order.
+///
+/// A scenario's `csvColumns` are its options in three groups, by age: the `first` are those of
+/// version 0.4.0, and the `later` and the `newest` have followed.
 struct RunTable {
     /// The statistics of the numbers that protocol files record.
     private let recordedMetrics: [Metric]
@@ -41,10 +44,11 @@ struct RunTable {
             ["latency-map-text", "digest", "valid"],
             Metric.basicColumns.map(\.exportKey),
             ["engine"],
-            Self.laterOptions(
-                options.later.map(\.name), around: Self.reachAndRounds.map(\.exportKey)),
+            options.later.map(\.name).inserting(
+                Self.reachAndRounds.map(\.exportKey), at: Self.indexOfReachAndRounds),
             Metric.deliveryColumns.map(\.exportKey),
-            Self.newestOptions(options.newest.map(\.name), around: recordedMetrics.map(\.name)),
+            options.newest.map(\.name).inserting(
+                recordedMetrics.map(\.name), at: Self.indexOfRecordedMetrics),
             Metric.allCoverageMetrics.map(\.exportKey),
             extraQuantities.map(\.readingKey),
         ]
@@ -67,10 +71,11 @@ struct RunTable {
             [latencyMapText, outcome.digest.digestText, validity],
             Metric.basicColumns.map(cell),
             ["\(origin.engine.number)"],
-            Self.laterOptions(
-                options.later.map(\.value.text), around: Self.reachAndRounds.map(cell)),
+            options.later.map(\.value.text).inserting(
+                Self.reachAndRounds.map(cell), at: Self.indexOfReachAndRounds),
             Metric.deliveryColumns.map(cell),
-            Self.newestOptions(options.newest.map(\.value.text), around: recordedMetrics.map(cell)),
+            options.newest.map(\.value.text).inserting(
+                recordedMetrics.map(cell), at: Self.indexOfRecordedMetrics),
             Metric.allCoverageMetrics.map(cell),
             extraQuantities.map { outcome.value(of: $0)?.compactText ?? "" },
         ]
@@ -79,27 +84,24 @@ struct RunTable {
 
     // MARK: Metrics among the options
 
-    /// The number of the later options that version 0.6.0 had.
-    private static var countBeforeRounds: Int { 19 }
+    // Two groups of options have grown since metrics were put after them. The metrics keep their
+    // columns, and so stand in the middle of these groups.
 
-    /// The number of the newest options that version 0.9.0 had.
-    private static let countBeforeRecorded = Scenario().csvColumns.newest.prefix {
+    /// The place of the reach and the rounds among the `later` options: after those of version
+    /// 0.6.0.
+    private static var indexOfReachAndRounds: Int { 19 }
+
+    /// The place of the recorded metrics among the `newest` options: after those of version 0.9.0.
+    /// The first option that this version lacked is `batch-clock`.
+    private static let indexOfRecordedMetrics = Scenario().csvColumns.newest.prefix {
         $0.name != "batch-clock"
     }.count
+}
 
-    /// Inserts the `cells` for the reach and the rounds after the options of version 0.6.0, so that
-    /// later options do not move them.
-    private static func laterOptions(_ options: [String], around cells: [String]) -> [String] {
-        let before = Array(options.prefix(countBeforeRounds))
-        let after = Array(options.dropFirst(countBeforeRounds))
+extension [String] {
+    fileprivate func inserting(_ cells: [String], at index: Int) -> [String] {
+        let before = Array(prefix(index))
+        let after = Array(dropFirst(index))
         return before + cells + after
-    }
-
-    /// Inserts the `cells` for recorded metrics after the options of version 0.9.0, for the same
-    /// reason.
-    private static func newestOptions(_ options: [String], around cells: [String]) -> [String] {
-        var row = options
-        row.insert(contentsOf: cells, at: countBeforeRecorded)
-        return row
     }
 }

@@ -1,10 +1,11 @@
-import ArgumentParser
 import Engine
 import Formats
 import Maelstrom
 
-/// The place of a run in its sweep. Its line has it as the member `sweep`, so that a report needs
-/// nothing but lines:
+/// The place of a run in its sweep.
+///
+/// A sweep stores each run as one *line* of JSON. The job is the member `sweep` of that line, so
+/// that a report on the sweep can be made from the lines alone:
 ///
 ///     "sweep":{"id":"9f2c…","combinations":2,"seeds":"42..61","arguments":[…],"run":5}
 ///
@@ -27,7 +28,7 @@ struct SweepJob: Hashable {
     var shard: Shard?
 
     /// The members of the outline and of the job, without those that have no value.
-    private var members: [(key: String, value: JSONValue)] {
+    var members: [(key: String, value: JSONValue)] {
         let ownMembers: [(String, JSONValue?)] = [
             ("run", JSONValue(runNumber)),
             ("shard", shard.map { .string("\($0)") }),
@@ -56,6 +57,7 @@ struct SweepJob: Hashable {
     func line(measuring report: RunReport, while isWanted: () -> Bool) throws -> JSONValue? {
         let quantities = try SweepCriteria(parsing: outline.criteria).requiredQuantities
         guard let outcome = RunOutcome(report, measuring: quantities, while: isWanted) else {
+            // A plain `nil` could also be JSON's null.
             return .none
         }
         return line(of: report, outcome)
@@ -72,54 +74,6 @@ extension SweepJob {
             outline: outline, runNumber: number, preset: json.string(at: "preset"),
             challenge: json.string(at: "challenge").flatMap(BroadcastChallenge.named),
             shard: json.string(at: "shard").flatMap { try? Shard(parsing: $0) })
-    }
-
-    // MARK: The value of --job
-
-    /// The members as one word, in which `+` begins each element of a list:
-    ///
-    ///     id=9f2c…:combinations=2:seeds=42..61:arguments=+--topology+grid,heap:run=5
-    ///
-    /// It needs no quotes, which a list of jobs would lose in `xargs` or in `$(sed -n 5p jobs)`.
-    var argument: String {
-        let withoutEmptyLists = members.filter { $0.value != [] }
-        let fields = withoutEmptyLists.map { "\($0.key)=\(Self.fieldText(of: $0.value))" }
-        return fields.joined(separator: ":")
-    }
-
-    private static func fieldText(of value: JSONValue) -> String {
-        switch value {
-        case .array(let elements): elements.map { "+" + fieldText(of: $0) }.joined()
-        case .string(let string): string.percentEncoded(keeping: "-,/")
-        default: value.description
-        }
-    }
-
-    /// Parses a `word` in the form of `argument`. Throws a `ValidationError` if it is none.
-    init(argument word: String) throws {
-        let members = word.split(separator: ":").map(Self.member(inField:))
-        guard let job = SweepJob(JSONValue(members: members)) else {
-            throw ValidationError("it must be as 'gossip-lab sweep --list-jobs' has printed it")
-        }
-
-        // Parsing the goals and axes reports any mistake in them.
-        _ = try SweepCriteria(parsing: job.outline.criteria)
-        self = job
-    }
-
-    /// Parses a number (`run=5`), a text (`seeds=42..61`) or a list (`arguments=+--rate+1,2`).
-    private static func member(inField field: Substring) -> (String, JSONValue) {
-        let key = String(field.prefix { $0 != "=" })
-        let text = field.dropFirst(key.count + 1)
-        if ["combinations", "run"].contains(key) {
-            guard let number = Int(text) else { return (key, .null) }
-            return (key, JSONValue(number))
-        }
-
-        let pieces = text.split(separator: "+", omittingEmptySubsequences: false)
-            .map { JSONValue.string($0.percentDecoded) }
-        let isList = pieces.count > 1
-        return (key, isList ? .array(Array(pieces.dropFirst())) : pieces[0])
     }
 }
 

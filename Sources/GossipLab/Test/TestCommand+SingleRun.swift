@@ -27,7 +27,8 @@ extension TestCommand {
             switch try attempt(plan) {
             case .ended(let result): return result
             case .inconclusive(let rerun):
-                // Only the second start shows if tracing has kept the nodes from getting ready.
+                // Virtual time needs the nodes to be traced. After a failed start, only the rerun
+                // shows whether tracing was to blame, so there is nothing to announce yet.
                 if rerun.cause != .failedStartup {
                     StandardError.writeLine("Note: \(rerun.announcement)")
                 }
@@ -50,7 +51,9 @@ extension TestCommand {
         let progress = ProgressLine()
         var printer = TestRunPrinter(
             for: self, plan: plan, folder: run.store.path, progress: progress)
-        // In virtual time, most runs end before anyone could read an early message.
+
+        // Anomalies and mistakes wait for a second of real time. In virtual time, most runs end
+        // before anyone could read an earlier message.
         run.reportFirstAnomaly(checkInterval: .seconds(1))
         while run.state.isActive {
             printer.show(run.runTurn(), mistakesOlderThan: .seconds(1))
@@ -61,8 +64,9 @@ extension TestCommand {
         let lastNotifications = run.endAndWriteResults()
         if let rerun = run.rerun { return .inconclusive(rerun) }
 
-        // A text report includes the remaining mistakes.
-        printer.show(lastNotifications, mistakesOlderThan: format == .text ? nil : .zero)
+        // Print all mistakes that still wait, or none (nil) if a text report will include them.
+        let mistakeDelay: Duration? = format == .text ? nil : .zero
+        printer.show(lastNotifications, mistakesOlderThan: mistakeDelay)
         if let end = run.provenInvalidAt {
             StandardError.writeLine(
                 "The run was stopped at \(end.text), because it can no longer be valid.")
@@ -85,7 +89,8 @@ extension TestCommand {
             pendingReport: pendingReport)
     }
 
-    /// Writes the report on a run, or returns it as `writeOrWithhold` does.
+    /// Writes the report on a run, and returns nil. A JSON report under `--must-pass` is returned
+    /// instead: it is *pending* until the final verdict has been added.
     private func report(on run: TestRun) throws -> JSONValue? {
         if let failure = run.store.failure {
             StandardError.writeLine("Note: the log in '\(run.store.path)' is cut off: \(failure).")
