@@ -7,7 +7,9 @@ import Synchronization
 ///
 /// The engine owns each node's state, and passes it to `handle` with every event. The runner keeps
 /// a live copy of the node in a *slot* of a `Worker`, a process from the `WorkerPool`. If that copy
-/// is lost or in another state, it is rebuilt from the engine's state.
+/// is lost or in another state, it is rebuilt from the engine's state: a *checkpoint* of the
+/// node's fields, and the *history* of its events since then. Each state has a *version* number,
+/// and a `Transition` is an event that leads from one version to the next.
 ///
 /// A process gets the file's text rather than reading its path, so that a save during a sweep
 /// cannot mix two versions.
@@ -20,6 +22,7 @@ final class PythonRunner: ProtocolRunner {
     private let path: String
     /// The number that tells this runner's processes from the others in the pool.
     private let id = lastID.add(1, ordering: .relaxed).newValue
+    /// The latest results in runs that the dashboard may rewind, by the version that they lead to.
     private let recentResults = Mutex(RecentResults())
     /// True if the file draws random numbers while it loads, so that each seed needs its own
     /// process.
@@ -53,23 +56,25 @@ final class PythonRunner: ProtocolRunner {
         return result.effects
     }
 
-    /// Returns the result of an event that a watched run has had before, as after a rewind on the
-    /// dashboard; nil if it is not kept.
+    /// Returns the result of an event from `recentResults`, as after a rewind on the dashboard; nil
+    /// if it is not there.
     private func recall(_ transition: Transition, at node: inout NodeContext) -> EventResult? {
         guard node.isObserved else { return nil }
         guard let result = recentResults.withLock({ $0[transition.versionAfter] }) else {
             return nil
         }
 
-        // The live node can catch up later from the history, unless a checkpoint replaces that.
-        if node.slot == nil { node.state.cache = try? newSlot(seed: node.runSeed) }
-        if result.checkpoint.isEmpty, let slot = node.slot {
+        // Python does not see this event, so the live copy falls behind. It can catch up later from
+        // the history, unless the result has a checkpoint, which empties the history.
+        if node.slot == nil { node.slot = try? newSlot(seed: node.runSeed) }
+        let keepsHistory = result.checkpoint.isEmpty
+        if keepsHistory, let slot = node.slot {
             slot.worker.withNodes { $0.skip(transition, in: slot.number) }
         }
         return result
     }
 
-    /// Gets the result of an event from Python, and keeps it if the run is watched.
+    /// Gets the result of an event from Python, and keeps it if the run may be rewound.
     private func compute(_ transition: Transition, at node: inout NodeContext)
         throws(ProtocolFailure) -> EventResult
     {
@@ -81,10 +86,11 @@ final class PythonRunner: ProtocolRunner {
                 return result
             }
             // The node is new, or the failure of another event has ended its process.
-            node.state.cache = try newSlot(seed: node.runSeed)
+            node.slot = try newSlot(seed: node.runSeed)
         }
     }
 
+    /// Returns the result from the node's live copy; nil if it has no slot, or its process is gone.
     private func resultInOwnSlot(of transition: Transition, at node: NodeContext)
         throws(ProtocolFailure) -> EventResult?
     {
@@ -94,6 +100,8 @@ final class PythonRunner: ProtocolRunner {
         }
     }
 
+    /// Computes the coming `events` in one batch, so that `handle` has their results at once.
+    /// Returns the number of events, from the first on, that were computed.
     func prefetch(_ events: [ExpectedEvent]) -> Int {
         guard let worker = events.first?.node.slot?.worker else { return 0 }
 
@@ -106,6 +114,7 @@ final class PythonRunner: ProtocolRunner {
         return worker.withNodes { $0.prefetch(events, in: slots) }
     }
 
+    /// Announces a node's next event, which the request for another event may then take along.
     func expect(_ next: ExpectedEvent) {
         guard let slot = next.node.slot else { return }
         let transition = Transition(next.event, at: next.node, from: next.node.state.version)
@@ -180,7 +189,11 @@ final class PythonRunner: ProtocolRunner {
 }
 
 extension NodeContext {
-    fileprivate var slot: Worker.Slot? { state.cache as? Worker.Slot }
+    /// The place of the node's live copy, which the engine keeps for the runner; nil at first.
+    fileprivate var slot: Worker.Slot? {
+        get { state.cache as? Worker.Slot }
+        set { state.cache = newValue }
+    }
 
     /// Brings `state` to the end of `transition`. The event joins the history, unless it has
     /// produced a `checkpoint`, from which the history starts again.
