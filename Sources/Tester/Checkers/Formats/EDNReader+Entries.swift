@@ -67,8 +67,10 @@ extension EDNReader {
         if entry.type.isEmpty { throw failure("an operation has no :type", at: start) }
 
         // Elle ignores the `:f` of transactions, so some histories omit it or use another name.
-        let steps = entry.function == "txn" ? [] : entry.value.arrayOrEmpty
-        if !steps.isEmpty, steps.allSatisfy(\.isTransactionStep) { entry.function = "txn" }
+        if entry.function != "txn" {
+            let steps = entry.value.arrayOrEmpty
+            if !steps.isEmpty, steps.allSatisfy(\.isTransactionStep) { entry.function = "txn" }
+        }
         return entry
     }
 

@@ -9,8 +9,10 @@
 /// 2. Replay each successful transaction, and check its reads.
 /// 3. Order the elements of each key, and add the dependencies to `anomalies.graph`.
 ///
-/// Transactions, keys and elements are the numbers of `TransactionLog`, where an element is a
-/// version.
+/// It stops early at an `obstacle`: a reason why the history cannot be judged.
+///
+/// Transactions, keys and elements are `Int32` indices into the tables of `TransactionLog`. The log
+/// calls an element of a list a *version* of its key.
 struct ListAnalysis {
     /// A list that a successful transaction read; empty for null.
     struct Read {
@@ -52,12 +54,14 @@ struct ListAnalysis {
 
     // MARK: Appends
 
+    /// Fills `appends` and `areIntermediate`.
     private mutating func findAppends() {
         var latestElementOfKey = [Int32](repeating: TransactionLog.nilVersion, count: log.keyCount)
         for (number, transaction) in log.transactions.enumerated() {
             for stepIndex in transaction.steps where !log.steps[stepIndex].isRead {
                 let step = log.steps[stepIndex]
 
+                // If this transaction also made the key's previous append, that was not its last.
                 let previous = latestElementOfKey[Int(step.key)]
                 if previous != TransactionLog.nilVersion,
                     appends[Int(previous)].transaction == number
@@ -66,7 +70,8 @@ struct ListAnalysis {
                 }
                 latestElementOfKey[Int(step.key)] = step.version
 
-                // An element may be appended again if one of the two transactions failed.
+                // An element may be appended again if one of the two transactions failed. The
+                // other one then counts as its appender.
                 if let earlierAppender = appender(of: step.version) {
                     guard transaction.mayHaveCommitted else { continue }
                     if log[transaction: earlierAppender].mayHaveCommitted {
@@ -304,12 +309,14 @@ struct ListAnalysis {
     /// The version order of one key.
     private struct ElementOrder {
         let elements: ArraySlice<Int32>
-        /// The index of each element in `elements`; the last index if it occurs twice.
+        /// The index of each element in the slice `elements`, which does not count from 0; the last
+        /// index if it occurs twice.
         let positions: [Int32: Int]
         /// The appends of elements that were never read, which come after all others.
         let unseenWrites: [TransactionLog.Write]
     }
 
+    /// Adds all dependencies that follow from one key, whose version order is `elements`.
     private mutating func addDependencies(
         of elements: ArraySlice<Int32>, appended: [Int32], reads: [Read]
     ) {
@@ -323,7 +330,7 @@ struct ListAnalysis {
         let order = ElementOrder(
             elements: elements, positions: positions, unseenWrites: unseenWrites)
         addWriteDependencies(in: order)
-        addDependencies(of: reads, in: order)
+        addReadDependencies(of: reads, in: order)
     }
 
     /// Orders the appender of each element before the appender of the next.
@@ -344,7 +351,7 @@ struct ListAnalysis {
 
     /// Orders each reader after the appender of its last element, and before the appender of the
     /// first element that it missed (an anti-dependency).
-    private mutating func addDependencies(of reads: [Read], in order: ElementOrder) {
+    private mutating func addReadDependencies(of reads: [Read], in order: ElementOrder) {
         var readersOfWholeOrder: [Int32] = []
         for read in reads {
             let reader = read.transaction

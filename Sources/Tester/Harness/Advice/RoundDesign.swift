@@ -16,8 +16,11 @@ struct RoundDesign {
     private let messagesPerExchange: Double
 
     /// Describes the nodes of a run; nil if they do not gossip in rounds.
+    ///
+    /// The sign of rounds is that all links carry about as many messages, and that these continue
+    /// in the *recovery period*, after the clients have stopped. Rounds are ruled out if the nodes
+    /// use services, send other messages too, or let values wait longer than the interval explains.
     init?(_ advisor: CostAdvisor) {
-        // Rounds load all links alike, and continue after the clients have stopped.
         let countsByLink = advisor.audit.links.values.map(\.requestCount).filter { $0 > 0 }
         let countInRecovery = advisor.audit.idleRequestCount
         guard countsByLink.areUniform, countInRecovery > 0, !advisor.usesServices else {
@@ -27,7 +30,8 @@ struct RoundDesign {
         self.advisor = advisor
         linkCount = countsByLink.count
 
-        // Under load, timers may be late, so the interval is measured in the recovery period.
+        // Under load, timers may be late, so the interval is measured in the recovery period. If
+        // 80 links carry 1,600 messages in its 10 s, each has 20 rounds, which are 500 ms apart.
         interval = advisor.plan.scenario.recovery * Int64(linkCount) / Int64(countInRecovery)
         guard interval > .zero else { return nil }
 
@@ -35,17 +39,20 @@ struct RoundDesign {
         let messagesPerRequest = Double(advisor.traffic.serverSendCount) / requestCount
         messagesPerExchange = messagesPerRequest.rounded()
 
-        let hasOnlyRounds =
-            requestCount < 1.1 * Double(linkCount) * advisor.tickCount(every: interval)
+        // The run may have 10 % more messages than its rounds explain.
+        let roundCount = advisor.tickCount(every: interval)
+        let hasOnlyRounds = requestCount < 1.1 * Double(linkCount) * roundCount
         let areExchangesAlike = abs(messagesPerRequest - messagesPerExchange) < 0.1
         guard hasOnlyRounds, areExchangesAlike, advisor.explainsWaits(interval) else { return nil }
     }
 
-    /// The changes that would keep the latency limits.
+    /// The changes that would keep the latency limits: the longest interval that is fast enough,
+    /// a star, or both.
     var candidates: [Recommendation] {
         var candidates: [Recommendation] = []
         func add(_ steps: [Recommendation.Step], linkCount: Int, every interval: TimeSpan) {
-            let count = Double(linkCount) * advisor.tickCount(every: interval) * messagesPerExchange
+            let roundCount = advisor.tickCount(every: interval)
+            let count = Double(linkCount) * roundCount * messagesPerExchange
             candidates.append(Recommendation(steps: steps, messageCount: count))
         }
 

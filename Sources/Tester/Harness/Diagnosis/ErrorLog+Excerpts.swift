@@ -62,7 +62,8 @@ extension ErrorLog {
     private func isFrame(_ index: Int) -> Bool {
         guard roles[index] == .trace else { return false }
         let line = lines[index]
-        return !line.hasPrefix("  ") || line.drop { $0 == " " }.hasPrefix("at ")
+        let isIndentedWithSpaces = line.hasPrefix("  ")
+        return !isIndentedWithSpaces || line.drop { $0 == " " }.hasPrefix("at ")
     }
 
     /// Returns the line that names `location`: the nearest before the error, or else the first from

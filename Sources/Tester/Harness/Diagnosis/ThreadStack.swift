@@ -7,7 +7,9 @@ struct ThreadStack: Hashable, Sendable {
     /// A thread's activity. The most informative for a stuck node come first. The raw value
     /// continues a sentence that begins with a plural, such as `3 threads`.
     enum Activity: String, CaseIterable, Sendable {
+        /// Go's `sync.Mutex` or `sync.RWMutex`.
         case mutex = "wait for the mutex"
+        /// A lock in Java or Python.
         case lock = "wait for the lock"
         case spinning = "are spinning or computing"
         case send = "wait to send on a channel"
@@ -20,6 +22,7 @@ struct ThreadStack: Hashable, Sendable {
             "have no scheduled task left (Java's executors cancel a periodic task that throws)"
         case waiting = "wait"
         case running = "are running"
+        /// The sentence tells only where the threads are.
         case unknown = "are"
         case timedWait = "wait with a time-out"
         case child = "wait for a child process"

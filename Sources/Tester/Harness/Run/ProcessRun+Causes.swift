@@ -19,6 +19,7 @@ extension ProcessRun {
         log.timing.end = end
         log.timing.timeout = clients.timeout
         log.timing.lastFault = timeOfLastFault(until: end)
+        // Each value that clients have broadcast is one addition to the nodes' set.
         log.additionCount = valueCount
 
         return Diagnosis(
@@ -37,8 +38,8 @@ extension ProcessRun {
 
     /// Returns the mistakes that only the whole run can prove, in addition to the `known` mistakes.
     func causes(in diagnosis: Diagnosis, isValid: Bool, besides known: [Mistake]) -> [Mistake] {
-        // 1. Nothing is inferred if a decisive mistake is known. The exception is a refused commit,
-        // because a commit that times out is only a symptom.
+        // 1. Nothing is inferred if a decisive mistake is known. The exception is `.refusedCommit`:
+        // it also stands for a `commit_offsets` that timed out, which is only a symptom.
         let decisiveKinds = known.map(\.kind).filter(\.isDecisive)
         guard decisiveKinds.allSatisfy({ $0 == .refusedCommit }) else { return [] }
 
@@ -48,9 +49,11 @@ extension ProcessRun {
         let isExplained = !decisiveKinds.isEmpty || causes.contains(where: \.kind.isDecisive)
         if isExplained { return causes }
 
-        // 3. Correct nodes also reply that they are not the leader, so that counts only if the run
-        // is not valid. Then try the other rules.
+        // 3. The error "not the leader" counts only if the run is not valid, since correct nodes
+        // reply with it too.
         if !isValid { causes += notLeaderErrors }
+
+        // 4. Try the other rules.
         if let cause = diagnosis.findCause(isValid: isValid, excluding: known) {
             causes.append(cause)
         }

@@ -20,7 +20,7 @@ extension TestPlan {
 
     /// The record of this run with correct nodes in place of the program; nil if it cannot start.
     var referenceRecord: TestRecord? {
-        // Nothing is logged, and no file can exist below this path.
+        // These nodes write no logs. No file exists below `/dev/null`, so none is read by mistake.
         guard
             let nodes = try? ProcessRun(self, on: ReferenceMachine(self), errorFolder: "/dev/null")
         else { return nil }
