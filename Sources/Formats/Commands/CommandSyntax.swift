@@ -34,7 +34,7 @@ package struct CommandSyntax: Sendable {
 
     /// A whole command with this verb, such as `cut n3|n7`.
     package var example: String {
-        // With any other links than those of the user's fault, 'heal' would end nothing.
+        // `heal n3|n7` ends only a fault of these links, so as an example it would rarely work.
         name == "heal" ? name : "\(name) \(examples.split(separator: ", ")[0])"
     }
 

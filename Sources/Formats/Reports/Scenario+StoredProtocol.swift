@@ -8,9 +8,11 @@ import ProtocolFiles
 /// Stored data never starts code, so such a scenario has only the file's path and a hash of its
 /// code. To run the scenario again, the user must type the file, as in `--protocol gossip.py`.
 extension Scenario {
-    /// Returns the scenario with the protocol file that `given` names, in any version.
+    /// Returns the scenario with the code of the file that the user has given with `--protocol`.
+    /// The hashes are not compared, so the code may have changed since the scenario was stored.
     ///
-    /// Throws unless either both or neither have a protocol file.
+    /// Throws if the scenario needs a file and none is given, or if a file is given for a built-in
+    /// protocol.
     func loadingProtocol(from given: GivenSettings) throws -> Scenario {
         let isFileGiven = given.contains(Setting.protocolFile.name)
         guard let stored = protocolFile else {
@@ -19,6 +21,7 @@ extension Scenario {
         }
         guard isFileGiven else { throw Self.missingCodeFailure(for: stored) }
 
+        // Applying `--protocol` alone to a default scenario loads the file.
         let loaded = try given.protocolOnly.scenario(base: Scenario().seeded(seed))
         guard let file = loaded.protocolFile else { throw Self.missingCodeFailure(for: stored) }
         return swappingProtocolFile(stored, with: file)
@@ -29,6 +32,7 @@ extension Scenario {
     package func withProtocolCode(from files: [ProtocolFile]) throws(InputFailure) -> Scenario {
         guard let stored = protocolFile else { return self }
 
+        // The hash also depends on `hasLegacyCopying`, which `keepingSettings` takes from `stored`.
         let match = files.first { $0.keepingSettings(of: stored).hash == stored.hash }
         guard var file = match else { throw Self.mismatchFailure(for: stored, among: files) }
 
@@ -36,7 +40,8 @@ extension Scenario {
         return swappingProtocolFile(stored, with: file)
     }
 
-    /// Returns the scenario with the code of `file` in place of its `stored` file.
+    /// Returns the scenario with the code of `file` in place of its `stored` file. The stored
+    /// settings, such as `fanout=4`, are kept if `file` has them too.
     func swappingProtocolFile(_ stored: ProtocolFile, with file: ProtocolFile) -> Scenario {
         var scenario = self
         scenario.broadcastProtocol.rule = DisseminationRule(file.keepingSettings(of: stored))

@@ -8,7 +8,8 @@ import Text
 ///     summary   grid of 25, flood, no anti-entropy, 100 ms, 100 op/s for 20 s, seed 42
 ///
 /// *Dissemination* is how nodes pass on a new value. *Repair*, such as anti-entropy, brings them
-/// the values that they have missed.
+/// the values that they have missed. A header's `ScenarioPhrase` also has a topic, such as
+/// `.latency`, by which the dashboard chooses the phrases to shorten or omit.
 extension Scenario {
     // MARK: Header
 
@@ -68,7 +69,7 @@ extension Scenario {
         let rule = broadcastProtocol.rule
         let text = "\(disseminationPhrase), \(repairPhrase(isForHeader: false).text)"
 
-        // In these cases, the dissemination phrase has a setting in place of the rule's name.
+        // The phrases `fan-out 3` and `batches every 50 ms` do not say which rule they belong to.
         let isBatchedFlood = rule.floods && broadcastProtocol.batching != .eager
         let lacksName = rule.fanout != nil || isBatchedFlood
         return lacksName ? "\(rule.name), \(text)" : text
@@ -95,8 +96,11 @@ extension Scenario {
             + "'--gossip-peers neighbors'"
     }
 
-    /// The size and the topology: `grid of 25`. Anything but a built-in topology's one-word name
-    /// follows `25 nodes, `. A topology that the protocol replaces with its own is left out.
+    /// The size and the topology, in one of three forms:
+    ///
+    ///     25 nodes                   the protocol replaces the topology with its own
+    ///     grid of 25                 a built-in topology with a one-word name
+    ///     25 nodes, grid + 2 links   anything else
     private var clusterPhrase: String {
         if case .fixedTopology = broadcastProtocol.routing, unusedTopologyRemark != nil {
             return nodeCount.withNoun("node")
@@ -142,7 +146,8 @@ extension Scenario {
             return nil
         }
 
-        // The clock is a setting of the node's batch timer, which some strategies do not use.
+        // The clock (periodic, random or in rounds) is a setting of the node's batch timer. It does
+        // not apply to a protocol that times its batches itself.
         let hasBatchTimer = broadcastProtocol.batchTimerInterval != nil
         let clock = hasBatchTimer ? broadcastProtocol.batchClock : .periodic
 
@@ -154,7 +159,8 @@ extension Scenario {
     /// name of its repair, or `no anti-entropy`.
     private func repairPhrase(isForHeader: Bool) -> ScenarioPhrase {
         if let antiEntropy = broadcastProtocol.antiEntropy {
-            // In the dashboard's statistics, "push" is the message that spreads a new value.
+            // The header says "gossip" for "push", because the dashboard's statistics use "push"
+            // for the messages with which the rule spreads a new value, if it sends any.
             let saysGossip = isForHeader && !broadcastProtocol.rule.sendsNothing
             return ScenarioPhrase(.antiEntropy, phrase(for: antiEntropy, saysGossip: saysGossip))
         }

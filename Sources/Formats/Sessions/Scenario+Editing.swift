@@ -82,6 +82,8 @@ extension Scenario {
                 "the links' latencies fix the nodes: add and remove them after 'link-latency none'")
         }
 
+        // Apply the topology as `--topology` would: that updates the number of nodes and the
+        // settings that depend on it, and checks the limits.
         let topology = GivenSetting(overlay.appending(edits, nodeCount: nodeCount))
         return try GivenSettings([topology]).scenario(base: self)
     }
@@ -89,9 +91,12 @@ extension Scenario {
     /// Returns the command that changes the topology to `next`: the edit of a link if that is the
     /// only difference, and otherwise the topology's text.
     func commandText(changingTo next: Overlay) -> String {
-        // One command either appends an edit, or undoes an earlier edit, which `next` then lacks.
-        let undone = overlay.edits.filter { !next.edits.contains($0) }
-        let candidates = next.edits.suffix(1) + undone.compactMap(\.inverse).prefix(1)
+        // A command such as `unlink n0 n24` either becomes the last edit of `next`, or cancels an
+        // earlier `link n0 n24`, which `next` then lacks.
+        let cancelledEdits = overlay.edits.filter { !next.edits.contains($0) }
+        let appendedEdit = next.edits.suffix(1)
+        let cancellingEdit = cancelledEdits.compactMap(\.inverse).prefix(1)
+        let candidates = appendedEdit + cancellingEdit
 
         guard let edit = candidates.first(where: { isLinkEdit($0, leadingTo: next) }) else {
             return next.text
@@ -107,6 +112,7 @@ extension Scenario {
 
         let edited = try? editing(
             link: (ends[0], ends[1]), isPresent: edit.addsLink, isOneWay: edit.isOneWay)
+        // Random topologies are equal only if they are drawn with the same seed.
         return edited?.overlay == next.seeded(seed)
     }
 

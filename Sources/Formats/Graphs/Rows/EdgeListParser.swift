@@ -77,7 +77,7 @@ struct EdgeListParser {
 
         // With several hyphens in a row, some may belong to the names.
         if sign == "-" && parts.contains(where: { $0.count != 2 }) { return }
-        // Without its comma, the list in `0-1,2` would be one name.
+        // Commas are removed below, which would turn the list in `0->1,2` into the name `12`.
         if isArrow && parts.joined().contains(where: { $0.split(separator: ",").count > 1 }) {
             return
         }
@@ -162,7 +162,8 @@ struct EdgeListParser {
 
     // MARK: Rows above the links
 
-    /// Removes the titles, and then each repetition of the header or else a line with counts.
+    /// Removes the titles above the links. Then removes the header with all its repetitions or, in
+    /// a file without a header, a line with counts.
     private mutating func removeRowsWithoutLinks(
         _ columns: EdgeListColumns
     ) throws(GraphFileError) {
@@ -194,44 +195,50 @@ struct EdgeListParser {
     /// Removes a first line with the numbers of nodes and links, as in programming contests: `4 3`
     /// above three links among four nodes.
     ///
-    /// The line could also be a link. So its second number must be the number of the other rows,
-    /// and one of these must hold:
+    /// The line could also be a link. It is taken for counts if its second number is the number of
+    /// links below it, and one of these holds:
     ///
-    /// - The first number is the number of names in three or more links.
-    /// - The names are numbers within that count, and all links have more fields than the line.
+    /// 1. The links have as many names as its first number says, and are at least three.
+    /// 2. The names are numbers that fit that many nodes, and each link has a further field, so the
+    ///    line looks unlike them: `5 2` above `1 2 0.5` and `2 4 1.5`.
+    ///
+    /// If only the first half of a rule holds, the line stays a link, with a warning.
     private mutating func removeCounts() throws(GraphFileError) {
         let links = rows.dropFirst()
         guard let first = rows.first, first.fields.count == 2, let nodeCount = Int(first[0]),
             Int(first[1]) == links.count, links.count > 1
         else { return }
 
+        // Rule 1.
         let names = Set(links.flatMap { $0.fields.prefix(2) })
+        let isNumberOfNames = names.count == nodeCount
+        let hasEnoughLinks = links.count > 2
+
+        // Rule 2. The nodes are numbered from 0 or from 1, and some may have no link.
         let numbers = names.compactMap { Int($0) }
         let firstNumber = numbers.contains(0) ? 0 : 1
-        let matchesNames = names.count == nodeCount
-        // Some nodes may have no link.
-        let coversNumbers =
+        let areNamesInRange =
             numbers.count == names.count && nodeCount <= GraphBuilder.maximumNodeCount
             && numbers.allSatisfy { $0 >= firstNumber && $0 - firstNumber < nodeCount }
         let areLinksWider = links.allSatisfy { $0.fields.count > 2 }
 
-        let hasCounts = (matchesNames && links.count > 2) || (coversNumbers && areLinksWider)
-        guard hasCounts else {
-            if (matchesNames || coversNumbers) && !isFormatGiven {
-                warn(
-                    "the line is taken for a link: delete it if it has the numbers of nodes and "
-                        + "links", about: first)
-            }
-            return
-        }
-        rows.removeFirst()
-        warn("the line is taken for the numbers of nodes and links, not for a link", about: first)
+        if (isNumberOfNames && hasEnoughLinks) || (areNamesInRange && areLinksWider) {
+            rows.removeFirst()
+            warn(
+                "the line is taken for the numbers of nodes and links, not for a link", about: first
+            )
 
-        let hasUnlinkedNodes = names.count < nodeCount
-        guard hasUnlinkedNodes else { return }
-        for number in firstNumber..<(firstNumber + nodeCount) {
-            _ = try builder.findOrAddNode("\(number)")
+            let hasUnlinkedNodes = names.count < nodeCount
+            if hasUnlinkedNodes { try addNodes(numbered: firstNumber..<(firstNumber + nodeCount)) }
+        } else if (isNumberOfNames || areNamesInRange) && !isFormatGiven {
+            warn(
+                "the line is taken for a link: delete it if it has the numbers of nodes and "
+                    + "links", about: first)
         }
+    }
+
+    private mutating func addNodes(numbered numbers: Range<Int>) throws(GraphFileError) {
+        for number in numbers { _ = try builder.findOrAddNode("\(number)") }
     }
 
     private mutating func warn(_ problem: String, about row: TableRow) {
@@ -255,6 +262,7 @@ struct EdgeListParser {
             // A sheet may have notes beside its links, and a sum below them.
             if names == ["", ""] || names == ["Total", ""] { continue }
 
+            // `alignedWords` may have found fewer than two names.
             guard names.count > 1, !names.contains("") else { throw missingNodeError(in: row) }
             if let error = names.first(where: TableRow.spreadsheetErrors.contains) {
                 throw GraphFileError(
@@ -275,13 +283,17 @@ struct EdgeListParser {
         }
     }
 
-    /// Returns the words of a row such as `a\t\tb`, since tabs may just align the columns, or
-    /// alternate with spaces; nil if the fields must be taken as they are.
+    /// Returns the words of a row in which a node seems to be missing, in a file with tabs. Its
+    /// tabs may just align the columns, as in `a\t\tb`, or it may have a space instead: `a b`.
+    /// Returns nil if the fields must be taken as they are.
     private func alignedWords(in row: TableRow, columns: EdgeListColumns) -> [String]? {
-        guard columns.target == 1 else { return nil }
+        let isTargetInSecondColumn = columns.target == 1
+        guard isTargetInSecondColumn else { return nil }
 
-        let words =
-            row.fields.count == 1 ? row[0].split(separator: " ").map(String.init) : row.fields
+        let hasNoTab = row.fields.count == 1
+        let words = hasNoTab ? row[0].split(separator: " ").map(String.init) : row.fields
+
+        // Below a header, `a\t\tb` has three columns, of which the second is empty.
         guard columns.header == nil || words.count == 2 else { return nil }
         return words.filter { !$0.isEmpty }
     }
