@@ -26,6 +26,7 @@ extension AdviceReport {
         let bar = Bar(
             upTo: scaleEnd, width: columns.barWidth, limit: goal.upperLimit, isUTF8: isUTF8)
 
+        // The first setting of each trial is its interval.
         let intervalName = SearchSpace.libraryName(
             of: advice.trials[0].settings[0].name, for: baselineScenario)
         let goalName = goal.quantity.text + (goal.metric.isTime ? ", ms" : "")

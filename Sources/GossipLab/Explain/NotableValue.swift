@@ -51,30 +51,36 @@ enum NotableValue: String, EnumerableFlag {
     }
 
     /// Reads a trace or the log of a test, and returns the value; nil if the run has none.
-    func findValue(inFileAt path: String, showing line: ProgressLine) throws -> ValueID? {
+    func findValue(inFileAt path: String, showing progressLine: ProgressLine) throws -> ValueID? {
         guard path != "-", !TextFile.mayBlock(path: RunStore.logPath(in: path)) else {
             throw InputFailure(
                 "'--\(rawValue)' reads the trace twice: give a regular file, or a value's number.")
         }
 
-        if var log = try TestLog.opened(at: path) { return try value(in: &log, showing: line) }
-        return try value(inTraceAt: path, showing: line)
+        if var log = try TestLog.opened(at: path) {
+            return try value(in: &log, showing: progressLine)
+        }
+        return try value(inTraceAt: path, showing: progressLine)
     }
 
     /// Repeats the run of a trace if that is possible, and otherwise measures the trace's events.
-    private func value(inTraceAt path: String, showing line: ProgressLine) throws -> ValueID? {
+    private func value(inTraceAt path: String, showing progressLine: ProgressLine) throws
+        -> ValueID?
+    {
         var lines = try NumberedLines(path: RunStore.logPath(in: path))
         let firstLine = try lines.readFirstEntry()
         var file = try TraceFile(firstLine, followedBy: lines)
 
         if file.canBeRepeated {
-            let report = Experiment(file.scenario).run { progress in line.update { progress.text } }
+            let report = Experiment(file.scenario).run { progress in
+                progressLine.update { progress.text }
+            }
             return value(in: report)
         }
 
         var measurements = Measurements(nodeCount: file.scenario.nodeCount)
         try file.read(
-            while: { number in line.update { "line \(number)" } },
+            while: { number in progressLine.update { "line \(number)" } },
             { entry in measurements.fold(entry.event, at: entry.instant) })
 
         let ledger = measurements.ledger
@@ -82,13 +88,15 @@ enum NotableValue: String, EnumerableFlag {
         return self == .lost ? ledger.firstMissingValue : ledger.slowestValue
     }
 
-    private func value(in log: inout TestLog, showing line: ProgressLine) throws -> ValueID? {
+    /// Returns the value in a test of real nodes; nil if the run has none.
+    private func value(in log: inout TestLog, showing progressLine: ProgressLine) throws -> ValueID?
+    {
         guard !log.record.plan.workload.hasKeys else {
             throw InputFailure("this workload has keys, not values: give the number of a key.")
         }
 
         var measurements = Measurements(nodeCount: log.record.plan.nodeNames.count)
-        _ = try log.readValues(showing: line) { entry, _, _ in
+        _ = try log.readValues(showing: progressLine) { entry, _, _ in
             measurements.fold(entry.event, at: entry.instant)
         }
         guard measurements.ledger.valueCount > 0 else { return Self.placeholder }

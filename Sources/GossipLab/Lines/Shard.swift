@@ -21,8 +21,13 @@ struct Shard: Hashable, CustomStringConvertible {
     /// All shards of the same sweep.
     var siblings: [Shard] { (1...count).map { Shard(number: $0, count: count) } }
 
-    /// Returns the indices of the shard's runs, ascending. The sweep runs its `combinations` with
-    /// the first of `seedCount` seeds, then with the second, and so on.
+    /// Returns the indices of the shard's runs, ascending.
+    ///
+    /// The indices follow the order of the sweep, which differs from that of the pile that is
+    /// dealt. For two seeds, a small combination `a` and a large combination `B`:
+    ///
+    ///     sweep   a1 B1 a2 B2    by seed, then by combination
+    ///     pile    B1 B2 a1 a2    by combination, the largest first, then by seed
     func runIndices(of combinations: [Scenario], seedCount: Int) -> [Int] {
         let work = combinations.map(\.estimatedWork)
         let largestFirst = work.indices.sorted { one, other in
@@ -30,7 +35,7 @@ struct Shard: Hashable, CustomStringConvertible {
             return one < other
         }
 
-        // The pile has all seeds of the largest combination, then all seeds of the next, and so on.
+        // Convert each position in the pile into an index in the sweep.
         let positions = dealtPositions(among: combinations.count * seedCount)
         let indices = positions.map { position in
             let (rank, seedIndex) = position.quotientAndRemainder(dividingBy: seedCount)
@@ -42,9 +47,10 @@ struct Shard: Hashable, CustomStringConvertible {
     /// Returns the positions of the shard's runs in a pile of `runCount` runs, which are dealt
     /// like cards: in each round, every shard gets one run.
     ///
-    /// If every round began with the same shard, then 2 shards of `--topology line,complete` would
-    /// get one topology each. Multiples of the golden ratio spread the starts evenly, whatever the
-    /// lengths of the lists are (Fibonacci hashing).
+    /// The rounds begin with different shards. So shard 1/2 gets the positions 0, 3, 4 and 7 of 8,
+    /// and not the even ones. Otherwise it could get only one topology of a sweep with one seed and
+    /// `--topology line,complete`, in whose pile the two alternate. Multiples of the golden ratio
+    /// spread the starts evenly, whatever the lengths of such lists are (Fibonacci hashing).
     func dealtPositions(among runCount: Int) -> [Int] {
         var positions: [Int] = []
         for (round, roundStart) in stride(from: 0, to: runCount, by: count).enumerated() {

@@ -6,9 +6,10 @@ import Harness
 ///
 /// Runs start in groups. In real time, all runs of a group start together, because launching
 /// programs would delay running nodes. Groups grow while the machine's timers are on time, and
-/// shrink when they are late.
+/// shrink when they are late, which shows that the machine is overloaded.
 struct TestSeries {
-    /// The peak number of concurrent runs, and the lateness of the machine's timers.
+    /// The peak number of concurrent runs in real time, and the worst *lateness* of any group: the
+    /// p99 of the time by which the machine's timers overran.
     struct MachineLoad: Sendable {
         var concurrency = 0
         var lateness = Duration.zero
@@ -27,9 +28,14 @@ struct TestSeries {
 
     /// Returns the plan of the run at `index` in the series.
     ///
-    /// The threads of a traced node seldom run in parallel, which hides data races that involve no
-    /// system call. So under stress, every second run from the fourth on uses real time, which has
-    /// no stalls. The first three runs use virtual time, so that a plain failure shows at once.
+    /// Under `--stress`, the runs mix two kinds of time, which reveal different data races:
+    ///
+    /// - In virtual time, nodes are traced, so the tester can stall their threads. But traced
+    ///   threads seldom run in parallel, which hides races that involve no system call.
+    /// - In real time, threads run in parallel, but are not stalled.
+    ///
+    /// The first three runs use virtual time, so that a plain failure shows at once. From the
+    /// fourth on, every second run uses real time.
     func plan(at index: Int) -> TestPlan {
         var plan = plan
         plan.scenario.seed &+= UInt64(index)
@@ -48,10 +54,13 @@ struct TestSeries {
         var nextIndex = 0
         while nextIndex < count, pool.obstacle == nil, shouldContinue() {
             let group = nextIndex..<min(count, nextIndex + groupSize)
-            let (finished, lateness) = pool.run(group.map(plan(at:))) { [pool] in
-                shouldContinue() && !(endsWithFailure && pool.counts.failed > 0)
-            }
-            outcomes += finished.compactMap(\.self)
+            let (groupOutcomes, lateness) = pool.run(
+                group.map(plan(at:)),
+                while: { [pool] in
+                    shouldContinue() && !(endsWithFailure && pool.counts.failed > 0)
+                })
+            // The outcome of an unfinished run is nil.
+            outcomes += groupOutcomes.compactMap(\.self)
             nextIndex = group.upperBound
 
             let isVirtualTime = pool.usesVirtualTime(in: plan)
