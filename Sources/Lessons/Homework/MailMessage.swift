@@ -90,7 +90,7 @@ struct MailMessage {
             case "quoted-printable": Self.decodingQuotedPrintable(body)
             default: Array(body.utf8)
             }
-        let content = String(decoding: bytes.decodedFromWindows1252, as: UTF8.self)
+        let content = Self.string(from: bytes)
 
         if content.isBinaryOrRichText {
             unreadTypes.append(part.mediaType)
@@ -102,6 +102,11 @@ struct MailMessage {
 
     // MARK: Encodings
 
+    /// Decodes UTF-8, and takes each byte that is invalid in it as a character of Windows-1252.
+    private static func string(from bytes: [UInt8]) -> String {
+        String(decoding: bytes.decodedFromWindows1252, as: UTF8.self)
+    }
+
     /// Returns a field with its encoded words decoded (RFC 2047): `=?utf-8?q?J=C3=BCrgen?=` becomes
     /// `Jürgen`. The white space between two encoded words is dropped.
     private static func decodingWords(in field: String) -> String {
@@ -112,7 +117,7 @@ struct MailMessage {
                 word.encoding.lowercased() == "b"
                 ? decodingBase64(content)
                 : decodingQuotedPrintable(content.replacingBytes(of: "_", with: " "))
-            return String(decoding: bytes.decodedFromWindows1252, as: UTF8.self)
+            return string(from: bytes)
         }
         return decoded.trimmed
     }

@@ -8,6 +8,9 @@ import Text
 /// - a command: `gossip-tui lesson lesson.md shortcut --solution 'link n0 n6'`;
 /// - bare moves: `link n0 n4, link n0 n8`;
 /// - a sentence: `my answer is link n0 n6`.
+///
+/// The text is often a *cell* of a table. A `heading` is then that of its column, or else a label
+/// before the moves. It may say which puzzle is meant.
 struct SolutionScanner {
     /// A solution, with the text before its command and after it.
     struct Match {
@@ -27,6 +30,15 @@ struct SolutionScanner {
     }
 
     static let solutionOption = "--solution"
+
+    /// The number of characters before `--solution` that are searched for the program's name.
+    private static var maxCommandLength: Int { 400 }
+    /// The number of scalars that `Match.textAfter` keeps.
+    private static var maxLengthAfterMoves: Int { 400 }
+    /// The number of characters in which the first two words of a move are looked for.
+    private static var maxMoveStartLength: Int { 100 }
+    /// The number of verbs in a sentence that are tried as the start of its moves.
+    private static var maxTriedVerbCount: Int { 3 }
 
     /// The chapters that have a puzzle.
     private let chapters: [Chapter]
@@ -74,7 +86,7 @@ struct SolutionScanner {
                 Match(
                     textBefore: head.textBefore,
                     solution: Submission.Solution(puzzleName: puzzleName, moves: moves),
-                    textAfter: moves == nil ? "" : String(rest.prefix(400)),
+                    textAfter: moves == nil ? "" : String(rest.prefix(Self.maxLengthAfterMoves)),
                     isUnquoted: quote == nil))
         }
         return matches
@@ -90,7 +102,7 @@ struct SolutionScanner {
         let commandStart: String.Index
         let arguments: Substring
         // The search takes quadratic time in a long word, so it is limited to the end of the text.
-        if let program = text.suffix(400).firstRange(of: programPattern) {
+        if let program = text.suffix(Self.maxCommandLength).firstRange(of: programPattern) {
             commandStart = program.lowerBound
             arguments = text[program.upperBound...]
         } else {
@@ -135,13 +147,19 @@ struct SolutionScanner {
         return String(moves).replacingBytes(of: "\"\"", with: "\"")
     }
 
-    /// Returns the end of the cell, or the start of the next command.
+    /// Returns the end of moves without quotes around them. They end with their cell, or where the
+    /// next command begins:
+    ///
+    ///     link n0 n6| Ada |               at a bar, a tab or a backtick
+    ///     link n0 n6",Ada                 at the quote that closes a cell of CSV
+    ///     link n0 n6 gossip-tui lesson    at the next command
     private static func endOfUnquotedMoves(in text: Substring.UnicodeScalarView) -> String.Index {
         let nextOption = text.firstRange(of: solutionOption.unicodeScalars)
         let limit = nextOption?.lowerBound ?? text.endIndex
         let cell = text[..<limit].prefix { $0 != "\t" && $0 != "`" && $0 != "|" }
 
-        // Names of nodes have two quotes, and the end of a cell has one.
+        // The quotes around names, as in `link "Bad Ems" n6`, come in pairs. If one is left over,
+        // the last quote closes the cell.
         let quoteCount = cell.count { $0 == "\"" }
         if !quoteCount.isMultiple(of: 2), let closingQuote = cell.lastIndex(of: "\"") {
             return closingQuote
@@ -154,7 +172,7 @@ struct SolutionScanner {
     /// Returns true if `text` begins with the verb of a move that some puzzle allows, and another
     /// word: `link n0 n6`, or `1. Link n0 n6` in a list.
     func beginsWithMove(_ text: String) -> Bool {
-        let start = String(text.prefix(100)).withoutListMarker
+        let start = String(text.prefix(Self.maxMoveStartLength)).withoutListMarker
         let words = start.split { $0.isWhitespace || $0 == "=" }
         guard words.count > 1 else { return false }
 
@@ -190,9 +208,10 @@ struct SolutionScanner {
             beginsWithMove("\(verb) \(argument)")
         }
 
-        for (verb, argument) in possibleMoves.prefix(3) {
+        for (verb, argument) in possibleMoves.prefix(Self.maxTriedVerbCount) {
             let moves = String(sentence[verb.startIndex...])
-            // A sentence may have a word such as "link", too.
+            // The verb may be an ordinary word, as in `the link between them`. In a move, a word
+            // with a digit follows it, or else a puzzle accepts the text.
             guard argument.contains(where: \.isNumber) || isAttempt(moves) else { continue }
             return bareSolution(in: moves, below: heading)
         }
@@ -226,7 +245,11 @@ struct SolutionScanner {
         let headingWords = ColumnHeading(heading).words
         let mentioned = chapters.filter { chapter in
             let names = chapter.names + [chapter.title]
-            return names.contains { name in headingWords.contains(ColumnHeading(name).words) }
+            return names.contains { name in
+                // The words of the name must stand in the heading one after the other.
+                let nameWords = ColumnHeading(name).words
+                return headingWords.contains(nameWords)
+            }
         }
         return mentioned.count == 1 ? mentioned[0].name : ""
     }

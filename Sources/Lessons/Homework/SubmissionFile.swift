@@ -81,7 +81,8 @@ package struct SubmissionFile: Sendable {
 
     // MARK: E-mails
 
-    /// Reads saved e-mails; nil if `text` has none. A solution has the first line of its message.
+    /// Reads saved e-mails; nil if `text` has none. The line number of a solution is that at which
+    /// its message begins.
     init?(mails text: String, scanner: SolutionScanner) {
         let lines = text.lines
         let messages = MailMessage.all(in: lines)

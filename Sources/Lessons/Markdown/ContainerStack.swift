@@ -148,6 +148,8 @@ struct ContainerStack {
         guard let delimiter = rest.popFirst(), delimiters.contains(delimiter) else { return nil }
         if let next = rest.first, !next.isWhitespace { return nil }
 
+        // Later lines must be indented as far as the content: by 4 for `12) Pull`. The gap after
+        // the marker counts as one space if it is too wide, or if there is no content.
         let content = rest.drop(while: \.isWhitespace)
         let gap = (content.isEmpty || rest.indentation > maxGap) ? 1 : rest.indentation
         let markerWidth = digits.count + 1

@@ -16,7 +16,7 @@ struct MarkdownDocument {
     private(set) var blocks: [MarkdownBlock] = []
     private(set) var remarks: [LessonError] = []
     /// The numbers of the lines that comments and the front matter take, each with the text that
-    /// is left of these lines.
+    /// is left of these lines: the `rest` of `Push <!-- or pull -->` is `Push`.
     private(set) var comments: [(lines: ClosedRange<Int>, rest: String)] = []
 
     private let source: [String]
@@ -27,7 +27,8 @@ struct MarkdownDocument {
     private var openLeaf: OpenLeaf?
     private var definedLinkLabels: Set<String> = []
     private var underlinedParagraphs = UnderlinedParagraphs()
-    /// For each fence, the index of the last line that has only this fence.
+    /// For each fence, such as `~~~~`, the index of the last line that has only this fence. It
+    /// tells `readCode` without a search whether a closing fence is still to come.
     private var lastIndexOfFence: [String: Int] = [:]
 
     private enum OpenLeaf {
@@ -95,7 +96,7 @@ struct MarkdownDocument {
         let number = nextIndex
 
         // 1. Match the open containers: the `>` of a quote (§5.1), the indentation of an item
-        // (§5.2). Unmatched containers stay open for now, because step 4 may still continue them.
+        // (§5.2). Unmatched containers stay open for now, because step 5 may still continue them.
         let matchedCount = containers.consumeContinuationMarkers(&rest)
         let matchesAllContainers = matchedCount == containers.count
         let isInSameContainerAsParagraph = openLeaf == .paragraph && matchesAllContainers
@@ -110,23 +111,31 @@ struct MarkdownDocument {
         let leavesTable = openLeaf == .table && !matchesAllContainers
         if opensContainer || leavesTable { openLeaf = nil }
 
-        // 4. Continue the open paragraph (§4.8), unless a fence interrupts it (§4.5). A "lazy
-        // continuation line" does so even without the markers of its containers (§5.1, §5.2).
+        // 4. Remove comments, and complete a formula. Both may consume further lines.
         let fence = rest.trimmed.fence
-        let line = fence == nil ? joiningFormula(try removingComments(from: rest)) : String(rest)
+        let line: String
+        if fence == nil {
+            let withoutComments = try removingComments(from: rest)
+            line = joiningFormula(withoutComments)
+        } else {
+            line = String(rest)
+        }
         let content = line.trimmed
+
+        // 5. Continue the open paragraph (§4.8), unless a fence interrupts it (§4.5). A "lazy
+        // continuation line" does so even without the markers of its containers (§5.1, §5.2).
         if openLeaf == .paragraph, fence == nil, continuesParagraph(content) {
             appendToParagraph(line, in: number)
             return
         }
 
-        // 5. The line is no lazy continuation, so the unmatched containers end.
+        // 6. The line is no lazy continuation, so the unmatched containers end.
         if !opensContainer { containers.close(from: matchedCount) }
 
-        // 6. Read the leaf. Indented code (§4.4) is read like any other line, with a remark.
+        // 7. Read the leaf. Indented code (§4.4) is read like any other line, with a remark.
         if isIndentedLikeCode { remarkOnIndentation(of: content, in: number) }
         if let fence {
-            try readCode(after: fence, indentation: rest.indentation, content, in: number)
+            try readCode(openedBy: content, fence: fence, indentation: rest.indentation, in: number)
         } else {
             try readLeaf(line, opensContainer: opensContainer, in: number)
         }
@@ -273,7 +282,7 @@ struct MarkdownDocument {
             return true
         }
 
-        // The first row of a table.
+        // The first row of a table. Only it has alignments, which are empty if the rule is missing.
         let alignments = alignments(below: line)
         let hasRule = alignments != nil
         guard hasRule || line.isTableRow else { return false }
@@ -292,7 +301,7 @@ struct MarkdownDocument {
     /// Reads the code block (§4.5) that a `line` such as `~~~gossip` begins with `fence`. Each line
     /// of code loses up to `indentation` spaces.
     private mutating func readCode(
-        after fence: Substring, indentation: Int, _ line: String, in number: Int
+        openedBy line: String, fence: Substring, indentation: Int, in number: Int
     ) throws(LessonError) {
         // A long fence may enclose shorter fences, unless it has no end of its own length.
         let hasEndOfSameLength = lastIndexOfFence[String(fence), default: 0] >= nextIndex

@@ -138,6 +138,8 @@ extension StringProtocol where SubSequence == Substring {
     /// True if the only text of the line is a summary, as in `<details><summary>Why?</summary>`.
     var isOnlySummaryElement: Bool { beginsWithBlockTag && hasOnlyTags(ignoringSummary: true) }
 
+    /// Returns true if the line has only spaces, `<br>` and presentational tags. If
+    /// `ignoringSummary` is true, anything may stand between `<summary>` and `</summary>`.
     private func hasOnlyTags(ignoringSummary: Bool) -> Bool {
         var scanner = InlineScanner(self)
         var isInIgnoredSummary = false
@@ -147,6 +149,7 @@ extension StringProtocol where SubSequence == Substring {
             if let tag, tag.isPresentational || tag.name == "br" {
                 if tag.name == "summary" { isInIgnoredSummary = ignoringSummary && !tag.isClosing }
             } else if scalar == " " || isInIgnoredSummary {
+                // Advance by one scalar only, even if the scanner has read some other tag.
                 scanner.position = start + 1
             } else {
                 return false

@@ -60,7 +60,8 @@ extension Puzzle {
             return name.contains(" ") ? "\"\(name)\"" : name
         }
 
-        // Released versions read no names with these characters in a solution.
+        // Released versions of the program cannot read a solution if a name in it has one of these
+        // characters.
         let unreadableCharacters = "',;@"
         guard !namedMove.contains(where: unreadableCharacters.contains),
             let readBack = try? moveTexts(in: namedMove), readBack.count == 1
@@ -79,14 +80,16 @@ extension Puzzle {
 
     // MARK: Settings
 
-    /// Returns the allowed settings that differ from the start, or from the defaults that other
-    /// settings bring with them: `topology ring`, `batch-interval 50ms`.
+    /// Returns the moves that turn the puzzle's initial settings into those of `scenario`, such as
+    /// `topology ring` and `batch-interval 50ms`.
     private func settingMoves(to scenario: Scenario) -> [String] {
+        // Edited links are moves of their own, so they must not count as another topology.
         var target = scenario
         target.overlay = overlayBeforeLinkMoves(in: scenario)
         var options = optionsLeading(to: target, startingWith: [])
 
-        // 'protocol push' stands for settings that the puzzle may not allow one by one.
+        // Textbook gossip, such as `protocol push`, stands for several settings, which the puzzle
+        // may not allow one by one. If the options fall short of it, start again with its name.
         if let name = target.textbookGossipName, allowedChanges.contains(.setting("dissemination"))
         {
             let reachedProtocol = scenarioIfAllowed(with: options)?.broadcastProtocol
@@ -100,7 +103,8 @@ extension Puzzle {
         }
     }
 
-    /// Returns `first`, and the options under their usual names that lead on to `target`.
+    /// Returns the options that lead from the initial scenario to `target`: those in `first`, and
+    /// then one for each allowed setting that still differs from `target`.
     private func optionsLeading(to target: Scenario, startingWith first: [OptionArguments])
         -> [OptionArguments]
     {
@@ -117,6 +121,7 @@ extension Puzzle {
         return options
     }
 
+    /// Returns the initial scenario with `options` applied; nil if the puzzle rejects them.
     private func scenarioIfAllowed(with options: [OptionArguments]) -> Scenario? {
         try? scenario(with: Array(options.joined()))
     }
