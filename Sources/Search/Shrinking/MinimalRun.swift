@@ -11,7 +11,8 @@ package struct MinimalRun: Hashable, Sendable {
     package let operationTime: TimeSpan
     /// The events of the run, abridged if there are many.
     package let timelineEntries: [TimelineEntry]
-    /// False if the conclusion explains more than the abridged timeline.
+    /// False if the report leaves the timeline out: it is abridged, and `verdictReason` and
+    /// `evidence` explain more.
     package var isTimelineUseful = true
     /// The number of requests before the final reads.
     package var requestCount = 0
@@ -32,7 +33,7 @@ package struct MinimalRun: Hashable, Sendable {
     package var path: String?
     /// The words after `test` that repeat the run.
     package var arguments: [String] = []
-    /// The most important kind of failure.
+    /// The most important kind of failure, in a few words: `not passed (deadlock)`.
     package var failureKind = ""
     /// The number of runs with the same options and seed. Real programs are not deterministic.
     package var runCount = 1
@@ -42,11 +43,13 @@ package struct MinimalRun: Hashable, Sendable {
     package var wasShrunk = true
     /// True if the search was stopped, or reached its time limit.
     package var wasCutShort = false
-    /// True if the run is valid, and fails only because it has a defect.
+    /// True if the run fails only under `--must-pass`: its verdict is valid, but the nodes have
+    /// shown a defect, such as a deadlock.
     package var mustPass = false
     /// False if the run must be repeated in real time.
     package var usesVirtualTime = true
-    /// The names of the hypotheses that the full run supports; nil for a simulated run.
+    /// The *hypotheses* (inferred mistakes), such as `no-retry`, that the run supported before it
+    /// was shrunk; nil for a simulated run. A shrunk run may report no other hypotheses.
     package var hypotheses: Set<String>?
 
     package init(
