@@ -27,8 +27,8 @@ package struct FileKind: Sendable {
         self.matchesText = matchesText
     }
 
-    /// Returns true if `bytes` begin like a file of this kind. If `isUnfinished` is true, they may
-    /// end anywhere.
+    /// Returns true if `bytes` begin like a file of this kind. If `isUnfinished` is true, their
+    /// writer may have been interrupted, so they may end anywhere, even within the prefix.
     package func matchesPrefix(_ bytes: [UInt8], isUnfinished: Bool = false) -> Bool {
         var rest = bytes[...]
         for expected in prefix {
