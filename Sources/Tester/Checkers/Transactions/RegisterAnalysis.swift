@@ -11,15 +11,18 @@
 /// 2. Replay each successful transaction, check its reads, and collect the version order.
 /// 3. Add the dependencies between transactions to `anomalies.graph`.
 ///
+/// An *external* read is a transaction's first read of a key that it has not yet written. It shows
+/// the work of other transactions, so only its version creates dependencies.
+///
 /// Transactions, keys and versions are the numbers of `TransactionLog`.
 struct RegisterAnalysis {
-    /// A read of a value that the transaction saw before it wrote to that key.
+    /// A read that returned the same value as the external read of its key.
     struct ValueRead {
         let version: Int32
         let transaction: Int32
     }
 
-    /// A read of a key that the transaction saw as nil before it wrote to that key.
+    /// A read that returned nil, as did the external read of its key.
     private struct NilRead {
         let key: Int32
         let transaction: Int32
@@ -71,6 +74,8 @@ struct RegisterAnalysis {
 
     // MARK: Writers
 
+    /// Fills `writers` and `areFinal`. The analysis gives up if two writes that may have committed
+    /// made the same version.
     private mutating func findWriters() {
         var latestVersionOfKey = [Int32](repeating: TransactionLog.nilVersion, count: log.keyCount)
         for (number, transaction) in log.transactions.enumerated() {
@@ -78,16 +83,20 @@ struct RegisterAnalysis {
             for write in writes {
                 latestVersionOfKey[Int(write.key)] = write.version
 
-                // A value may be written again if one of the two transactions failed.
+                // A value may be written again if one of the two transactions failed. A failed
+                // transaction does not replace a writer that may have committed.
                 let earlierWriter = writers[Int(write.version)]
-                if earlierWriter != Self.noWriter, log[transaction: earlierWriter].mayHaveCommitted
-                {
-                    guard transaction.mayHaveCommitted else { continue }
+                let mayBeCommittedAlready =
+                    earlierWriter != Self.noWriter
+                    && log[transaction: earlierWriter].mayHaveCommitted
+                if mayBeCommittedAlready && !transaction.mayHaveCommitted { continue }
+                if mayBeCommittedAlready {
                     anomalies.obstacle = log.duplicateWriteReason(of: write.version)
                 }
                 writers[Int(write.version)] = Int32(number)
             }
 
+            // In `[["w", 1, 3], ["w", 1, 4]]`, only 4 is final.
             for write in writes {
                 let finalVersion = latestVersionOfKey[Int(write.key)]
                 areFinal[Int(finalVersion)] = true
@@ -108,9 +117,9 @@ struct RegisterAnalysis {
     private struct KeyState {
         /// The version that the transaction must see next; nil if it may see any.
         private(set) var expected: Int32?
-        /// The version of the first read; nil before it.
+        /// The version of the first read, even if it follows a write; nil before that read.
         private(set) var firstRead: Int32?
-        /// The version of the first read, unless a write of the key preceded that read.
+        /// The same as `firstRead`, but nil if a write of the key preceded that read.
         private(set) var externalRead: Int32?
         private var hasWritten = false
         /// True if a write has followed the first read.
@@ -132,8 +141,12 @@ struct RegisterAnalysis {
         }
     }
 
+    /// Follows the steps of each successful transaction, to find wrong reads and lost updates, and
+    /// to fill `reads`, `nilReads` and `versionEdges`.
     private mutating func replayTransactions() {
+        // The state of each key in the current transaction.
         var states: [Int32: KeyState] = [:]
+        // For each version, the latest transaction that read it and then overwrote it.
         var updaters: [Int64: Int32] = [:]
         for (index, transaction) in log.transactions.enumerated() where transaction.outcome == .ok {
             let number = Int32(index)
@@ -218,7 +231,7 @@ struct RegisterAnalysis {
     // MARK: The version order
 
     /// Returns the version graph, in which each version leads to its successors by a `writeWrite`
-    /// edge.
+    /// edge. The edges' own `version`, which labels dependencies between transactions, is unused.
     func versionGraph(of versionEdges: [VersionEdge]) -> Adjacency {
         let edges = versionEdges.map {
             DependencyGraph.Edge(source: $0.from, target: $0.to, kind: .writeWrite, version: -1)

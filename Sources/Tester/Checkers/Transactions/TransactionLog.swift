@@ -95,7 +95,8 @@ struct TransactionLog: Sendable {
                 outcome: operation.outcome, steps: firstStep..<steps.count))
     }
 
-    /// Returns the steps of a reply, or those of the request if there was no reply.
+    /// Returns the steps of a reply, or those of the request if there was no reply. An empty
+    /// list of steps counts as a reply only if the operation succeeded.
     private static func reportedSteps(of operation: HistoryOperation) -> [JSONValue] {
         if case .array(let steps) = operation.result, operation.outcome == .ok || !steps.isEmpty {
             return steps
@@ -155,15 +156,15 @@ struct TransactionLog: Sendable {
             return
         }
 
-        let keyValue = parts[1]
+        let keyJSON = parts[1]
         let value = parts[2]
-        let key = keys.intern(of: keyValue)
-        noteType(ofKey: keyValue)
+        let key = keys.intern(of: keyJSON)
+        noteType(ofKey: keyJSON)
 
         if !Self.isRead(function) {
-            addWrite(of: value, to: key, outcome: operation.outcome, keyValue: keyValue)
+            addWrite(of: value, to: key, outcome: operation.outcome, keyJSON: keyJSON)
         } else if readsLists {
-            addListRead(of: value, from: key, keyValue: keyValue)
+            addListRead(of: value, from: key, keyJSON: keyJSON)
         } else {
             addRegisterRead(of: value, from: key)
         }
@@ -171,15 +172,15 @@ struct TransactionLog: Sendable {
 
     /// Adds `["w", 1, 4]` or `["append", 1, 4]`.
     private mutating func addWrite(
-        of value: JSONValue, to key: Int32, outcome: HistoryOperation.Outcome, keyValue: JSONValue
+        of value: JSONValue, to key: Int32, outcome: HistoryOperation.Outcome, keyJSON: JSONValue
     ) {
         if value == .null {
             if outcome == .ok {
-                giveUp(because: "a reply says that null was written to key \(keyValue)")
+                giveUp(because: "a reply says that null was written to key \(keyJSON)")
             }
         } else if value == initialValue, outcome != .failed {
             giveUp(
-                because: "\(value) was written to key \(keyValue), and is also its initial value, "
+                because: "\(value) was written to key \(keyJSON), and is also its initial value, "
                     + "so reads of it are ambiguous")
         }
 
@@ -195,14 +196,14 @@ struct TransactionLog: Sendable {
     }
 
     /// Adds `["r", 1, [3, 4]]` or `["r", 1, null]`.
-    private mutating func addListRead(of value: JSONValue, from key: Int32, keyValue: JSONValue) {
+    private mutating func addListRead(of value: JSONValue, from key: Int32, keyJSON: JSONValue) {
         var range: Range<Int>?
         if case .array(let list) = value {
             let start = elements.count
             for element in list { elements.append(internVersion(of: key, element)) }
             range = start..<elements.count
         } else if value != .null {
-            giveUp(because: "a read of key \(keyValue) returned \(value), not a list")
+            giveUp(because: "a read of key \(keyJSON) returned \(value), not a list")
         }
         steps.append(Step(isRead: true, key: key, version: Self.nilVersion, elements: range))
     }

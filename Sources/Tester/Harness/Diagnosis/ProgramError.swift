@@ -64,7 +64,8 @@ struct ProgramError: Hashable, Sendable, CustomStringConvertible {
 
         // Only the program's name may precede such a location: node: node.c:12: main: Assertion …
         let beforeLocation = line[..<match.path.startIndex]
-        guard beforeLocation.count(where: \.isWhitespace) < 2 else { return line }
+        let followsAtMostOneWord = beforeLocation.count(where: \.isWhitespace) < 2
+        guard followsAtMostOneWord else { return line }
 
         // A column may follow the line number: node.c:12:5: error
         let afterColumn = afterLocation.trimmingPrefix(/[:\d\s]+/)
@@ -128,7 +129,9 @@ private struct LocationMatch {
         guard Self.mayContainLineNumber(line), let match = Self.firstMatch(in: line) else {
             return nil
         }
-        (_, path, lineNumber) = match.output
+        let (_, path, lineNumber) = match.output
+        self.path = path
+        self.lineNumber = lineNumber
         end = match.range.upperBound
     }
 

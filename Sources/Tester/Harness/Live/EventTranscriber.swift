@@ -9,6 +9,12 @@ import Workloads
 /// It adds each message's body and outcome, and turns a node's exit into a `killed` event. A reply
 /// to a client becomes an *answer* with only its new content: if a node's reads return `[0, 1]` and
 /// then `[0, 1, 2]`, the second answer is `[2]`.
+///
+/// The form of an answer depends on the workload:
+///
+/// - If it *spreads values* (broadcast, g-set), the answer is a list of values.
+/// - If it *has keys* (logs, registers), the answer is a `KeyedAnswer`.
+/// - Otherwise, the answer is the reply's number, if it has one, as with a counter.
 package struct EventTranscriber: Sendable {
     private let workload: any MaelstromWorkload
     private let nodeNames: [String]
@@ -20,9 +26,11 @@ package struct EventTranscriber: Sendable {
     private var pendingRequests: [Int: JSONObject] = [:]
     /// The highest offsets that clients have polled from each node, by key.
     private var highestPolledOffsets: [[Int: Int]]
-    /// The nodes that exited on their own and were not restarted.
+    /// The nodes that exited on their own, and that no fault has killed or restarted since.
     private var exitedNodes = NodeSet()
     private var reader: MessageReader
+
+    private var spreadsValues: Bool { !workload.valueKeys.isEmpty }
 
     /// Creates the transcript of a new run, or of the finished run in the log at `path`.
     package init(_ plan: TestPlan, loggedAt path: String? = nil) {
@@ -60,7 +68,7 @@ package struct EventTranscriber: Sendable {
     /// Returns a summary of an event's message, such as `write "n" 3` or `error 20`; nil for
     /// workloads whose messages are shown as values.
     private func summary(of event: RunEvent, text: [UInt8]?, _ message: ClientMessage?) -> String? {
-        guard workload.valueKeys.isEmpty else { return nil }
+        if spreadsValues { return nil }
 
         switch (event, message) {
         case (.invoked, .request(let body, _)?):
@@ -110,16 +118,20 @@ package struct EventTranscriber: Sendable {
         // A node that has exited is already down, and cannot be paused.
         let notExited = nodes.intersection(exitedNodes.complement(nodeCount: nodeNames.count))
 
-        if change == .killed || change == .restarted {
+        switch change {
+        case .restarted:
+            // A restart affects all nodes, also those that have exited.
             for node in nodes { exitedNodes.remove(node) }
-        }
-        if change == .killed {
-            for node in nodes { shownValues[node.index] = ValueSet() }
+            return RecordedEvent(.nodes(nodes, change), at: instant)
+        case .killed:
+            // From now on, the nodes count as killed, and all values in their replies are new.
+            for node in nodes {
+                exitedNodes.remove(node)
+                shownValues[node.index] = ValueSet()
+            }
+        default: break
         }
 
-        if change == .restarted {
-            return RecordedEvent(.nodes(nodes, change), at: instant)
-        }
         if notExited.isEmpty { return nil }
         return RecordedEvent(.nodes(notExited, change), at: instant)
     }
@@ -164,7 +176,7 @@ package struct EventTranscriber: Sendable {
         in reply: JSONObject, to operation: ClientOperation
     ) -> Recording.Answer? {
         if workload.hasKeys { return nil }
-        if workload.valueKeys.isEmpty { return reply["value"]?.integer.map { .number($0) } }
+        if !spreadsValues { return reply["value"]?.integer.map { .number($0) } }
 
         let listed = workload.values(shownBy: reply, to: operation.action)
         let nodeIndex = operation.node.index
@@ -195,7 +207,9 @@ package struct EventTranscriber: Sendable {
         guard case .messages(let sightings)? = answer else { return answer }
 
         let newSightings = sightings.filter { sighting in
-            if sighting.isNew { return true }
+            // A sighting is a message at an offset of a log, from either a send or a poll.
+            let isFromSend = sighting.isNew
+            if isFromSend { return true }
 
             let highestOffset = highestPolledOffsets[node.index][sighting.key] ?? -1
             highestPolledOffsets[node.index][sighting.key] = max(highestOffset, sighting.offset)

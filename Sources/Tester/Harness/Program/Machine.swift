@@ -28,8 +28,9 @@ protocol Machine: AnyObject {
     /// pauses, and nil skips idle time. Does nothing in real time.
     func setSpeed(thousandths: Int?)
 
-    /// Prepares stalls of threads, which are drawn from `seed`. Must be called before the first
-    /// program starts. Does nothing unless programs are traced.
+    /// Prepares *stalls*, which hold a thread before or after a write to provoke data races. They
+    /// are drawn from `seed`. Must be called before the first program starts. Does nothing unless
+    /// programs are traced.
     func allowStalls(seed: UInt64)
 
     /// Turns random thread stalls on or off. Has no effect without `allowStalls`.

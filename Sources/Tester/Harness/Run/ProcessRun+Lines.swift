@@ -8,8 +8,13 @@ import Workloads
 /// A valid line is one JSON object, the *envelope*, such as
 /// `{"src":"n0","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}`. Maelstrom stops reading a
 /// node's output at its first invalid line. So does the tester, unless it is `--forgiving`.
+///
+/// A *merged line* has more text after a valid message, as in `{…}{…}`. The first such line of a
+/// node is not reported at once, but kept in `monitor.mergedLines`, because a later empty line may
+/// show its cause.
 extension ProcessRun {
-    /// Reports a mistake, and reads nothing more from the node, as Maelstrom does.
+    /// Reports a mistake, and reads nothing more from the node, as Maelstrom does. With
+    /// `--forgiving`, only the line is skipped.
     func reject(
         _ nodeIndex: Int, _ kind: Mistake.Kind, _ finding: String, _ line: ArraySlice<UInt8>? = nil,
         advice: String
@@ -23,15 +28,17 @@ extension ProcessRun {
         let node = plan.nodeNames[nodeIndex]
         let consequence =
             "Maelstrom reads nothing more from \(node); with --forgiving, only the line is skipped."
-        // Always report the line that silences a node, even after a harmless mistake of its kind.
+        // Each kind of mistake is reported only once per node. But the line that silences a node
+        // must be reported, even after a harmless mistake of its kind.
         monitor.reportedKinds[node]?.remove(kind)
         report(kind, nodeIndex, ReplyMistake(finding, advice: "\(advice)\n\(consequence)"), line)
         programs[nodeIndex]?.isOutputRead = false
     }
 
-    /// Rejects a line that could not be parsed as a message.
+    /// Rejects a line that could not be parsed as a message, with the finding that fits `error`.
     func reject(_ nodeIndex: Int, _ error: PrintedLineError, _ line: ArraySlice<UInt8>) {
-        // Two threads have printed their messages first, and their newlines afterwards.
+        // `{…}{…}` and later an empty line: two threads have printed their messages first, and
+        // their newlines afterwards.
         let earlierMergedLine = monitor.mergedLines.removeValue(forKey: nodeIndex)
         if error == .blank, let earlierMergedLine, earlierMergedLine.hasTwoEnvelopes {
             reject(
@@ -40,7 +47,7 @@ extension ProcessRun {
             return
         }
 
-        // One message has been printed into the middle of another.
+        // `{"dest":"c1",{"dest":"c2",…`: one message has been printed into the middle of another.
         if case .notJSON = error, line.beginsWithBrace, line.hasTwoEnvelopes {
             reject(
                 nodeIndex, .mixedLines, "printed parts of two messages on one line", line,
@@ -123,7 +130,7 @@ extension ProcessRun {
         }
     }
 
-    /// Reports that a node has continued a line after a message.
+    /// Reports the node's merged line, if it has one that no empty line has explained.
     func reportTrailingText(from nodeIndex: Int) {
         guard let line = monitor.mergedLines.removeValue(forKey: nodeIndex) else { return }
         let finding =

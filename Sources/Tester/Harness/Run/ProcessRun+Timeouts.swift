@@ -16,6 +16,8 @@ extension ProcessRun {
     /// 4. The time-out is excused: no report.
     /// 5. It has passed the request on: the receiver.
     /// 6. Otherwise: its silence.
+    ///
+    /// Rules 2 to 6 are tried only at a node's 1st, 2nd, 4th, 8th … time-out.
     func reportTimeout(of call: ClientTracker.PendingCall) {
         let nodeIndex = call.node.index
         guard let program = programs[nodeIndex], program.termination == nil else { return }
