@@ -69,6 +69,7 @@ package enum GoalText {
             return words
         }
 
+        // A limit that is not whole gets enough digits not to look whole.
         let bound =
             switch goal.bound {
             case .number(let number): goal.metric.text(of: number, distinctFrom: number.rounded())

@@ -40,29 +40,7 @@ extension Scenario {
         "gossip-interval", "gossip-fanout", "gossip-clock", "gossip-relay", "recovery", "seed",
     ]
 
-    /// The options that were added between the metrics of version 0.4.0 and those of deliveries,
-    /// oldest first.
-    private static let laterOptions = [
-        "value-size", "round-trip", "bandwidth", "link-bandwidth", "retransmit-mult", "graft-after",
-        "durable", "tcp", "rest", "probe-interval", "probe-timeout", "suspicion-mult",
-        "indirect-checks", "lifeguard", "stall", "probes", "legacy-memberlist", "rejoin-interval",
-        "dead-gossip-time", "until-converged", "round-interval", "rumor-counter", "gossip-peers",
-        "strict-rounds", "topology-format", "link-latency", "protocol", "set", "legacy-convergence",
-    ]
-
     private static let defaultOptions = Scenario().settingValues
-
-    /// The options as CSV columns: those of version 0.4.0, the later options, oldest first, and the
-    /// newest, which go at the end of a row. Column positions therefore never change.
-    package var csvColumns: (first: [NamedValue], later: [NamedValue], newest: [NamedValue]) {
-        let options = settingValues
-        let first = options.filter { Self.firstOptions.contains($0.name) }
-        let later = Self.laterOptions.compactMap { name in options.first { $0.name == name } }
-        let newest = options.filter {
-            !Self.firstOptions.contains($0.name) && !Self.laterOptions.contains($0.name)
-        }
-        return (first, later, newest)
-    }
 
     /// The options by name, and the latencies and the graph that came from files, so that
     /// the scenario can be run again without any other file.
@@ -101,7 +79,8 @@ extension Scenario {
 }
 
 extension PlannedRun {
-    /// The scenario as JSON, with the members that depend on the commands.
+    /// The scenario as JSON. A planned run is a scenario with the commands that change its cluster
+    /// while it runs, and some members depend on those commands.
     var json: JSONValue {
         var object = scenario.optionsToStore
         LegacyModel.writeFlags(to: &object, for: self)

@@ -36,7 +36,7 @@ package enum BareWord {
     ///     net.dot     --topology
     ///     run.json    --scenario, if the file exists and contains no graph
     ///
-    /// Only a word that ends in `.py` starts a file as code.
+    /// A file is run as code only if the word ends in `.py`.
     package static func option(for word: String) -> String? {
         if NamedScenario.named(word) != nil { return "--preset" }
         if isProtocolFile(word) { return "--protocol" }

@@ -12,24 +12,27 @@ extension GivenSettings {
     static let twoProtocolsError = ValidationError(
         "two options choose the protocol: leave one out, or compare both with 'race'.")
 
-    /// Returns the protocol file that `given` names, or else that of `base`, with `assignments`;
-    /// nil if neither of them is given.
+    /// Returns the file of `--protocol` (`given`), or else that of `base`, with the `assignments`
+    /// of `--set`; nil if neither option is given.
+    ///
+    /// An assignment without an effect is an error, unless `skipsInactive` is true. Those to the
+    /// file of `base` must always name one of its settings.
     ///
     /// This is the only place where settings start code. Throws a `ValidationError`.
     func protocolFile(
         _ given: GivenSetting?, assignments: [String], over base: Scenario, skipsInactive: Bool
     ) throws -> ProtocolFile? {
         guard let given else {
-            return try protocolFile(of: base, assigning: assignments, skipsInactive: skipsInactive)
+            return try inheritedFile(of: base, assigning: assignments, skipsInactive: skipsInactive)
         }
         guard !contains("dissemination") else { throw Self.twoProtocolsError }
 
-        let file = try Self.protocolFile(namedBy: given, over: base)
+        let file = try Self.findOrLoadFile(namedBy: given, over: base)
         return try file.assigning(assignments, skipsUnknown: skipsInactive)
     }
 
-    /// Returns `base` with the seed for which a protocol file is loaded. All nodes under Maelstrom
-    /// use the seed 0.
+    /// Returns `base` with the seed of the first run. A protocol file is loaded for that seed, so
+    /// that the run need not load it again. All nodes under Maelstrom use the seed 0.
     func baseForLoadingProtocol(_ base: Scenario, isForNode: Bool) -> Scenario {
         guard contains(Setting.protocolFile.name) else { return base }
         let seed = settingsByName["seed"].flatMap { UInt64($0.text) } ?? base.seed
@@ -37,7 +40,7 @@ extension GivenSettings {
     }
 
     /// Returns the protocol file of `base` with `assignments`, for a `--set` without `--protocol`.
-    private func protocolFile(
+    private func inheritedFile(
         of base: Scenario, assigning assignments: [String], skipsInactive: Bool
     ) throws -> ProtocolFile? {
         if assignments.isEmpty { return nil }
@@ -57,7 +60,7 @@ extension GivenSettings {
     /// 1. `given` carries a loaded file: that file.
     /// 2. The user has not typed the path, and the file of `base` has the same path: that file.
     /// 3. Otherwise, the file is loaded.
-    private static func protocolFile(
+    private static func findOrLoadFile(
         namedBy given: GivenSetting, over base: Scenario
     ) throws -> ProtocolFile {
         if let loaded = given.loadedProtocolFile { return loaded }

@@ -78,29 +78,31 @@ extension OptionText {
 
     /// Adds up the parts of a duration such as `1h2m30s`; nil if the sum exceeds `longestSpan`.
     /// `bareUnit` is the unit of a number that stands alone.
+    ///
+    /// If there are several parts, each needs a unit. After a space it must be a smaller unit:
+    /// `1m 30s` is one duration, but `2s 4s` are two, and are refused.
     private static func totalNanoseconds(in text: Substring, bareUnit: Unit?) -> Int64? {
         let maxTotal = longestSpan.microseconds * 1_000
         var total: Int64 = 0
         var rest = text.trimmingPrefix("+")
         var impliedUnit = bareUnit
-        var maxUnitLength = Int64.max
+        var maxUnitNanoseconds = Int64.max
         repeat {
             let (number, afterNumber) = splitNumber(rest)
             let unitName = afterNumber.prefix(while: \.isLetter)
             let unit = afterNumber.isEmpty ? impliedUnit : Unit(name: unitName)
-            guard let unit, unit.nanosecondCount <= maxUnitLength else { return nil }
+            guard let unit, unit.nanosecondCount <= maxUnitNanoseconds else { return nil }
 
-            guard let length = scaledDecimal(number, by: unit.nanosecondCount),
-                length <= maxTotal - total
+            guard let part = scaledDecimal(number, by: unit.nanosecondCount),
+                part <= maxTotal - total
             else { return nil }
-            total += length
+            total += part
             rest = afterNumber[unitName.endIndex...].drop(while: \.isWhitespace)
 
-            // A further part needs a unit, and after a space a smaller one: '1m 30s' is one
-            // duration, but '2s 4s' are two.
+            // Restrict the unit of the next part.
             impliedUnit = nil
             let isAfterSpace = rest.startIndex != unitName.endIndex
-            maxUnitLength = isAfterSpace ? unit.nanosecondCount - 1 : .max
+            maxUnitNanoseconds = isAfterSpace ? unit.nanosecondCount - 1 : .max
         } while !rest.isEmpty
         return total
     }
@@ -122,7 +124,7 @@ extension OptionText {
 
     private static func uncheckedRatio(_ text: Substring) -> Double? {
         let (number, unit) = splitNumber(text)
-        // A division would not always give the same number as the decimal fraction.
+        // `1.1%` must equal `0.011`, but 1.1 / 100 is 0.011000000000000001.
         if unit == "%" { return Double(number + "e-2") }
 
         let parts = text.split(separator: "/", omittingEmptySubsequences: false)
@@ -192,8 +194,9 @@ extension OptionText {
         let isBits = noun == "b" || ["bit", "bits"].contains(noun.lowercased())
         if isBits { return scaledDecimal(number, by: factor) }
 
-        let isBytes =
-            (noun == "B" && name != "BPS") || ["byte", "bytes"].contains(noun.lowercased())
+        // In `5MBPS`, all letters are capitals, so the `B` does not tell bytes from bits.
+        let isByteSymbol = noun == "B" && name != "BPS"
+        let isBytes = isByteSymbol || ["byte", "bytes"].contains(noun.lowercased())
         guard isBytes, perSecond != nil else { return nil }
         return scaledDecimal(number, by: 8 * factor)
     }

@@ -11,6 +11,7 @@ enum BracketedRows {
         var titles: [TableRow] = []
         var lists: [ArraySlice<Token>] = []
         while let line = scanner.nextLine() {
+            // A line with one value in brackets, such as `[…]`, `graph = […]` or `array([…])`.
             if let list = line[...].collectionLiteralContents {
                 guard !beginsWithBracketedName(line), !hasRelations(list) else { return nil }
                 lists.append(list)
@@ -29,9 +30,12 @@ enum BracketedRows {
         if lists.count == 1 { return titles + rows(inList: firstList) }
 
         // Several lists are one row each.
-        let areFlat = lists.allSatisfy { list in !list.isEmpty && list.allSatisfy { $0.depth == 1 }
-        }
-        return areFlat ? titles + lists.map(row) : nil
+        return lists.allSatisfy(isFlatRow) ? titles + lists.map(row) : nil
+    }
+
+    /// Returns true for the contents of `[0, 1]`, but not of `[]` or `[[0], [1]]`.
+    private static func isFlatRow(_ list: ArraySlice<Token>) -> Bool {
+        !list.isEmpty && list.allSatisfy { $0.depth == 1 }
     }
 
     /// Returns true for a line such as `[a] b`, in which the brackets belong to a name.
