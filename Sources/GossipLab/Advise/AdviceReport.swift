@@ -16,7 +16,8 @@ import Text
 ///
 /// A chart of nearby intervals follows, then a line for each program that is built on memberlist,
 /// and last the command that repeats the runs. A *trial* is a choice of settings with the results
-/// of its runs under each *condition*, such as each node count in a list.
+/// of its runs under each *condition*, such as each node count in a list. A `Fact` is one line
+/// of the screen: a name such as `cluster`, and the text beside it.
 struct AdviceReport {
     let advice: Advice
     let question: AdviceQuestion
@@ -96,6 +97,7 @@ struct AdviceReport {
         // The failure detector runs without clients.
         if question.isAboutFailureDetection && phrase.hasSuffix(rateUnit) { return nil }
 
+        // The delivery model, as in `links 20 ms, ideal`, is not shown.
         let text = phrase.replacing(", ideal", with: "")
         let isAssumedRate = question.isRateAssumed && text.hasSuffix(rateUnit)
         return isAssumedRate ? "\(text) (assumed: --rate)" : text
@@ -137,9 +139,10 @@ struct AdviceReport {
     private var resultsText: String {
         var text = quantitiesText(of: shownTrial)
         if !question.isAboutFailureDetection {
-            // The goal's own max is the median of the runs.
-            let hasOwnMax = quantities.contains { $0.metric == .timeToAllNodes(1) }
-            let label = hasOwnMax ? "at worst" : "max"
+            // If the text has a `max` already, that is the median over the runs, so the maximum
+            // over the runs needs another label.
+            let showsMedianOfMax = quantities.contains { $0.metric == .timeToAllNodes(1) }
+            let label = showsMedianOfMax ? "at worst" : "max"
             text += ", \(label) \(maxLatencyText)"
         }
         return text + ", from \(shownTrial.runs[0].count) runs"
@@ -234,22 +237,25 @@ struct AdviceReport {
         textWithProbeTimeout(of: settings.filter { !shownTrial.settings.contains($0) })
     }
 
-    /// Returns `settings` as text, with the probe time-out if that scales with a probe interval
-    /// among them.
+    /// Returns `settings` as text, followed by the probe time-out that they imply, if any.
     private func textWithProbeTimeout(of settings: [SearchSpace.SettingChoice]) -> String {
         let settingsText = text(of: settings)
+        guard let timeout = probeTimeout(impliedBy: settings) else { return settingsText }
+        return settingsText + ", " + text(ofSetting: "probe-timeout", value: "\(timeout)")
+    }
+
+    /// Returns the time-out for the probe interval among `settings`: half the baseline's interval
+    /// implies half its time-out. Nil if there is no interval, if the user has given the time-out,
+    /// or if these are the shown settings and they keep the baseline's interval.
+    private func probeTimeout(impliedBy settings: [SearchSpace.SettingChoice]) -> TimeSpan? {
         guard question.givenValues["probe-timeout"] == nil,
             let chosen = settings.first(where: { $0.name == "probe-interval" }),
             let interval = OptionText.timeSpan(chosen.text[...])
-        else { return settingsText }
+        else { return nil }
 
-        let membership = baselineScenario.membership
-        let isAnswerWithBaselineInterval =
-            settings == shownTrial.settings && interval == membership.probeInterval
-        if isAnswerWithBaselineInterval { return settingsText }
-
-        let timeout = membership.probeTimeout(following: interval)
-        return settingsText + ", " + text(ofSetting: "probe-timeout", value: "\(timeout)")
+        let baseline = baselineScenario.membership
+        if settings == shownTrial.settings && interval == baseline.probeInterval { return nil }
+        return baseline.probeTimeout(following: interval)
     }
 
     // MARK: JSON

@@ -38,7 +38,8 @@ struct MemberlistProgram: Sendable {
     var syntax = Syntax.flags("")
     /// The size in bytes of the largest update that the program spreads by gossip.
     var maxGossipValueBytes = Int.max
-    /// A condition under which the defaults hold in a cluster of this size or more.
+    /// A caveat for clusters of at least `nodeCount` nodes, where the defaults hold only under a
+    /// condition, such as `with up to 7 --cluster.peer options`.
     var defaultsCaveat: (nodeCount: Int, words: String)?
 
     /// True if users can change the setting that we call `name`.
@@ -111,53 +112,6 @@ struct MemberlistProgram: Sendable {
             return "\(name) = { \(changes.map(\.hcl).joined(separator: ", ")) }"
         }
     }
-
-    // MARK: Connections
-
-    /// Returns the flags without which dskit, the library of Mimir and Loki, would drop packets
-    /// that the simulation delivers. A flag is needed if the lower of Mimir's and Loki's defaults
-    /// is too low, and its value is never below the higher default.
-    static func transportFlags(for scenarios: [Scenario]) -> [Assignment] {
-        let withConnections = scenarios.filter(\.network.opensConnections)
-        var flags: [Assignment] = []
-
-        let lokiWriterCount = 3
-        let mimirWriterCount = 5
-        let writerCount = withConnections.map(neededWriterCount(in:)).max() ?? 0
-        if writerCount > lokiWriterCount {
-            let value = max(mimirWriterCount, writerCount)
-            flags.append(Assignment(name: "max-concurrent-writes", value: "\(value)"))
-        }
-
-        let mimirDialMilliseconds = 500
-        let lokiDialSeconds = 2
-        let lowerStreamTimeoutMilliseconds = 2_000
-        let dialMilliseconds = withConnections.map(roundTripWithMargin(in:)).max() ?? 0
-        let dialSecondsRoundedUp = (dialMilliseconds + 999) / 1_000
-        let timeout = "\(max(lokiDialSeconds, dialSecondsRoundedUp))s"
-        if dialMilliseconds > mimirDialMilliseconds {
-            flags.append(Assignment(name: "packet-dial-timeout", value: timeout))
-        }
-        if dialMilliseconds > lowerStreamTimeoutMilliseconds {
-            flags.append(Assignment(name: "stream-timeout", value: timeout))
-        }
-        return flags
-    }
-
-    /// Returns the number of packets that a node must be able to write at the same time.
-    private static func neededWriterCount(in scenario: Scenario) -> Int {
-        let packetsPerInterval = scenario.broadcastProtocol.rule.fanout ?? 0
-        let intervalMilliseconds = scenario.broadcastProtocol.batching.interval?.inMilliseconds ?? 1
-
-        // A writer is busy for a round trip with each packet.
-        let busyMilliseconds = Double(packetsPerInterval * roundTripWithMargin(in: scenario))
-        return Int((busyMilliseconds / intervalMilliseconds).rounded(.up))
-    }
-
-    /// Returns the milliseconds of a round trip over the slowest links, plus a margin of 50 %.
-    private static func roundTripWithMargin(in scenario: Scenario) -> Int {
-        3 * scenario.maxLatencyMilliseconds
-    }
 }
 
 extension MembershipSettings {
@@ -165,12 +119,5 @@ extension MembershipSettings {
     func probeTimeout(following interval: TimeSpan) -> TimeSpan {
         let ratio = Double(interval.microseconds) / Double(probeInterval.microseconds)
         return .microseconds(Int64((Double(probeTimeout.microseconds) * ratio).rounded()))
-    }
-}
-
-extension Scenario {
-    /// The mean latency of the slowest links, in milliseconds.
-    var maxLatencyMilliseconds: Int {
-        Int(network.meanLatencies.upperBound.inMilliseconds.rounded(.up))
     }
 }

@@ -8,14 +8,15 @@ import Text
 ///
 /// `RaceVerdict` decides between two contenders; this file supplies the numbers and the caveats.
 /// A run is *invalid* if it lost a value or left it missing at a node, or if its protocol missed
-/// its goal.
+/// its goal. The two contenders are the *sides* `a` and `b`, and a *heat* is the run of each under
+/// one seed.
 extension RaceReport {
     /// Returns a sentence on a race of more than two contenders, which has a report on each pair.
     /// It names the contender that wins all its pairs, or else those that lose none.
     static func winnerText(ofPairs pairs: [RaceReport]) -> String {
         let first = pairs[0]
         guard !first.heats.isEmpty, first.a.scenario.hasClients else { return first.verdictText }
-        if pairs.allSatisfy({ $0.verdict.complete.isEmpty }) {
+        if pairs.allSatisfy({ $0.verdict.validSideCount == 0 }) {
             return "no contender is valid in all runs."
         }
 
@@ -51,7 +52,7 @@ extension RaceReport {
             return "none: without clients, only the table compares them."
         }
         let verdict = verdict
-        let areAllRunsValid = verdict.complete.count == 2
+        let areAllRunsValid = verdict.validSideCount == 2
 
         // A side may have saved time and messages merely by leaving nodes out.
         let mayMissNodes = !areAllRunsValid || endsEarly
@@ -61,12 +62,12 @@ extension RaceReport {
         }
 
         let canWin = areAllRunsValid && verdict.areLatenciesKnown
-        let comparisonText = advantagesText(in: verdict, verb: canWin ? "wins" : nil) ?? tieText
+        let comparisonText = advantagesText(in: verdict, declaresWinner: canWin) ?? tieText
         let opening = areAllRunsValid ? "" : "\(validityText) Otherwise, "
         return opening + comparisonText + repairText
     }
 
-    /// True if the commands have ended any run early.
+    /// True if the script of a scenario has ended any run before it could be judged.
     var endsEarly: Bool { heats.contains { $0.a.endsEarly || $0.b.endsEarly } }
 
     // MARK: Invalid runs
@@ -110,8 +111,9 @@ extension RaceReport {
     }
 
     /// Returns the sentence that says which side is cheaper and which is faster, and by how much;
-    /// nil if neither side is either.
-    private func advantagesText(in verdict: RaceVerdict, verb: String?) -> String? {
+    /// nil if neither side is either. With `declaresWinner`, it begins "heap wins: it needs …"
+    /// instead of "heap needs …", unless each side has an advantage.
+    private func advantagesText(in verdict: RaceVerdict, declaresWinner: Bool) -> String? {
         let costName = decidingMetrics.cost.name
         let cheaper = comparison(by: decidingMetrics.cost).advantage { low, high in
             let savedPercentage = 100 * (1 - low / high)
@@ -130,7 +132,8 @@ extension RaceReport {
             : "no significant difference in \(speedName)"
 
         let advantages = verdict.text(
-            names: [a.name, b.name], verb: verb, cost: (better: cheaper, equal: sameCost),
+            names: [a.name, b.name], verb: declaresWinner ? "wins" : nil,
+            cost: (better: cheaper, equal: sameCost),
             speed: (better: faster, equal: sameSpeed))
         guard let advantages else { return nil }
         guard let meansText else { return "\(advantages)." }
@@ -179,6 +182,11 @@ extension RaceReport {
         else { return nil }
         return doesASurvive ? .a : .b
     }
+}
+
+extension RaceVerdict {
+    /// The number of sides without an invalid run: 0, 1 or 2.
+    fileprivate var validSideCount: Int { complete.count }
 }
 
 extension RaceReport.Comparison {

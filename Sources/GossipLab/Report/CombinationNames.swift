@@ -13,7 +13,8 @@ import Text
 ///     tree4         seriesName(of:)   the same without `lineOption`
 ///            50ms   pointLabel(of:)   the value of `lineOption`
 ///
-/// Options are spelled without their `--`.
+/// Options are spelled without their `--`. A sweep has *chosen axes* if the user has picked the two
+/// quantities of its chart.
 struct CombinationNames {
     /// The options in which combinations differ, in the order of `Scenario.settingValues`.
     let variedOptions: [String]
@@ -160,7 +161,7 @@ struct CombinationNames {
     /// as the value size or the bandwidth.
     var conditionOptions: [String] { variedOptions.filter(Self.isCondition) }
 
-    private static func isCondition(_ option: String) -> Bool {
+    static func isCondition(_ option: String) -> Bool {
         guard let group = Setting.named(option)?.group else { return false }
         return ["node-count", "silent-nodes", "validation"].contains(option)
             || [.clients, .network, .faults].contains(group)
@@ -199,122 +200,5 @@ struct CombinationNames {
         return series.map { name, clusters in
             (name, clusters.sorted { $0.scenario.nodeCount < $1.scenario.nodeCount })
         }
-    }
-}
-
-// MARK: Choosing the options
-
-extension CombinationNames {
-    private struct VariedOption {
-        let name: String
-        /// The values in all combinations, with `.absent` if the option is inactive in some.
-        let values: Set<SettingValue>
-
-        var isNumeric: Bool { values.allSatisfy { $0.numericValue != nil || $0 == .absent } }
-    }
-
-    /// Returns the options that differ, without those that differ only as a side effect.
-    private static func variedOptions(in table: OptionColumns, combinationCount: Int)
-        -> [VariedOption]
-    {
-        let values = table.columns.map(Set.init)
-        let differing = table.differingIndices
-
-        // An option does not count as varied just because it is inactive in some combinations,
-        // unless the other options cannot tell all combinations apart.
-        let essential = differing.filter { values[$0].subtracting([.absent]).count > 1 }
-        let areEssentialEnough = table.distinctCount(of: essential) == combinationCount
-        let indices = areEssentialEnough ? essential : differing
-
-        return indices.filter { !onlyFollowsLeader(optionAt: $0, in: table) }
-            .map { VariedOption(name: table.optionNames[$0], values: values[$0]) }
-    }
-
-    /// Returns true if another option sets this one, as `d` sets `d-low`, and that leader alone
-    /// tells as many combinations apart as both do.
-    private static func onlyFollowsLeader(optionAt index: Int, in table: OptionColumns) -> Bool {
-        guard let leaderName = Setting.named(table.optionNames[index])?.leadingSettingName,
-            let leader = table.optionNames.firstIndex(of: leaderName)
-        else { return false }
-        return table.distinctCount(of: [leader, index]) <= table.distinctCount(of: [leader])
-    }
-
-    /// Returns the presets that name the combinations, by scenarios with seed 0; empty unless each
-    /// combination has a preset, and at least two presets differ.
-    private static func presets(in report: SweepReport, variedCount: Int) -> [Scenario: String] {
-        let scenarios = report.combinations.map { $0.scenario.seeded(0) }
-        func canNameCombinations(_ presets: [Scenario: String]) -> Bool {
-            let names = Set(scenarios.map { presets[$0] })
-            return names.count > 1 && !names.contains(nil)
-        }
-
-        if canNameCombinations(report.chosenPresets) { return report.chosenPresets }
-        guard variedCount > 1 else { return [:] }
-
-        // Stored runs do not always name a preset, but their combinations may all equal presets.
-        let allPresets = Dictionary(
-            NamedScenario.all.map { ($0.scenario.seeded(0), $0.name) },
-            uniquingKeysWith: { first, _ in first })
-        return canNameCombinations(allPresets) ? allPresets : [:]
-    }
-
-    /// Returns the `varied` options, with the shorthands `preset` and `protocol` in place of the
-    /// options that they imply.
-    private static func shownOptions(
-        for varied: [String], in report: SweepReport, presets: [Scenario: String]
-    ) -> [String] {
-        let scenarios = report.combinations.map(\.scenario)
-        var shorthands: [String] = []
-        var implied: [String] = []
-        // The scenarios of a group have the same value for each of the `shorthands`.
-        var groups = scenarios.grouped { presets[$0.seeded(0)] ?? "" }.map(\.elements)
-
-        if !presets.isEmpty {
-            shorthands.append("preset")
-            implied = varied
-        }
-
-        // Textbook gossip, such as `push-pull`, stands for several options. The name of any other
-        // protocol is a single option.
-        let gossip = report.isEpidemic ? nil : scenarios.first { $0.textbookGossipName != nil }
-        let mixesFilesWithBuiltIns = Set(scenarios.map { $0.protocolFile == nil }).count > 1
-        let mayShowProtocol = gossip != nil || mixesFilesWithBuiltIns || !presets.isEmpty
-        let groupsByProtocol = groups.flatMap { $0.grouped(by: \.protocolName).map(\.elements) }
-        if mayShowProtocol, groupsByProtocol.count > groups.count {
-            shorthands.append("protocol")
-            implied += ["dissemination", "protocol"]
-            implied += gossip?.textbookGossipSettingNames ?? []
-            groups = groupsByProtocol
-        }
-
-        // An implied option is still needed if it differs where the shorthands do not.
-        func differsWithinGroup(_ option: String) -> Bool {
-            groups.contains { group in Set(group.map { $0.reportedValue(of: option) }).count > 1 }
-        }
-        return shorthands + varied.filter { !implied.contains($0) || differsWithinGroup($0) }
-    }
-
-    /// Returns the option with the most values among the `lineCandidates`.
-    private static func lineOption(among numeric: [VariedOption], on axes: SweepReport.Axes?)
-        -> String?
-    {
-        let candidates = lineCandidates(among: numeric, on: axes)
-        return candidates.max { $0.values.count < $1.values.count }?.name
-    }
-
-    /// Returns the `numeric` options along which lines may run. On chosen axes, an option on an
-    /// axis comes first, and a condition last.
-    private static func lineCandidates(among numeric: [VariedOption], on axes: SweepReport.Axes?)
-        -> [VariedOption]
-    {
-        guard let axes else { return numeric }
-
-        let axisOptions = [axes.x, axes.y].filter { $0.metric.subject == .settings }
-            .map { String($0.metric.name.trimmingPrefix("--")) }
-        let onAxes = numeric.filter { axisOptions.contains($0.name) }
-        if !onAxes.isEmpty { return onAxes }
-
-        let withoutConditions = numeric.filter { !isCondition($0.name) }
-        return withoutConditions.isEmpty ? numeric : withoutConditions
     }
 }

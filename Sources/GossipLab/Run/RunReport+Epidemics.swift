@@ -75,6 +75,7 @@ extension RunReport {
         case nil:
             return nil
         case .converged:
+            // The subscript is a quantile, so 1 gives the maximum.
             let maxLatency = propagation.latencies[1]
             let time = maxLatency.map { " after \($0.inMilliseconds.fixed(0)) ms" } ?? ""
             return "converged\(time): \(spreadCondition)"
@@ -99,8 +100,10 @@ extension RunReport {
         return "\(rounds.fixed(hasDecimal ? 1 : 0)) until \(condition)\(meanRemark)"
     }
 
+    /// Returns the rounds of a run that has not converged, and the reason: `the value died out
+    /// after 9`, or `not converged at the limit of 10 rounds (10 s): raise '--time-limit'`.
     private func unconvergedText(interval: TimeSpan) -> String {
-        // The round that begins at the time limit has no effect.
+        // The round that begins at the time limit has no effect: of a limit of 10 rounds, 9 count.
         let roundCount = max(0, duration.microseconds - 1) / interval.microseconds
         let notConverged = "not converged after \(roundCount)"
         if isPartial { return notConverged }
@@ -117,8 +120,9 @@ extension RunReport {
             let wasStillChanging =
                 protocolReport.progress?.isChanging ?? (epidemic.ending == .limit)
             let advice = wasStillChanging ? limitAdvice : ""
+            let roundLimit = roundCount + 1
             return
-                "not converged at the limit of \(roundCount + 1) rounds (\(duration.spaced))\(advice)"
+                "not converged at the limit of \(roundLimit) rounds (\(duration.spaced))\(advice)"
         }
     }
 
