@@ -3,6 +3,9 @@
 ///
 /// `***a** b*` has three runs. The first is an *opener*, and the others are *closers*. The second
 /// run pairs with two marks of the first, and the third with the mark that is left.
+///
+/// The *source* is the Markdown text. The *output* is the plain text that `InlineText` builds from
+/// it, and from which it removes the marks of a pair.
 struct DelimiterRun {
     /// The marks that begin and end one emphasis.
     struct Pair {
@@ -12,7 +15,7 @@ struct DelimiterRun {
         let outputIndices: [Int]
     }
 
-    /// The properties of a closer by which the search for its opener is remembered.
+    /// The properties that decide which openers a closer can close.
     private struct CloserKind: Hashable {
         let mark: Unicode.Scalar
         let lengthModulo3: Int
@@ -77,7 +80,20 @@ struct DelimiterRun {
         // Rules 9 and 10 of §6.2, by which the first `**` in `*a**b**c*` does not close the `*`.
         let isEitherAmbiguous = canClose || closer.canOpen
         guard isEitherAmbiguous else { return true }
-        return !(length + closer.length).isMultiple(of: 3) || length.isMultiple(of: 3)
+
+        // The sum of the lengths must not be a multiple of 3, unless both lengths are.
+        if length.isMultiple(of: 3) && closer.length.isMultiple(of: 3) { return true }
+        return !(length + closer.length).isMultiple(of: 3)
+    }
+
+    /// Returns the index of the last of `openers` that this run closes; nil if there is none. The
+    /// search goes backwards, and stops at the first opener that starts before `floor`.
+    private func indexOfOpener(among openers: [DelimiterRun], notBefore floor: Int) -> Int? {
+        for index in openers.indices.reversed() {
+            if openers[index].start < floor { return nil }
+            if openers[index].isClosed(by: self) { return index }
+        }
+        return nil
     }
 
     /// Returns the emphases among `runs`, in linear time. This is the procedure "process emphasis"
@@ -92,8 +108,7 @@ struct DelimiterRun {
         for var run in runs {
             while run.canClose, !run.unpairedMarks.isEmpty {
                 let floor = floors[run.closerKind] ?? 0
-                let nearest = openers.lastIndex { $0.start < floor || $0.isClosed(by: run) }
-                guard let index = nearest, openers[index].start >= floor else {
+                guard let index = run.indexOfOpener(among: openers, notBefore: floor) else {
                     floors[run.closerKind] = run.start
                     break
                 }

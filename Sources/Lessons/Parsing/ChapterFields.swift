@@ -44,7 +44,7 @@ struct ChapterFields {
     private static let workPerField = 100
 
     private(set) var fields: [Field] = []
-    /// The budget for reading the lesson.
+    /// The limit on the work that reading the lesson may cause.
     let budget: WorkBudget
 
     /// Parses the `lines` of a code block whose fence is in line `start`. A line that ends with a
