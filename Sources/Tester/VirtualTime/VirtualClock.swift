@@ -6,6 +6,8 @@ package import CProgramTime
 /// The programs' clocks, sleeps and time-outs stay consistent, by means of ptrace, a seccomp filter
 /// and a vDSO patch; see `docs/development/tester.md`.
 ///
+/// Time can also be *held back*: with `setSpeed`, it slows down or stops while all programs sleep.
+///
 /// Only the thread that created the clock may use it, and the programs must exit before it is
 /// deinitialized.
 @safe package final class VirtualClock {

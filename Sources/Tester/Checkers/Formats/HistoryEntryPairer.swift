@@ -28,8 +28,8 @@ struct HistoryEntryPairer {
         init() {}
 
         /// Creates an entry from a list such as `[0, "ok", "write", [7, 3], 20, "final"]`: the
-        /// process, the type, the function and the value. A time in milliseconds may follow, or
-        /// `"final"`. Without a time, entries are 10 ms apart. Returns nil for anything else.
+        /// process, the type, the function and the value. A time in milliseconds and `"final"` are
+        /// optional. Without a time, entries are 10 ms apart. Returns nil for anything else.
         init?(_ fields: [JSONValue], index: Int) {
             // The nemesis has a name instead of a number.
             if case .string? = fields.first {
@@ -73,10 +73,11 @@ struct HistoryEntryPairer {
     private var openInvocations: [Int: Invocation] = [:]
     /// The completed operations that have not been taken, in completion order.
     private var ended: [HistoryOperation] = []
-    /// The number of all operations that have ended.
-    private var endedCount = 0
-    /// The number of completions without an invocation. Elle's examples have no invocations.
-    private var orphanCount = 0
+    /// True once an invocation has been added.
+    private var hasInvocations = false
+    /// True once a completion without an invocation has been accepted. The examples of Elle,
+    /// Jepsen's checker for transactions, consist of such completions.
+    private var hasLoneCompletions = false
 
     /// The recorded time at which the history begins; nil before the first entry with a time.
     private var startNanoseconds: Int64?
@@ -135,11 +136,12 @@ struct HistoryEntryPairer {
     private mutating func addInvocation(
         _ entry: Entry, at moment: HistoryOperation.Moment
     ) -> String? {
-        guard orphanCount == 0 else {
+        guard !hasLoneCompletions else {
             return "operations have ended before the first one began, so the start of the "
                 + "history seems to be missing"
         }
 
+        hasInvocations = true
         let invocation = Invocation(entry: entry, moment: moment)
         let previous = openInvocations.updateValue(invocation, forKey: entry.process ?? 0)
         guard previous == nil else {
@@ -164,20 +166,19 @@ struct HistoryEntryPairer {
             begin: invocation.moment, end: (moment, outcome, entry.value), isFinal: request.isFinal)
         operation.error = entry.error
         ended.append(operation)
-        endedCount += 1
         return nil
     }
 
     /// Returns the completion as its own invocation, if the history has no invocations. Its start
     /// is unknown, so it follows no other operation. That suffices for transactions and logs.
     private mutating func implicitInvocation(for completion: Entry) -> Invocation? {
-        let hasNoInvocations = openInvocations.isEmpty && endedCount == orphanCount
         let transactionAndLogFunctions = ["txn", "send", "poll", "assign", "subscribe"]
-        guard hasNoInvocations, transactionAndLogFunctions.contains(completion.function) else {
+        guard !hasInvocations, transactionAndLogFunctions.contains(completion.function) else {
             return nil
         }
-        orphanCount += 1
+        hasLoneCompletions = true
 
+        // Far below zero, and different for each operation.
         let indexBeforeAllEntries = count - Int.max / 2
         let moment = HistoryOperation.Moment(
             index: indexBeforeAllEntries, nanoseconds: elapsedNanoseconds)

@@ -78,6 +78,7 @@ struct KafkaAnalysis {
 
         for index in anomalies.indices {
             let type = anomalies[index].type
+            // Other sends may come between those of one operation.
             anomalies[index].isForbidden = type != "int-send-skip"
             // A later poll may show the message.
             anomalies[index].isCertain = !["lost-write", "unseen"].contains(type)
@@ -102,7 +103,13 @@ struct KafkaAnalysis {
     /// Fills `ranks` and `logs` for one key, and returns the rank of each message's first offset.
     ///
     /// Reports an offset with two messages (`inconsistent-offsets`), and a message with two offsets
-    /// (`duplicate`).
+    /// (`duplicate`):
+    ///
+    ///     offset  message  rank
+    ///     10      a        0
+    ///     10      b        0     inconsistent-offsets; the log keeps a
+    ///     20      c        1
+    ///     50      a        2     duplicate; the first rank of a stays 0
     private mutating func rankOffsets(of messages: [MessageID], in key: KeyID) -> [MessageID: Int] {
         var log: [MessageID] = []
         var firstRanks: [MessageID: Int] = [:]
@@ -110,7 +117,8 @@ struct KafkaAnalysis {
         for placement in sortedPlacements(of: messages) {
             let message = placement.message
             if let previous, previous.offset == placement.offset {
-                guard previous.message != message else { continue }
+                let isRepeatedObservation = previous.message == message
+                if isRepeatedObservation { continue }
                 reportSharedOffset(placement.offset, of: key, by: previous.message, and: message)
             } else {
                 log.append(message)
@@ -215,6 +223,7 @@ struct KafkaAnalysis {
             for step in history.operations[operation].steps {
                 switch step {
                 case .assign(let keys):
+                    // From now on the process polls these keys, and forgets its place in others.
                     pollCursors[process] = pollCursors[process]?.filter { keys.contains($0.key) }
                     sendCursors[process] = sendCursors[process]?.filter { keys.contains($0.key) }
                 case .send(let entry):

@@ -14,11 +14,14 @@ extension Diagnosis {
     /// Finds nodes that never forward what other nodes send: `n1 got 7 from n0, and did not forward
     /// it to n2: in the whole run, nodes pass on only what clients send`.
     ///
-    /// - Symptom: a final read lacks a value, although all carriers go to nodes, and none was
-    ///   dropped.
-    /// - Evidence: no node ever relays a value. The value's origin does not send to the node that
-    ///   lacks it, but a node that has the value does.
-    /// - Ruled out: if that node sent no more values there after it got the value, as it may hang.
+    /// There, n0 is the origin, n1 the *relay*, and n2 the *dependent* node.
+    ///
+    /// - Symptom: the dependent's final read lacks a value, although all carriers go to nodes, and
+    ///   none was dropped.
+    /// - Evidence: no node ever relays a value. The relay got the value from its origin. The relay
+    ///   sends to the dependent, but the origin does not.
+    /// - Ruled out: if the relay sent no carrier to the dependent after it got the value, as it
+    ///   may hang.
     func findMissingRelay() -> Mistake? {
         guard let flow = flowBehindIncompleteReads else { return nil }
         let isNetworkBlameless = flow.carriers.allSatisfy {
@@ -30,6 +33,7 @@ extension Diagnosis {
 
         let links = Set(flow.carriers.map(\.directedLink))
         for carrier in flow.carriers {
+            // Take a value that this carrier brought from its origin to a relay.
             let message = carrier.message
             let origin = message.sender
             let relay = message.destination
@@ -38,20 +42,21 @@ extension Diagnosis {
                 !finalRead(of: relay, lacks: value)
             else { continue }
 
-            let dependent = incompleteReads.first { read in
+            // Find a node that lacks the value, and hears from the relay but not from the origin.
+            let dependentRead = incompleteReads.first { read in
                 read.missingValues.contains(value)
                     && links.contains(DirectedLink(from: relay, to: read.node))
                     && !links.contains(DirectedLink(from: origin, to: read.node))
             }
-            guard let dependent else { continue }
+            guard let dependent = dependentRead?.node else { continue }
 
-            let onwardLink = DirectedLink(from: relay, to: dependent.node)
+            let onwardLink = DirectedLink(from: relay, to: dependent)
             guard flow.hasCarrier(on: onwardLink, sentAfter: arrival) else { continue }
 
             return Mistake(
                 .noRelay, of: relay, at: message.time,
                 "got \(value) from \(message.source), and did not forward it to "
-                    + "\(dependent.node): in the whole run, nodes pass on only what clients send",
+                    + "\(dependent): in the whole run, nodes pass on only what clients send",
                 evidence: [message.line],
                 advice: "Forward each value that is new, whoever sent it.")
         }
@@ -84,8 +89,9 @@ extension Diagnosis {
                 continue
             }
 
+            let expectsReply = message.id != nil
             let mayBeStuck =
-                message.id != nil
+                expectsReply
                 && !flow.hasCarrier(on: carrier.directedLink, sentAfter: message.sendOrder)
             if mayBeStuck { continue }
 

@@ -10,7 +10,8 @@ struct MissingFile {
     private static let resolvingPhrases = [
         "can't open file", "Cannot find module", "could not find `Cargo.toml`",
     ]
-    /// The phrases of other messages, such as `open node.log: no such file or directory`.
+    /// The phrases of other messages, such as `open node.log: no such file or directory`. The
+    /// phrase `o such file` matches the short forms `No such file` and `no such file`.
     private static let otherPhrases = [
         "No such file or directory", "no such file or directory", "o such file",
         "Could not find or load main class", "Unable to access jarfile", "go.mod file not found",
@@ -50,7 +51,11 @@ struct MissingFile {
         text.split { wordSeparators.contains($0) }
     }
 
-    /// Returns false if the program, or one of its `arguments`, has asked for an absolute path.
+    /// Returns true if the path may have been written as a relative path. `arguments` are those of
+    /// the program.
+    ///
+    /// A path that is printed as absolute may still have been relative: `python3 node.py` prints
+    /// `/tmp/node.py` if it runs in `/tmp`. That is ruled out if an argument is the absolute path.
     func mayBeRelative(among arguments: [String]) -> Bool {
         guard path.hasPrefix("/") else { return true }
 

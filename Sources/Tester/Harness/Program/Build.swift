@@ -62,9 +62,11 @@ package struct Build: Hashable, Sendable {
     private func startShell() throws(Failure) -> started_program {
         // The outer shell makes the redirection cover syntax errors in the command too.
         let words = ["/bin/sh", "-c", #"exec /bin/sh -c "$0" </dev/null 2>&1"#, command]
+        // This variable in their environment identifies the processes of a build.
+        let mark = "GOSSIP_BUILD=1"
         var shell = started_program()
         let code = unsafe words.withCArguments { arguments in
-            unsafe program_start(arguments, "GOSSIP_BUILD=1", nil, ".", STDERR_FILENO, nil, &shell)
+            unsafe program_start(arguments, mark, nil, ".", STDERR_FILENO, nil, &shell)
         }
         guard code == 0 else {
             throw Failure(reason: "the build cannot be started: \(ProgramFailure(code: code))")

@@ -18,7 +18,8 @@ extension ProcessRun {
     /// Collects the stacks of running nodes, and kills them. Nodes with similar stacks share an
     /// observation.
     func takeStackObservations(ofNodesAt nodeIndices: [Int]) -> [Observation] {
-        // The stack of a node that the tester blocks would not show the node's own bug.
+        // If the tester has paused a node or does not read its output, its stack would show that,
+        // and not the node's own bug.
         let candidates = Set(nodeIndices).sorted().filter { nodeIndex in
             guard let program = programs[nodeIndex] else { return false }
             return program.termination == nil && !isBlockedByTester(program, at: nodeIndex)
@@ -44,33 +45,12 @@ extension ProcessRun {
     func stderrObservations(ofNodesAt nodeIndices: [Int], isFailure: Bool) -> [Observation] {
         let quotedText = textOfReportedMistakes
 
-        // 1. The last lines of the given nodes.
-        var endings = SharedExcerpts()
-        var keysInEndings: Set<[UInt8]> = []
-        for nodeIndex in Set(nodeIndices).sorted() {
-            let log = errorLog(of: nodeIndex)
-            let lineIndices = log.lastLineIndices(excluding: quotedText)
-            for index in lineIndices {
-                keysInEndings.insert(ErrorLog.deduplicationKey(of: log.lines[index]))
-            }
-            endings.add(log.text(of: lineIndices), of: plan.nodeNames[nodeIndex])
-        }
+        let (endings, shownKeys) = lastLines(ofNodesAt: nodeIndices, excluding: quotedText)
 
-        // 2. The errors and warnings of the other nodes, unless one of those lines is similar.
-        var errors = SharedExcerpts()
         let otherIndices =
             isFailure ? plan.nodeNames.indices.filter { !nodeIndices.contains($0) } : []
-        for nodeIndex in otherIndices {
-            let log = errorLog(of: nodeIndex)
-            let newEntries = log.distinctEntries.filter { entry in
-                !keysInEndings.contains(log.deduplicationKey(of: entry))
-            }
-            for entry in newEntries.prefix(Self.observationLimit) {
-                let lines = log.text(of: log.excerptIndices(of: entry, excluding: quotedText))
-                let key = [log.deduplicationKey(of: entry)]
-                errors.add(lines, of: plan.nodeNames[nodeIndex], key: key)
-            }
-        }
+        let errors = errorsAndWarnings(
+            ofNodesAt: otherIndices, unlike: shownKeys, excluding: quotedText)
 
         let excerpts = (endings.excerpts + errors.excerpts).prefix(Self.observationLimit)
         return excerpts.map { excerpt in
@@ -78,6 +58,45 @@ extension ProcessRun {
                 .standardError, at: timeOfRun, "\(excerpt.subject) printed to standard error",
                 evidence: excerpt.lines)
         }
+    }
+
+    /// Returns the last lines in the logs of the nodes, and the keys of all those lines.
+    private func lastLines(ofNodesAt nodeIndices: [Int], excluding quotedText: String)
+        -> (excerpts: SharedExcerpts, keys: Set<LineKey>)
+    {
+        var excerpts = SharedExcerpts()
+        var keys: Set<LineKey> = []
+        for nodeIndex in Set(nodeIndices).sorted() {
+            let log = errorLog(of: nodeIndex)
+            let lineIndices = log.lastLineIndices(excluding: quotedText)
+            for index in lineIndices {
+                keys.insert(ErrorLog.deduplicationKey(of: log.lines[index]))
+            }
+            excerpts.add(log.text(of: lineIndices), of: plan.nodeNames[nodeIndex])
+        }
+        return (excerpts, keys)
+    }
+
+    /// Returns a few errors and warnings of each node, except those with one of the `shownKeys`.
+    private func errorsAndWarnings(
+        ofNodesAt nodeIndices: [Int], unlike shownKeys: Set<LineKey>, excluding quotedText: String
+    ) -> SharedExcerpts {
+        var excerpts = SharedExcerpts()
+        for nodeIndex in nodeIndices {
+            // An entry is an error or a warning with its stack trace. Its key is that of the line
+            // that names the error.
+            let log = errorLog(of: nodeIndex)
+            let newEntries = log.distinctEntries.filter { entry in
+                !shownKeys.contains(log.deduplicationKey(of: entry))
+            }
+
+            for entry in newEntries.prefix(Self.observationLimit) {
+                let lines = log.text(of: log.excerptIndices(of: entry, excluding: quotedText))
+                let key = [log.deduplicationKey(of: entry)]
+                excerpts.add(lines, of: plan.nodeNames[nodeIndex], key: key)
+            }
+        }
+        return excerpts
     }
 
     /// The findings and the evidence that the report shows anyway. It has the first mistake of each
@@ -111,11 +130,15 @@ extension ProcessRun {
     }
 }
 
+/// A line's `ErrorLog.deduplicationKey`. It is equal for *similar* lines, which differ only in
+/// numbers or in a quoted message.
+private typealias LineKey = [UInt8]
+
 /// Excerpts from the nodes' logs. Nodes with similar lines share an excerpt.
 private struct SharedExcerpts {
     struct Excerpt {
         /// A value that is equal for similar excerpts.
-        let key: [[UInt8]]
+        let key: [LineKey]
         /// The lines of the first of the nodes.
         let lines: [String]
         var nodes: [String]
@@ -130,7 +153,7 @@ private struct SharedExcerpts {
     private(set) var excerpts: [Excerpt] = []
 
     /// Adds lines of a node. Without a `key`, the key is the `deduplicationKey` of each line.
-    mutating func add(_ lines: [String], of node: String, key: [[UInt8]]? = nil) {
+    mutating func add(_ lines: [String], of node: String, key: [LineKey]? = nil) {
         if lines.isEmpty { return }
         let key = key ?? lines.map { ErrorLog.deduplicationKey(of: $0[...]) }
         if let index = excerpts.firstIndex(where: { $0.key == key }) {

@@ -71,18 +71,24 @@ extension ProcessRun {
 
     /// Sets time zero, so that the setup does not count towards the run.
     private func restartMeasurements() {
+        // The nodes' waits for a CPU so far are needed only if a challenge may judge latencies.
         if ChallengeLimits.areMeant(for: plan.scenario) {
             initialCPUWaits = plan.nodeNames.indices.map(machine.totalCPUWait)
         }
+
         start = Self.nextTenthOfSecond(after: machine.time)
         readUntil = .zero
+
+        // Forget the times, the counts and the longest wait of the setup.
         monitor.restart()
         _ = machine.takeLongestCPUWait()
     }
 
-    /// Returns the time zero for a run that is ready at `time` on the machine's clock. Nodes whose
-    /// timers follow that clock then have the same phases as in the simulation, where it begins at
-    /// zero.
+    /// Returns the time zero for a run that is ready at `time` on the machine's clock: 1.3 s for
+    /// 1.234 s.
+    ///
+    /// A timer that fires at each tenth of a second on that clock then does so in the run's time
+    /// too, as it does in a simulation, whose clock begins at zero.
     private static func nextTenthOfSecond(after time: Instant) -> Instant {
         let microsecondsPerTenth: Int64 = 100_000
         let tenths = time.microseconds / microsecondsPerTenth + 1
@@ -116,7 +122,7 @@ extension ProcessRun {
     ///     n1 gave no usable answer to init
     ///     n1 did not answer init
     private func abandon(becauseOf call: ClientTracker.PendingCall) {
-        // This comes first, because it may report a misdirected reply.
+        // This may report a misdirected reply, so it must precede the look at `reportedKinds`.
         reportTimeout(of: call)
 
         // A node that is no longer read, or whose reply was dropped, may have answered.

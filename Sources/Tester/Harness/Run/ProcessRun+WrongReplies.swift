@@ -9,9 +9,12 @@ import Workloads
 /// A report reads like "n2 answered c7 too late", and has advice. After a *reported* reply, the run
 /// goes on as before. After a *rejected* reply, nothing more is read from the node, as in
 /// Maelstrom, unless the test is forgiving.
+///
+/// The *owner* of a reply that went to the wrong client is the request that it was meant for. A
+/// client is *retired* once another has replaced it, so that messages to it have no receiver.
 extension ProcessRun {
     /// The number of a node's latest requests to search for the owner of a stray reply.
-    private static let maxOwners = 200
+    private static let maxSearchedRequests = 200
     /// The age below which an unanswered request may be the owner of a misrouted reply.
     private static let maxOwnerAge = TimeSpan.seconds(10)
     /// Maelstrom's error `temporarily-unavailable`, with which a follower says that it is not the
@@ -90,9 +93,11 @@ extension ProcessRun {
 
     /// Reports a reply that went to the wrong client. Returns false if that did not happen.
     ///
+    /// For example, c1 and c2 both send the `msg_id` 4, and the node sends both replies to c1.
+    ///
     /// * Symptom: a client gets a reply that it does not wait for.
     /// * Evidence: another client's recent request to the node has the same `msg_id`, and no reply.
-    /// * Ruled out unless the receiver's own request with that `msg_id` had a reply before.
+    /// * Ruled out if this is the receiver's first reply for that `msg_id`: it may just be late.
     private func reportIfMisrouted(_ reply: NodeReply) -> Bool {
         guard let id = reply.body["in_reply_to"]?.integer else { return false }
 
@@ -103,7 +108,7 @@ extension ProcessRun {
         }
         guard let owner else { return false }
 
-        // A late reply would be the first reply to its own request.
+        // The reply is the latest message in the log.
         let indexOfReply = trafficLog.messages.count - 1
         let wasAnsweredBefore = requests.contains { request in
             request.source == reply.client && request.id == id && request.answerIndex != nil
@@ -152,7 +157,7 @@ extension ProcessRun {
     }
 
     private func latestRequests(toNodeAt nodeIndex: Int) -> [TrafficLog.Message] {
-        trafficLog.requests(to: plan.nodeNames[nodeIndex], limit: Self.maxOwners)
+        trafficLog.requests(to: plan.nodeNames[nodeIndex], limit: Self.maxSearchedRequests)
     }
 
     // MARK: Errors

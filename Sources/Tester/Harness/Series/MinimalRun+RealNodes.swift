@@ -30,6 +30,7 @@ extension MinimalRun {
 
         let usesVirtualTime = !record.isStressedInRealTime
         let arguments = (usesVirtualTime ? [] : ["--real-time"]) + plan.commandLine
+        // A valid run has failed only because of an objection, which needs `--must-pass`.
         let mustPass = record.exitStatus == 0
         let command = Self.testCommand(
             arguments, isIntermittent: failed.count < count, mustPass: mustPass)
@@ -39,6 +40,7 @@ extension MinimalRun {
             operationTime: plan.scenario.workload.timeLimit ?? record.end.sinceStart,
             timelineEntries: timeline.abridgedEntries, verdictReason: "\(judgement.reason).",
             command: command)
+        // An abridged timeline explains less than the conclusion, except for sets and counters.
         isTimelineUseful = timeline.fitsUnabridged || plan.workload.canRepeatFinalReads
         requestCount = timeline.requestCount
         verdictWord = judgement.verdictWord
@@ -89,7 +91,10 @@ extension MinimalRun {
     }
 
     /// Repeats this run, which was shrunk from `plan`, with the current program. Returns the new
-    /// run if it fails; nil otherwise. Unless `isProof` is true, the program may still pass `plan`.
+    /// run if it fails; nil otherwise.
+    ///
+    /// `isProof` is true if the failure proves the program wrong. Otherwise the small size of the
+    /// run may have caused it, and the program may still pass the full `plan`.
     package func repeated(
         _ plan: TestPlan, storingIn store: String,
         while shouldContinue: @escaping @Sendable () -> Bool
@@ -98,8 +103,7 @@ extension MinimalRun {
         var plan = plan.changed(to: scenario)
         plan.scenario = scenario
         plan.usesVirtualTime = usesVirtualTime
-        plan.allowedHypotheses = hypotheses.map { names in Set(names.compactMap(Mistake.Kind.init))
-        }
+        plan.allowedHypotheses = hypotheses.map { Set($0.compactMap(Mistake.Kind.init)) }
 
         let isIntermittent = failureCount < runCount
         let plans = Array(repeating: plan, count: isIntermittent ? Self.validRunsForFix : 1)

@@ -1,5 +1,5 @@
 import Dispatch
-package import Engine
+import Engine
 import Files
 import Platform
 import Synchronization
@@ -9,81 +9,20 @@ import Synchronization
 /// In virtual time a run is CPU-bound, so there is one run per CPU. In real time, runs mostly
 /// sleep, so all run at once.
 ///
-/// The pool learns from its runs. For example, once the nodes have got ready only without tracing,
-/// on which virtual time relies, later runs start untraced.
+/// Virtual time relies on *tracing* the nodes' system calls, which does not work for every program.
+/// The pool learns that from its runs:
+///
+/// * Once a run has fallen back to real time, later batches count as real-time runs.
+/// * Once the nodes have got ready only without tracing, later runs start untraced.
 package final class TestPool: Sendable {
-    /// A proven mistake or an exceeded limit, which Maelstrom's verdict need not show.
-    package struct Objection: Hashable, Sendable {
-        /// The kind for exceeded limits.
-        static let exceededLimitsKind = "too costly or slow"
-
-        /// The kind in a few words, such as `deadlock`. It is equal for runs with the same mistake.
-        package let kind: String
-        /// The finding of one run, as a clause.
-        package let text: String
-
-        /// The kind of failure of a valid run that must pass, such as `not passed (deadlock)`.
-        package var failure: String { "not passed (\(kind))" }
-    }
-
-    /// The result of one run.
-    package struct Outcome: Hashable, Sendable {
-        package let seed: UInt64
-        /// The exit status that the run alone would have had.
-        package let exitStatus: Int32
-        /// The kinds of failure in a few words, the most important first; empty for a valid run,
-        /// unless it must pass and does not.
-        package let failures: [String]
-        /// The folder of the run.
-        package let path: String
-        /// The idle time that virtual time skipped.
-        package var skippedTime = TimeSpan.zero
-        /// The reason for falling back from virtual to real time; nil if there was no fallback.
-        package var virtualTimeObstacle: String?
-        /// True if the run was under stress, and must be repeated in real time.
-        package var isStressedInRealTime = false
-        /// The reason why a node never got ready, if known: its last line on standard error, or the
-        /// request that it did not reply to.
-        package var errorLine: String?
-        /// The reason why the run does not pass, even if it is valid; nil if there is none.
-        package var objection: Objection?
-        /// The families of random faults that the run had.
-        package var faultFamilies: [Nemesis.Family] = []
-        /// True if the challenge requires partitions, and the run has not had them.
-        package var lacksPartitions = false
-        /// The result in the challenge that was named; nil for none.
-        package var challengeResult: ChallengeResult?
-        /// The reasons why the run is not judged in its challenge.
-        package var reasonsNotJudged: [ChallengeVerdict.Gap] = []
-        /// True if the replies prove the nodes wrong, whatever size of test they are meant for.
-        var hasConclusiveAnomaly = false
-
-        /// The most important kind of failure; nil for a valid run.
-        package var failure: String? { failures.first }
-
-        /// True if the run is valid, has no objection, and has passed its challenge if it has one.
-        package var isPassed: Bool {
-            failure == nil && objection == nil && reasonsNotJudged.isEmpty
-        }
-
-        /// False if the program did not even start.
-        package var hasStarted: Bool { failure != TestRecord.neverReadyKind }
-
-        /// False if the program did not start, or if the run only exceeds limits, which do not
-        /// apply to smaller runs.
-        package var canBeShrunk: Bool {
-            hasStarted && objection?.kind != Objection.exceededLimitsKind
-        }
-    }
-
     /// The state that the threads share.
     private struct SharedState {
         var finishedCount = 0
         var failedCount = 0
-        /// True if a run had to take real time.
-        var needsRealTime = false
+        /// True if a run has fallen back from virtual to real time.
+        var hasFallenBack = false
         /// The reason why the nodes are no longer traced; nil while they are.
-        var reasonForRealTime: String?
+        var reasonForNoTracing: String?
         /// The reason why the program cannot be run, or the store cannot be used.
         var obstacle: String?
         /// True if a low-priority run was discarded, because the machine was busy.
@@ -123,7 +62,7 @@ package final class TestPool: Sendable {
     private let shared = Mutex(SharedState())
 
     /// Creates a pool whose results go into the folder `store`. If `mustPass` is true, a valid run
-    /// with an objection fails.
+    /// fails if it has an `Objection`, such as a deadlock.
     package init(storingIn store: String, mustPass: Bool = false) {
         self.store = store
         self.mustPass = mustPass
@@ -138,14 +77,14 @@ package final class TestPool: Sendable {
     package var obstacle: String? { shared.withLock(\.obstacle) }
 
     /// The reason why the nodes are no longer traced; nil while they are.
-    package var reasonForRealTime: String? { shared.withLock(\.reasonForRealTime) }
+    package var reasonForRealTime: String? { shared.withLock(\.reasonForNoTracing) }
 
     /// True if a low-priority run was discarded, because the machine was busy.
     var wasBusy: Bool { shared.withLock(\.wasBusy) }
 
     /// Returns true if `plan` requests virtual time, and no run so far has needed real time.
     package func usesVirtualTime(in plan: TestPlan) -> Bool {
-        plan.usesVirtualTime && !shared.withLock(\.needsRealTime)
+        plan.usesVirtualTime && !shared.withLock(\.hasFallenBack)
     }
 
     /// Runs all `plans` concurrently. Stops early when `shouldContinue`, which is called on several
@@ -179,8 +118,8 @@ package final class TestPool: Sendable {
         while batch.shouldContinue(), obstacle == nil, let index = batch.takeNextIndex() {
             let plan = batch.plans[index]
             if isVirtualTime && !plan.usesVirtualTime {
-                // A real-time run mostly sleeps. The next starts only after another virtual-time
-                // run, which limits the load.
+                // A real-time run mostly sleeps, so it gets its own thread. The virtual-time runs
+                // between such plans keep them from all starting at once.
                 batch.startThread(named: "run \(index) in real time") {
                     self.perform(plan, at: index, of: batch)
                 }
@@ -203,7 +142,8 @@ package final class TestPool: Sendable {
             return
         }
 
-        // Low-priority runs are not repeated for load.
+        // A rerun is due either to tracing or to a busy machine. A low-priority run is discarded in
+        // the second case.
         let isRerunForLoad = rerun.plan.reasonForRealTime == nil
         if plan.isLowPriority && isRerunForLoad {
             shared.withLock { $0.wasBusy = true }
@@ -245,10 +185,11 @@ package final class TestPool: Sendable {
             }
             if run.record.isPartial || run.store.failure != nil { return nil }
 
-            if run.record.virtualTimeObstacle != nil { shared.withLock { $0.needsRealTime = true } }
-            // The nodes get ready untraced, so later runs skip the traced attempt.
+            if run.record.virtualTimeObstacle != nil { shared.withLock { $0.hasFallenBack = true } }
+
+            // If the nodes got ready in an untraced rerun, later runs skip the traced attempt.
             if let reason = plan.reasonForRealTime, run.record.failure == nil {
-                shared.withLock { $0.reasonForRealTime = reason }
+                shared.withLock { $0.reasonForNoTracing = reason }
             }
             return run
         } catch {
@@ -267,50 +208,5 @@ package final class TestPool: Sendable {
             if outcome.failure != nil { $0.failedCount += 1 }
         }
         return outcome
-    }
-}
-
-extension TestPool.Outcome {
-    /// Creates the result of a run that has ended. If `mustPass` is true, a valid run with an
-    /// objection fails.
-    package init(_ run: TestRun, mustPass: Bool) {
-        let record = run.record
-        let path = run.store.path
-        let errorLine = Self.startupErrorLine(of: record, in: path) ?? record.failure
-        let objection = record.objection
-        let judgement = record.judgement
-
-        let exitStatus: Int32
-        let failures: [String]
-        if mustPass, record.exitStatus == 0, let objection {
-            exitStatus = 1
-            failures = [objection.failure]
-        } else {
-            exitStatus = record.exitStatus
-            failures = record.failureKinds
-        }
-
-        self.init(
-            seed: record.plan.scenario.seed, exitStatus: exitStatus, failures: failures,
-            path: path, skippedTime: record.skippedTime,
-            virtualTimeObstacle: record.virtualTimeObstacle,
-            isStressedInRealTime: record.isStressedInRealTime,
-            errorLine: errorLine, objection: objection,
-            faultFamilies: record.plan.scenario.nemesis.families,
-            lacksPartitions: record.lacksPartitions, challengeResult: judgement.ownChallengeResult,
-            reasonsNotJudged: judgement.reasonsNotJudged,
-            hasConclusiveAnomaly: record.hasConclusiveAnomaly)
-    }
-
-    /// Returns a line from the standard error of the first node that has one, if the nodes never
-    /// got ready; nil otherwise.
-    private static func startupErrorLine(of record: TestRecord, in folder: String) -> String? {
-        let neverGotReady = record.failure != nil && record.eventCount == 0
-        guard neverGotReady else { return nil }
-
-        for node in record.plan.nodeNames {
-            if let line = NodeLogs.errorOrLastLines(1, of: node, in: folder).first { return line }
-        }
-        return nil
     }
 }

@@ -65,16 +65,19 @@ package struct TestShrinker: Sendable {
     /// Creates a shrinker for `record`; nil if that run is valid and has no defect, or if its
     /// program is unknown. New runs are stored in `store`.
     package init?(_ record: TestRecord, storingIn store: String, isLowPriority: Bool = false) {
-        // Only defects are shrunk, because a challenge's limits do not apply to smaller runs.
+        // A valid run is shrunk if it has a *defect*, such as a deadlock, which must then fail new
+        // runs. Exceeded limits of a challenge are not shrunk: they do not apply to smaller runs.
         let mustPass = record.exitStatus == 0 && record.defect != nil
         let failureKind = mustPass ? record.objection?.failure : record.failureKinds.first
         guard let failureKind, !record.plan.command.isEmpty else { return nil }
 
         var plan = record.plan
+        // A small run has less evidence against a wrong diagnosis, so it may suggest only the
+        // mistakes of the recorded run.
         plan.allowedHypotheses = Set(record.mistakes.map(\.kind))
         plan.usesVirtualTime = !record.isStressedInRealTime
         plan.isLowPriority = isLowPriority
-        // Some anomalies show only in the final reads.
+        // A run may stop at its first anomaly, unless the anomaly shows only in the final reads.
         plan.failsFast = record.verdict.findings.worstForbiddenAnomaly?.isCertain ?? true
 
         self.plan = plan
@@ -176,17 +179,13 @@ package struct TestShrinker: Sendable {
 
         var confirmationCount = 0
         for group in groups {
-            // Each candidate contributes `seedCount` consecutive trials, or none.
-            let trials = group.flatMap { makeTrials(of: $0, round: round, seedCount: seedCount) }
-            let outcomes = run(trials, while: shouldContinue)
+            let failuresByCandidate = failedTrials(
+                of: group, round: round, seedCount: seedCount, while: shouldContinue)
 
-            for start in stride(from: 0, to: outcomes.count, by: seedCount) {
-                let indices = start..<min(start + seedCount, outcomes.count)
-                let failing = indices.filter { failsAlike(outcomes[$0]) }
-                guard let first = failing.first, let outcome = outcomes[first] else { continue }
-                let found = Reproduction(scenario: trials[first], outcome: outcome)
+            for failures in failuresByCandidate {
+                guard let found = failures.first else { continue }
 
-                let failsWithMostSeeds = failing.count * 2 > seedCount
+                let failsWithMostSeeds = failures.count * 2 > seedCount
                 if failsWithMostSeeds { return found }
 
                 guard confirmationCount < Self.maxConfirmations else { continue }
@@ -195,6 +194,28 @@ package struct TestShrinker: Sendable {
             }
         }
         return nil
+    }
+
+    /// Runs all `candidates` together, each with `seedCount` seeds. Returns a list for each
+    /// candidate that was run, with its runs that failed in the same way.
+    private func failedTrials(
+        of candidates: [Scenario], round: UInt64, seedCount: Int,
+        while shouldContinue: @escaping @Sendable () -> Bool
+    ) -> [[Reproduction]] {
+        // Each candidate contributes `seedCount` consecutive trials, or none.
+        let trials = candidates.flatMap { makeTrials(of: $0, round: round, seedCount: seedCount) }
+        let outcomes = run(trials, while: shouldContinue)
+
+        var failuresByCandidate: [[Reproduction]] = []
+        for start in stride(from: 0, to: outcomes.count, by: seedCount) {
+            var failures: [Reproduction] = []
+            for index in start..<min(start + seedCount, outcomes.count) {
+                guard let outcome = outcomes[index], failsAlike(outcome) else { continue }
+                failures.append(Reproduction(scenario: trials[index], outcome: outcome))
+            }
+            failuresByCandidate.append(failures)
+        }
+        return failuresByCandidate
     }
 
     /// Returns the number of seeds to try for a candidate. Short runs get more seeds.
@@ -257,7 +278,7 @@ package struct TestShrinker: Sendable {
     // MARK: Runs
 
     /// Returns `scenario` with up to `count` seeds, from its own seed on, with which correct nodes
-    /// pass it.
+    /// pass it. There are none if it changes a time limit that must be kept.
     private func passable(_ scenario: Scenario, count: Int) -> [Scenario] {
         let hasOtherTimeLimit = scenario.workload.timeLimit != plan.scenario.workload.timeLimit
         if keepsTimeLimit && hasOtherTimeLimit { return [] }

@@ -26,6 +26,7 @@ package struct CounterWorkload: MaelstromWorkload {
     package static let growOnly = CounterWorkload(
         name: "g-counter", requestKinds: [.read, .read, .call(0...4)])
 
+    /// Returns true if a history with `operation` may be of this workload.
     package func recognizes(_ operation: HistoryOperation) -> Bool {
         guard hasRequest(of: operation) else { return false }
 

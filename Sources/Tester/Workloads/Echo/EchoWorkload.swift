@@ -39,6 +39,7 @@ private struct EchoChecker: HistoryChecker {
         switch operation.outcome {
         case .ok:
             let echo = Self.echo(of: operation)
+            // In a history, the request is only the string that was sent.
             if echo == operation.request { return nil }
             errors.append(operation)
             return ReplyMistake(

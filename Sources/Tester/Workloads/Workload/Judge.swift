@@ -8,6 +8,9 @@ package import Engine
 /// pass through a `HistoryRecorder`, which pairs requests with their outcomes:
 ///
 ///     record(event) ─▶ HistoryRecorder ─▶ add(operation) ─▶ checker and counts ─▶ verdict()
+///
+/// To save memory in a long run, the checker regularly *settles* old operations: it frees the state
+/// that it needs only while other operations overlap with them.
 package struct Judge: Sendable {
     /// The number of history entries after which `record` settles old operations again.
     private static var settlingInterval: Int { 1_024 }
@@ -21,8 +24,8 @@ package struct Judge: Sendable {
     /// The checker of the workload.
     package private(set) var checker: any HistoryChecker
     private var recorder: HistoryRecorder
-    /// Each client's latest final read, in workloads where only that read counts. Clients in old
-    /// logs may have read early.
+    /// Each client's latest final read, in workloads where only that read counts. In old logs, a
+    /// client may have made an earlier final read.
     private var finalReads: [FinalRead] = []
     /// The entry count at which old operations are next settled.
     private var nextSettling = Judge.settlingInterval
@@ -68,6 +71,8 @@ package struct Judge: Sendable {
     /// its client may replace it.
     private mutating func replaceFinalRead(with operation: HistoryOperation) {
         count(operation)
+
+        // A client may become several processes: among 5 clients, client 2 is process 2, 7, 12 ….
         let client = operation.process % recorder.clientCount
         finalReads.removeAll { $0.client == client }
         finalReads.append(FinalRead(client: client, operation: operation))
