@@ -2,13 +2,15 @@ import Engine
 
 /// The legacy models of `--do` lines, such as `kill n3@2 end@9`, which people copy from reports.
 ///
-/// A line that begins with a mark such as `version=0.7.0` gets the models of that release. For an
-/// *unmarked* line, `LegacyLineDetector` guesses whether an earlier release has printed it.
+/// A *model* is a behaviour of earlier releases that has since been corrected. A line that begins
+/// with a mark such as `version=0.7.0` gets the models of that release. For an *unmarked* line,
+/// `LegacyLineDetector` guesses whether an earlier release has printed it.
 extension LegacyModel {
     /// Returns the models with which `release` would make the `run` of a line.
     static func modelsForLine(from release: ReleaseNumber, in run: PlannedRun) -> [LegacyModel] {
         all.filter { model in
-            let concernsLines = model.flag != nil || model.isInferredForLines
+            let hasOption = model.flag != nil  // Such as `--legacy-memberlist`.
+            let concernsLines = hasOption || model.isInferredForLines
             return concernsLines && release <= model.lastRelease && model.affects(run)
         }
     }

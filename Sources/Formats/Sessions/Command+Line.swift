@@ -42,7 +42,8 @@ extension Command {
     private static func isSetting(_ line: String, despite verb: CommandSyntax) -> Bool {
         guard Setting.named(verb.name) != nil else { return false }
 
-        // A setting's value is followed by the end of the line, or by the next setting.
+        // A setting's value is followed by the end of the line, or by the next setting. The `%` of
+        // `loss 10 %` belongs to the value.
         let words = CommandWord.split(line).map(\.text).filter { $0 != "%" }
         guard let wordAfterValue = words.dropFirst(2).first else { return true }
         return Setting(word: wordAfterValue) != nil

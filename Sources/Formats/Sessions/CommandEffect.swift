@@ -13,16 +13,16 @@ package enum CommandEffect: Hashable, Sendable {
     /// `["--rate", "5"]`.
     case settings([String])
 
-    /// Parses `line`, and looks up its nodes in `scenario`, or else in `nodes` if that is given.
+    /// Parses `line`, and looks up its nodes with `resolver`, by default that of `scenario`.
     ///
     /// Throws a `ValidationError` if `line` is malformed, or does not fit the cluster.
-    package init(line: String, in scenario: Scenario, resolver nodes: NodeResolver? = nil) throws {
-        let nodes = nodes ?? NodeResolver(scenario)
+    package init(line: String, in scenario: Scenario, resolver: NodeResolver? = nil) throws {
+        let nodes = resolver ?? NodeResolver(scenario)
         switch try Command(line) {
         case .fault(let command):
-            let checked = try command.checkedCommand(
+            let scriptCommand = try command.checkedCommand(
                 line: line, nodes, nodeCount: scenario.nodeCount)
-            self = .commands(checked.resolved(in: scenario))
+            self = .commands(scriptCommand.resolved(in: scenario))
 
         case .message(let effect, .number(let number)):
             self = .commands([.message(MessageCommand(effect, .number(number)))])

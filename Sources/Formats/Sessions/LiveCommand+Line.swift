@@ -13,10 +13,11 @@ extension LiveCommand {
 
     /// Returns the command as text.
     ///
-    /// A change names the `typedSettings` if they are enough, and otherwise the settings that
-    /// differ from `scenario`, the current scenario.
+    /// `scenario` is the one before the command. For a change of settings, `typedSettings` are the
+    /// names that the user gave, which the text keeps if they are enough.
     package func line(over scenario: Scenario, typedSettings: [String] = []) -> String {
         let line = lineWithNumberedNodes(over: scenario, typedSettings: typedSettings)
+        // Settings have no nodes, and the text of a topology's edit is unambiguous already.
         if case .change = self { return line }
         return scenario.disambiguatingNodeNames(line)
     }
@@ -35,6 +36,17 @@ extension LiveCommand {
         }
     }
 
+    /// Returns the text of a change, such as `latency 50ms`.
+    ///
+    /// A change *covers* a whole group of settings: it carries the loss too, even if only the
+    /// latency is new. The text names the first of these choices that is parsed as the same change:
+    ///
+    /// 1. The settings that the user typed.
+    /// 2. `gossip-mode` alone, if it is the first that differs from `scenario`. Switching
+    ///    anti-entropy on gives its other settings their defaults.
+    /// 3. The settings that differ from `scenario`.
+    ///
+    /// If none is, it names the whole group.
     private static func line(
         of change: LiveChange, over scenario: Scenario, naming typedSettings: [String]
     ) -> String {
@@ -43,10 +55,8 @@ extension LiveCommand {
         let covered = change.settings
         let typed = covered.filter { typedSettings.contains($0.setting.name) }
         let differing = covered.filter { $0.value != $0.setting.value(scenario) }
-        // Switching anti-entropy on gives its other settings their defaults.
         let gossipModeAlone = differing.prefix(1).filter { $0.setting.name == "gossip-mode" }
 
-        // Take the first choice of settings whose text is parsed as the same change.
         for settings in [typed, gossipModeAlone, differing] {
             let line = text(of: settings)
             guard !line.isEmpty else { continue }
@@ -124,6 +134,8 @@ extension LiveCommand {
         return changes
     }
 
+    /// Throws a `ValidationError` unless each setting is *live*, which means that it may change
+    /// during a run, or sets the clients' pace (`rest`, `value-interval`), as a session may too.
     private static func checkCanChangeWhileRunning(_ settings: [Setting]) throws {
         guard let fixed = settings.first(where: { !$0.isLive && !$0.isPace }) else { return }
         throw ValidationError(

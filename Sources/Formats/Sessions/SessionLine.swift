@@ -68,32 +68,44 @@ struct SessionLine {
 
     // MARK: Building the session
 
-    /// Returns the session under the models of the release that the line names, unless the `given`
-    /// settings overrule them. Without a name, the models are today's.
+    /// The release that `version=` names, or else the only one that had the line's `engine=`.
+    private var namedRelease: ReleaseNumber? {
+        release ?? engine.flatMap(ReleaseNumber.init(having:))
+    }
+
+    /// Returns the session, under the models of the first release that applies:
     ///
-    /// If `mayBePrinted` is true, a line that an earlier release could have printed gets the models
-    /// of that release. Throws a `ValidationError`.
+    /// 1. The release that the line names.
+    /// 2. An earlier release that seems to have printed the line. This is tried only if
+    ///    `mayBePrinted` is true, which says that the line may have been copied from a report.
+    /// 3. Today's release.
+    ///
+    /// The `given` settings may overrule a model. Throws a `ValidationError`.
     func session(in scenario: Scenario, given: GivenSettings, mayBePrinted: Bool) throws -> Session
     {
         let today = try session(in: scenario, with: [])
 
-        let namedRelease = release ?? engine.flatMap(ReleaseNumber.init(having:))
-        var guessedRelease: ReleaseNumber?
-        if namedRelease == nil, mayBePrinted {
-            let detector = LegacyLineDetector(line: self, given: given, session: today)
-            guessedRelease = detector.printingRelease
+        func models(of release: ReleaseNumber) -> [LegacyModel] {
+            LegacyModel.modelsForLine(from: release, in: today.plannedRun)
+                .filter { !$0.isOverruled(by: given) }
         }
-        guard let release = namedRelease ?? guessedRelease else { return today }
-
-        let models = LegacyModel.modelsForLine(from: release, in: today.plannedRun)
-            .filter { !$0.isOverruled(by: given) }
-        var session = models.isEmpty ? today : try session(in: scenario, with: models)
-
-        if guessedRelease != nil {
-            session.assumedLegacyModel = models.first
-        } else {
-            session.protocolWarning = release.correctionNotice(for: today.plannedRun)
+        func makeSession(with models: [LegacyModel]) throws -> Session {
+            models.isEmpty ? today : try self.session(in: scenario, with: models)
         }
+
+        if let namedRelease {
+            var session = try makeSession(with: models(of: namedRelease))
+            session.protocolWarning = namedRelease.correctionNotice(for: today.plannedRun)
+            return session
+        }
+
+        guard mayBePrinted else { return today }
+        let detector = LegacyLineDetector(line: self, given: given, session: today)
+        guard let guessedRelease = detector.printingRelease else { return today }
+
+        let assumedModels = models(of: guessedRelease)
+        var session = try makeSession(with: assumedModels)
+        session.assumedLegacyModel = assumedModels.first
         return session
     }
 
@@ -123,6 +135,7 @@ struct SessionLine {
             previousInstant = instant
 
             if line == "end" {
+                // The run ends after all events of that instant.
                 end = WatchedRun.Moment(instant: instant, eventCount: .max)
                 continue
             }
@@ -196,7 +209,8 @@ struct SessionLine {
 
     private static func missingTimeError(for line: String, in scenario: Scenario) -> ValidationError
     {
-        // No release has printed a time with its unit, so this advice never leads to an old model.
+        // The suggested time has a unit. No release has printed that form, so a user who follows
+        // the advice does not get the models of an earlier release by accident.
         let isOneCommand = (try? CommandEffect(line: line, in: scenario)) != nil || line == "end"
         let advice =
             isOneCommand ? "add one, as in '\(line)@3.2s'" : "end each command with '@' and a time"

@@ -4,6 +4,9 @@ import Engine
 ///
 /// A node forwards values to the peers in its *mesh*, which it *grafts* (adds) and *prunes*
 /// (removes) at each heartbeat. To other peers it only announces values, with IHAVE messages.
+///
+/// A setting's `steps` are the values that the dashboard's menu offers. Its *leading setting* is
+/// one whose change also sets it, as `--d` sets `--d-low`.
 extension Setting {
     static let gossipSub = mesh + lazyGossip + forwarding
 

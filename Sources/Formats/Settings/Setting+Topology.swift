@@ -3,10 +3,11 @@ import Engine
 import Files
 import Text
 
-/// The topology, and the settings that say how its file is read.
+/// The topology, and the setting that says how its file is read.
 ///
-/// A topology is built in (`--topology grid`) or is a graph in a file. For a file, two more options
-/// apply: `--topology net.txt --topology-format edge-list --link-latency latency_ms`.
+/// A topology, an `Overlay` in the code, is built in (`--topology grid`) or is a graph in a file
+/// (`--topology net.txt --topology-format edge-list`). A `Setting` describes an option, and a
+/// `GivenSetting` is that option with the user's value.
 extension Setting {
     static let topology = Setting(
         "topology", .cluster,
@@ -39,7 +40,8 @@ extension Setting {
         return setting
     }
 
-    /// `GivenSettings` applies it, together with the topology.
+    /// The format sets nothing by itself. `GivenSettings` passes it to `topology(in:)`, below,
+    /// which reads the topology's file again.
     static let topologyFormat = Setting(
         "topology-format", .cluster, isLive: false,
         """
@@ -57,38 +59,8 @@ extension Setting {
         set: { _, _ in },
         inactivity: { $0.overlay.givenGraph == nil ? noGraphFile : nil })
 
-    /// A column that the file lacks leaves no latencies, and `GivenSettings` then says why.
-    static let linkLatency = Setting(
-        "link-latency", .network, isLive: false,
-        """
-        Give each link its own latency, from the topology's file: the name of a column or \
-        attribute, or distance. (default: none)
-        """,
-        discussion: """
-            Numbers are milliseconds, unless they or the name end in s, us or km. A column without \
-            a heading goes by its number, such as 3. distance uses the nodes' longitudes and \
-            latitudes, and the speed of light in fibre, 200 km per ms.
-            """,
-        SettingFormat<String>(parse: { $0 }, value: { .text($0) }), placeholder: "column",
-        example: "latency_ms, a column of the topology's file, or distance", neutral: "none",
-        get: { $0.network.linkLatencies?.name },
-        set: { scenario, name in
-            let latencies = try? LinkLatencyReader(scenario.overlay)?.latencies(name)
-            scenario.network.linkLatencies = latencies
-            if latencies != nil { scenario.network.latencyMap = nil }
-        },
-        inactivity: { scenario in
-            let hasSource =
-                scenario.overlay.givenGraph != nil || scenario.network.linkLatencies != nil
-            return hasSource ? nil : noGraphFile
-        }
-    ).parsingFirst { text in
-        // A command that repeats a run may carry the latencies: `inline:NAME:CONTENTS`.
-        guard let file = InlineFile(word: text) else { return nil }
-        return GivenSetting(try LinkLatencies(file.contents, called: file.name))
-    }
-
-    private static let noGraphFile = Inactivity(
+    /// The reason why a setting about the topology's file has no effect with a built-in topology.
+    static let noGraphFile = Inactivity(
         reason: "no graph file", advice: "needs a graph in a file: add '--topology FILE'.")
 }
 
@@ -129,13 +101,6 @@ extension GivenSetting {
         self.init(name: Setting.topology.name, text: overlay.name) { $0.useTopology(overlay) }
     }
 
-    /// Creates the setting `--link-latency` with latencies that were stored.
-    init(_ latencies: LinkLatencies) {
-        self.init(name: Setting.linkLatency.name, text: latencies.name, isStored: true) {
-            $0.network.linkLatencies = latencies
-        }
-    }
-
     /// The number of nodes that the setting demands as a topology; nil if it demands none.
     package var requiredNodeCount: Int? {
         var scenario = Scenario()
@@ -162,8 +127,10 @@ extension GivenSetting {
 }
 
 extension Scenario {
-    /// Sets the topology, and the number of nodes if the topology determines it. The latencies of
-    /// another file's links give way to the same column of this file.
+    /// Sets the topology, and the number of nodes if the topology determines it.
+    ///
+    /// If the links' latencies came from a column of another file, such as `latency_ms`, they are
+    /// read anew from that column of this topology's file.
     fileprivate mutating func useTopology(_ topology: Overlay) {
         overlay = topology
         nodeCount = topology.requiredNodeCount ?? nodeCount
@@ -173,25 +140,5 @@ extension Scenario {
         else { return }
         network.linkLatencies = try? LinkLatencyReader(topology)?.latencies(old.name)
         network.linkLatencies?.isRoundTrip = old.isRoundTrip
-    }
-
-    /// Throws if the latencies called `given` could not be read, or are those of other nodes.
-    func checkLinkLatencies(given: GivenSetting?) throws {
-        if let latencies = network.linkLatencies {
-            let hasSameNodes =
-                latencies.nodeCount == nodeCount && !overlay.edits.contains(where: \.changesNodes)
-            if hasSameNodes { return }
-            throw ValidationError(
-                "'--link-latency \(latencies.name)' is for the \(latencies.nodeCount) nodes of "
-                    + "\(latencies.file): keep these nodes, or give '--link-latency none'.")
-        }
-
-        guard let given, !given.isNeutral, let file = overlay.givenGraph?.name else { return }
-
-        // The setting has left no latencies, and dropped the error. Reading again throws that
-        // error, unless the graph is a stored one, for which there is no reader.
-        _ = try LinkLatencyReader(overlay)?.latencies(given.text)
-        throw ValidationError(
-            "a stored graph has no columns: give '--topology \(file)' with '--link-latency'.")
     }
 }

@@ -9,7 +9,7 @@ struct MarkupGraph {
         /// The text by which links refer to the node.
         var id: String?
         var attributes = NodeAttributes()
-        /// True for a frame around other nodes.
+        /// True for a group, which is drawn around other nodes.
         var isGroup = false
         let line: Int
     }
@@ -108,7 +108,7 @@ struct MarkupGraph {
 
     // MARK: Nodes
 
-    /// Returns the nodes without the groups that have no links, and warns if there are any.
+    /// Returns the nodes without the mere *frames*: groups that no link names. Warns of any frames.
     private func nodesWithoutFrames(
         linkedIDs: Set<IDBytes>, warnings: inout [GraphFileError]
     ) -> [Node] {
@@ -238,6 +238,7 @@ struct MarkupGraph {
 
         let countBefore = builder.nodeNames.count
         let node = try builder.findOrAddNode(id)
+        // The listed nodes were added first, so they have the lowest indices.
         let isListedUnderOtherID = node < indexByID.count
         if isListedUnderOtherID {
             throw GraphFileError(

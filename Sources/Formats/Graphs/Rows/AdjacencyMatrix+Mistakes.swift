@@ -10,9 +10,18 @@ extension AdjacencyMatrix {
 
     // MARK: Recognition
 
-    /// Returns true if the rows are meant as a matrix, although they may have a mistake.
+    /// Returns true if the rows are meant as a matrix, although they may have a mistake. It takes
+    /// three rows or more, and one of these signs:
+    ///
+    /// 1. The header repeats the labels: `,a,b,c` above rows that begin with `a`, `b` and `c`.
+    /// 2. The entries are from 0 to 1: `0 1 0`.
+    /// 3. Many rows begin with two zeros: `0 0 5 2`.
+    /// 4. The diagonal is zero: `0 5 2 7` above `5 0 3 1`, and so on.
+    /// 5. NumPy has left out the middle: `0 5 ... 2 7`.
     static func looksLikeMatrix(_ rows: [TableRow]) -> Bool {
         guard rows.count <= rowLimit else { return false }
+
+        // Split rows such as `0110`, and skip the titles, which have fewer than three fields.
         let body = withOneEntryPerField(rows).drop { $0.fields.count < 3 }
         guard body.count > 2 else { return false }
 
@@ -100,9 +109,12 @@ extension AdjacencyMatrix {
                 "this row of the adjacency matrix has \(entries), "
                     + "but most rows have \(medianWidth)", line: row.line)
         }
+
+        // If the entries are numbers and form a square, the mistake is in the labels.
         if hasLabels && medianWidth == body.count {
             return GraphFileError("each row of an adjacency matrix needs a name of its own")
         }
+
         let rows = body.count.groupedWithNoun("row")
         let columns = medianWidth.groupedWithNoun("column")
         return GraphFileError(

@@ -47,8 +47,8 @@ extension EdgeListParser {
         }
     }
 
-    /// True if most rows or the last ten begin like lists, or if all rows are literals that were
-    /// cut at a separator.
+    /// True if most rows or the last ten begin like lists (`a: b`, `- a`), or if all rows are
+    /// literals that were cut at a separator (`[0, 1]`).
     private var areBrokenLists: Bool {
         2 * rows.count(where: Self.beginsLikeList) > rows.count
             || rows.suffix(10).allSatisfy(Self.beginsLikeList)
@@ -70,22 +70,33 @@ extension EdgeListParser {
         return !field.contains(where: "]}".utf8.contains)
     }
 
-    /// Returns true for `0 1 1 2 2 0` or `0-1, 1-2, 2-3`: fields that begin like numbers, of which
-    /// there are too many, or of which the third is no weight.
+    /// Returns true if a row in a file of one or two rows seems to hold several links. All its
+    /// fields begin like numbers, and they are too many (`0 1 1 2 2 0`), or the third is no weight
+    /// (`0-1, 1-2, 2-3`).
     private func hasSeveralLinks(_ row: TableRow) -> Bool {
         guard row.fields.allSatisfy(\.looksLikeNumber) else { return false }
-        return row.fields.count > rows.count + 2 || AdjacencyMatrix.entryValue(row[2]) == nil
+
+        // A single row may have three fields, and two rows may have four each.
+        let maxFieldCount = rows.count + 2
+        if row.fields.count > maxFieldCount { return true }
+
+        let weight = AdjacencyMatrix.entryValue(row[2])
+        return weight == nil
     }
 
     // MARK: Further columns
 
     /// Checks the rows that remain without titles and header, and returns the warnings about them.
+    /// `separator` is the character between the fields; nil for white space.
     func checkLinkRows(
         _ columns: EdgeListColumns, separator: Unicode.Scalar?
     ) throws(GraphFileError) -> [GraphFileError] {
         var warnings: [GraphFileError] = []
         if separator == nil {
-            try checkWidths(hasHeader: columns.header != nil)
+            let widths = Set(rows.map { $0.fields.count })
+            try refuseRaggedNumbers(widths: widths)
+            try refuseNamesWithSpaces(
+                hasHeader: columns.header != nil, hasOneWidth: widths.count == 1)
         } else if columns.header == nil && mayBeNeighborLists(columns) {
             warnings.append(.ambiguousFormat(readAs: .edgeList, not: .neighborList))
         }
@@ -99,27 +110,32 @@ extension EdgeListParser {
         return warnings
     }
 
-    /// Throws if white space does not tell the nodes from the rest of a line.
-    private func checkWidths(hasHeader: Bool) throws(GraphFileError) {
-        // `0 1` above `1 2 3 4`
-        let widths = Set(rows.map { $0.fields.count })
-        let isRagged =
-            (widths.count > 2 && widths.contains(1))
-            || (widths.count > 1 && widths.contains { $0 > 3 })
-        if isRagged && rows.allSatisfy(Self.hasOnlyDigits) {
-            throw GraphFileError(
-                "the rows differ in length, but do not agree as neighbour lists: say what they are "
-                    + "with '--topology-format neighbor-list' or 'edge-list'")
-        }
+    /// Throws if the rows have only digits, and their `widths`, the numbers of their fields, vary
+    /// more than an optional weight explains.
+    private func refuseRaggedNumbers(widths: Set<Int>) throws(GraphFileError) {
+        // `0 1`, `1 2 0` and `2`
+        let variesDownToOneField = widths.count > 2 && widths.contains(1)
+        // `0 1` and `1 2 3 4`
+        let variesBeyondWeight = widths.count > 1 && widths.contains { $0 > 3 }
+        guard variesDownToOneField || variesBeyondWeight, rows.allSatisfy(Self.hasOnlyDigits)
+        else { return }
 
-        // `New York Boston`. After two numbers, a word is no part of a name.
+        throw GraphFileError(
+            "the rows differ in length, but do not agree as neighbour lists: say what they are "
+                + "with '--topology-format neighbor-list' or 'edge-list'")
+    }
+
+    /// Throws if a word in the third field may be part of a name, as in `New York Boston`.
+    private func refuseNamesWithSpaces(hasHeader: Bool, hasOneWidth: Bool) throws(GraphFileError) {
         let wordyRow = rows.first { $0.fields.count > 2 && !$0[2].looksLikeNumber }
         guard let wordyRow else { return }
+
+        // `0 1 fibre`: after two numbers, a word is no part of a name.
         if rows.allSatisfy({ $0[0].looksLikeNumber && $0[1].looksLikeNumber }) { return }
 
-        // A column of text in every row is an attribute if it has a heading, or if it has more than
-        // three rows and names no node.
-        if widths.count == 1 {
+        // `a b fibre`: a column that every row has is an attribute if it has a heading, or if it
+        // has more than three rows and names no node.
+        if hasOneWidth {
             if hasHeader || (rows.count > 3 && !hasNodeInThirdColumn) { return }
         }
         throw GraphFileError(

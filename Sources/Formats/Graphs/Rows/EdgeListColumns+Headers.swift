@@ -1,0 +1,116 @@
+/// The rules that tell the header of an edge list from a title or a link.
+///
+/// A *named* header, such as `weight,target,source`, has known words for the two ends of a link,
+/// whose positions are the row's `linkColumns`. An *unnamed* header, such as `left,right,km`, is
+/// recognized by being unlike the rows below it.
+extension EdgeListColumns {
+    /// The endings of two headings that are otherwise equal, as in `node1 node2` or `u v`.
+    private static let pairedEndings = ["12", "01", "ab", "uv", "ij", "xy"]
+    /// A length in bytes that no word in `TableRow.sourceWords` or `nodeWords` reaches.
+    private static var headingLengthLimit: Int { 10 }
+    /// The most columns in which a heading is compared with the fields below it.
+    private static var comparedColumnCount: Int { 100 }
+
+    // MARK: Named headers
+
+    /// Returns the index of the header that names the two ends of a link; nil if there is none.
+    /// Unless it `isExpected`, a header far down must have a plain heading, such as `source`.
+    static func headerIndex(in rows: [TableRow], isExpected: Bool) -> Int? {
+        var rejectedCount = 0
+        for index in rows.indices {
+            let isCandidate =
+                isExpected || index < Table.headerSearchRowCount
+                || rows[index].fields.contains(where: isPlainSourceHeading)
+            guard isCandidate, rows[index].linkColumns != nil else { continue }
+            if isNamedHeader(at: index, in: rows) { return index }
+
+            // Each test may read the whole file, so their number is limited.
+            rejectedCount += 1
+            if rejectedCount == Table.headerSearchRowCount { break }
+        }
+        return nil
+    }
+
+    /// Returns true for a heading such as `id` or `Name`.
+    static func isNodeHeading(_ text: String) -> Bool {
+        text.utf8.count < headingLengthLimit && TableRow.nodeWords.contains(text.lowercased())
+    }
+
+    /// Returns true for `source` or `From`, but not for `from_node`.
+    private static func isPlainSourceHeading(_ text: String) -> Bool {
+        text.utf8.count < headingLengthLimit && !text.looksLikeNumber
+            && TableRow.sourceWords.contains(text.lowercased())
+    }
+
+    /// Returns true for a row such as `source,target`, unless it is a title, or a link between two
+    /// nodes that are called so.
+    static func isNamedHeader(at index: Int, in rows: [TableRow]) -> Bool {
+        let row = rows[index]
+        guard let ends = row.linkColumns else { return false }
+
+        // A title such as 'Links from A to B' is much wider than the links.
+        let linkWidth = rows[rows.count - 1].fields.count
+        if row.separator == nil && row.fields.count > linkWidth + 2 { return false }
+
+        // `source target` is a link if another row is `source a`. The rows above may be titles, so
+        // they are searched only if both names occur in them.
+        let names = [row[ends.source], row[ends.target]]
+        let areBothAbove = names.allSatisfy { name in
+            rows[..<index].contains { $0.fields.contains(name) }
+        }
+        return !areNodes(names, in: areBothAbove ? rows[...] : rows[(index + 1)...])
+    }
+
+    /// Returns true if one of the two `names` occurs in a row without the other: it is a node then,
+    /// and not part of a repeated header.
+    private static func areNodes(_ names: [String], in rows: ArraySlice<TableRow>) -> Bool {
+        rows.contains { $0.fields.contains(names[0]) != $0.fields.contains(names[1]) }
+    }
+
+    // MARK: Unnamed headers
+
+    /// Returns true if `row`, which fills two fields or more, is unlike the rows below it, and
+    /// names none of their nodes.
+    static func isUnnamedHeader(_ row: TableRow, above rows: ArraySlice<TableRow>) -> Bool {
+        // pandas numbers its rows, and its columns too unless they have names.
+        if row.fields.starts(with: ["", "0", "1"]) && rows.first?[0] == "0" { return true }
+
+        let columns = row.nonEmptyIndices
+        let names = [row[columns[0]], row[columns[1]]]
+        if names.allSatisfy(\.looksLikeNumber) { return false }
+        let sample = sampleOfLinks(in: rows)
+
+        // `left,right,km` above `a,b,1`
+        let isAboveNumbers = columns.prefix(comparedColumnCount).contains { column in
+            !row[column].looksLikeNumber && sample.allSatisfy { $0[column].looksLikeNumber }
+        }
+        // `left right` above `n1 n2`
+        let isAboveNumberedNodes =
+            !names.contains(where: hasDigit) && sample.count > 1
+            && sample.allSatisfy { hasDigit($0[0]) && hasDigit($0[1]) }
+        let isPair = arePairedHeadings(names, above: sample.map { $0[columns[0]] })
+
+        return (isAboveNumbers || isAboveNumberedNodes || isPair) && !areNodes(names, in: rows)
+    }
+
+    /// Returns rows that are most likely links: the last 20 of the first 40. The first three may
+    /// still be titles or headers, so a shorter file gives fewer rows, but at least its last.
+    private static func sampleOfLinks(in rows: ArraySlice<TableRow>) -> ArraySlice<TableRow> {
+        let sampleSize = min(Table.headerSearchRowCount, max(1, rows.count - 3))
+        return rows.prefix(2 * Table.headerSearchRowCount).suffix(sampleSize)
+    }
+
+    /// Returns true for `node1 node2`, `City A, City B` or `u v`, above `nodes` of another kind.
+    private static func arePairedHeadings(_ names: [String], above nodes: [String]) -> Bool {
+        let stem = names[0].dropLast()
+        let endings = names.map { $0.suffix(1).lowercased() }.joined()
+        guard stem == names[1].dropLast(), pairedEndings.contains(endings) else { return false }
+
+        let hasSimilarNode = nodes.contains { stem.isEmpty ? $0.count == 1 : $0.hasPrefix(stem) }
+        return !hasSimilarNode
+    }
+
+    private static func hasDigit(_ text: String) -> Bool {
+        text.utf8.contains(where: \.isASCIIDigit)
+    }
+}

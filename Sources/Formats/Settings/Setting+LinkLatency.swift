@@ -1,0 +1,73 @@
+import ArgumentParser
+import Engine
+import Files
+
+/// The setting that gives each link its own latency, from a column of the topology's file:
+///
+///     --topology net.csv --link-latency latency_ms
+extension Setting {
+    /// The setting's `set` cannot throw. If the file lacks the column, it leaves no latencies, and
+    /// `Scenario.checkLinkLatencies` reports the mistake once all settings are applied.
+    static let linkLatency = Setting(
+        "link-latency", .network, isLive: false,
+        """
+        Give each link its own latency, from the topology's file: the name of a column or \
+        attribute, or distance. (default: none)
+        """,
+        discussion: """
+            Numbers are milliseconds, unless they or the name end in s, us or km. A column without \
+            a heading goes by its number, such as 3. distance uses the nodes' longitudes and \
+            latitudes, and the speed of light in fibre, 200 km per ms.
+            """,
+        SettingFormat<String>(parse: { $0 }, value: { .text($0) }), placeholder: "column",
+        example: "latency_ms, a column of the topology's file, or distance", neutral: "none",
+        get: { $0.network.linkLatencies?.name },
+        set: { scenario, name in
+            let latencies = try? LinkLatencyReader(scenario.overlay)?.latencies(name)
+            scenario.network.linkLatencies = latencies
+            if latencies != nil { scenario.network.latencyMap = nil }
+        },
+        inactivity: { scenario in
+            let hasSource =
+                scenario.overlay.givenGraph != nil || scenario.network.linkLatencies != nil
+            return hasSource ? nil : noGraphFile
+        }
+    ).parsingFirst { text in
+        // A command that repeats a run may carry the latencies: `inline:NAME:CONTENTS`.
+        guard let file = InlineFile(word: text) else { return nil }
+        return GivenSetting(try LinkLatencies(file.contents, called: file.name))
+    }
+}
+
+extension GivenSetting {
+    /// Creates the setting `--link-latency` with latencies that were stored.
+    init(_ latencies: LinkLatencies) {
+        self.init(name: Setting.linkLatency.name, text: latencies.name, isStored: true) {
+            $0.network.linkLatencies = latencies
+        }
+    }
+}
+
+extension Scenario {
+    /// Throws a `ValidationError` if the links' latencies were read for other nodes. Also throws if
+    /// the user has `given` `--link-latency`, but no latencies could be read.
+    func checkLinkLatencies(given: GivenSetting?) throws {
+        if let latencies = network.linkLatencies {
+            let hasSameNodes =
+                latencies.nodeCount == nodeCount && !overlay.edits.contains(where: \.changesNodes)
+            if hasSameNodes { return }
+            throw ValidationError(
+                "'--link-latency \(latencies.name)' is for the \(latencies.nodeCount) nodes of "
+                    + "\(latencies.file): keep these nodes, or give '--link-latency none'.")
+        }
+
+        // No latencies are expected after the neutral value, `none`, or without a graph file.
+        guard let given, !given.isNeutral, let file = overlay.givenGraph?.name else { return }
+
+        // The setting has left no latencies, and dropped the error. Reading again throws that
+        // error, unless the graph is a stored one, for which there is no reader.
+        _ = try LinkLatencyReader(overlay)?.latencies(given.text)
+        throw ValidationError(
+            "a stored graph has no columns: give '--topology \(file)' with '--link-latency'.")
+    }
+}
