@@ -183,6 +183,7 @@ extension AdviseCommand: DocumentedCommand {
             defaults[name] = "chosen by the search"
         }
 
+        // Each word such as `--node-count` is followed by its value in the default cluster.
         let scenario = AdviceQuestion.defaultScenario
         let words = scenario.usualSpelling(of: scenario.arguments)
         for (option, value) in zip(words, words.dropFirst()) where option.hasPrefix("--") {

@@ -4,7 +4,8 @@ import Engine
 /// 0682988 and Alertmanager 68fb2d5, Consul's `agent/config/default.go` and `nomad/config.go`.
 ///
 /// The keys are our names of the settings. Beware that our `batch-interval` is memberlist's gossip
-/// interval, and our `gossip-interval` is its push-pull interval.
+/// interval, and our `gossip-interval` is its push-pull interval. Each pair in `exposedSettings`
+/// has our name first, and then the program's.
 extension MemberlistProgram {
     /// Returns the programs that a question about `scenarios` may apply to.
     static func all(for scenarios: [Scenario], isAboutFailureDetection: Bool) -> [MemberlistProgram]
@@ -12,7 +13,7 @@ extension MemberlistProgram {
         // Only Mimir and Loki open a connection for each packet.
         if scenarios.contains(where: \.network.opensConnections) { return [grafana] }
 
-        // Within a single Consul data centre, a round trip takes 50 ms at most.
+        // Within a single Consul data centre, a round trip takes 50 ms at most: 25 ms each way.
         let spansDataCentres = scenarios.contains { $0.maxLatencyMilliseconds > 25 }
         return [
             spansDataCentres ? consulWAN : consul, grafana,

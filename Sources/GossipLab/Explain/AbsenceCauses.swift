@@ -1,7 +1,7 @@
 import Engine
 
-/// The reasons why its neighbours sent a node nothing with a value, as far as the value's journey
-/// and the topology show them. An example is `n2, which has a link to it, never had it`.
+/// Explains why no message with a value was sent to a node, as far as the value's journey and the
+/// topology show it. An example is `n2, which has a link to it, never had it`.
 ///
 /// An *absence* is a node that lacks the value, and a *learning* is the event in which a node got
 /// the value.
@@ -25,9 +25,12 @@ struct AbsenceCauses {
         floods = broadcastProtocol.rule.floods
         reasonForNotSending = broadcastProtocol.traits.wording.reasonForNotSending
 
+        // The links can be the reason only if the value travels along them. It does in a flood, and
+        // in the protocols with a repair of their own: acked-flood, GossipSub and protocol files.
+        let hasOwnRepair = broadcastProtocol.traits.recovery.partialRepair != nil
+        let followsLinks = floods || hasOwnRepair
         // If no node has the value, none could send it.
-        let hasPartialRepair = broadcastProtocol.traits.recovery.partialRepair != nil
-        let canBlameLinks = (floods || hasPartialRepair) && journey.heldCount > 0
+        let canBlameLinks = followsLinks && journey.heldCount > 0
         linkSources = canBlameLinks ? Self.linkSources(in: scenario) : []
     }
 
@@ -74,11 +77,14 @@ struct AbsenceCauses {
 
         // The extra microsecond gives the span a length even if only the origin had the value.
         let spreading = first.at...(last.at + .microseconds(1))
-        guard let fault = journey.faults.blockage(from: first.node, to: node, during: spreading),
+        let origin = first.node
+        guard let fault = journey.faults.blockage(from: origin, to: node, during: spreading),
             let struckNode = fault.node
         else { return nil }
 
         if struckNode == node { return fault.period.text }
+
+        // The fault struck the origin. That counts only if it is a cut, not a crash or a pause.
         return fault.period.obstacle == .cut ? "\(struckNode) was \(fault.period.text)" : nil
     }
 

@@ -2,7 +2,7 @@ import Engine
 import Text
 
 /// The table that splits each hop of a path into its parts, for a run with a bandwidth limit or a
-/// validation time. `HopTimes` defines the parts.
+/// validation time. `HopTimes` defines the parts. A hop's *carrier* is its message.
 ///
 ///     in ms        validation  queue  upload  flight  total
 ///     n1>n0               0.0    0.0   100.1   100.0  200.1
@@ -68,7 +68,8 @@ extension Explanation {
         var causes: [String] = []
         if let exchange = exchangeName(of: hop.carrier) { causes.append("by \(exchange)") }
 
-        if hop.times[.waiting] > .zero, hop.latencyBeforePause == nil,
+        let arrivedAtEndOfPause = hop.latencyBeforePause != nil
+        if hop.times[.waiting] > .zero, !arrivedAtEndOfPause,
             let outagesOfReceiver = outagesText(
                 of: hop.end.node, from: hop.senderLearnedAt, to: hop.carrier.sentAt)
         {

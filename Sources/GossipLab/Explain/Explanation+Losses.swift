@@ -97,9 +97,9 @@ extension Explanation {
     ///     repair       anti-entropy brought it to n3, from n2 at 2.100 s
     private var repairFacts: [Fact] {
         let broadcastProtocol = scenario.broadcastProtocol
-        guard
+        let hasDisseminationToRepair =
             broadcastProtocol.rule.forwardsWithoutRetries || broadcastProtocol.partialRepair != nil
-        else { return [] }
+        guard hasDisseminationToRepair else { return [] }
 
         // The learnings that no exchange has caused are in the group with the empty name.
         let groups = journey.learnings.grouped { $0.carrier.flatMap(exchangeName(of:)) ?? "" }
@@ -165,7 +165,8 @@ extension Explanation {
 
     /// The nodes that are down at the end of a simulated run that is judged by its live nodes.
     var excusedNodes: NodeSet {
-        scenario.convergesOnLiveNodes && lastReads == nil ? journey.outages.downNodes : NodeSet()
+        let isSimulated = lastReads == nil
+        return scenario.convergesOnLiveNodes && isSimulated ? journey.outages.downNodes : NodeSet()
     }
 
     /// The `excusedNodes`: `2 nodes do not count: n3 n7`.

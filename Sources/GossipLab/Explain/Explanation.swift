@@ -89,16 +89,16 @@ struct Explanation {
     private var detailFacts: [Fact] {
         guard journey.broadcast != nil else { return [] }
 
-        let reads = lastReads.map { [$0.summary] } ?? verdictFacts
+        let readsOrVerdict = lastReads.map { [$0.summary] } ?? verdictFacts
         let sections: [[Fact]] =
             if journey.acceptedAt == nil {
-                [remarks, reads]
+                [remarks, readsOrVerdict]
             } else if isValueHidden {
-                [[Self.hiddenValueFact], remarks, requestFacts, reads]
+                [[Self.hiddenValueFact], remarks, requestFacts, readsOrVerdict]
             } else {
                 [
                     remarks, requestFacts, hopFacts, pathFacts, messageFacts, forgettingFacts,
-                    downFacts, [Fact("propagation", propagationText)], reads,
+                    downFacts, [Fact("propagation", propagationText)], readsOrVerdict,
                 ]
             }
         return Array(sections.joined())
@@ -152,8 +152,8 @@ struct Explanation {
         if wait == .zero { return "\(request) and accepted at once" }
 
         let pause = endOfPauseText(of: node, at: acceptance.at)
-        let queue = acceptance.behind.map {
-            "the request waited in \(node)'s queue \(Self.text(of: $0))"
+        let queue = acceptance.behind.map { earlierMessage in
+            "the request waited in \(node)'s queue \(Self.text(of: earlierMessage))"
         }
         let accepted = "accepted \(wait.adaptiveUnitText) later, at \(acceptance.at.text)"
         return Self.joinedClauses("\(request), \(accepted)", pause ?? queue, timeOut)

@@ -35,16 +35,17 @@ final class HistoryCheck {
 
     /// Nil as long as all operations are part of the workload.
     private var foreignOperations: ForeignOperations?
-    private var candidates = CandidateWorkloads()
+    /// The workloads that fit all operations so far, for the advice after a wrong `-w`.
+    private var candidateWorkloads = CandidateWorkloads()
 
-    /// True once a successful operation has observed a key.
+    /// True once a successful operation has revealed the state of a key, as a read or a `cas` does.
     private var hasObservedKey = false
     /// True once a read has succeeded.
     private var hasRead = false
     /// True once a read of the final phase has succeeded.
     private var hasFinalRead = false
 
-    /// The key or value that `keyHistoryText` describes; nil for none.
+    /// The key or value after `--explain`, which `keyHistoryText` describes; nil for none.
     private let explained: String?
     private var sightings: [Sighting] = []
 
@@ -59,8 +60,10 @@ final class HistoryCheck {
 
     // MARK: Adding operations
 
-    /// Adds the next operations, after which all that were invoked before `oldestIndex` must be
-    /// present.
+    /// Adds the next operations.
+    ///
+    /// `oldestIndex` is the position in the history of the oldest invocation that is still open.
+    /// No operation that was invoked before it may come later, so the judge can free old state.
     func add(_ operations: [HistoryOperation], oldestIndex: Int = 0) {
         for operation in operations { add(operation) }
 
@@ -71,7 +74,7 @@ final class HistoryCheck {
 
     private func add(_ operation: HistoryOperation) {
         operationCount += 1
-        candidates.add(operation)
+        candidateWorkloads.add(operation)
         errors.add(operation)
 
         if !hasObservedKey, operation.hasObservedKey { hasObservedKey = true }
@@ -135,7 +138,7 @@ final class HistoryCheck {
 
         let share = foreign.count == operationCount ? "all" : "\(foreign.count) of"
         return "\(share) \(operationCount) operations are not requests of \(workload.name), "
-            + "such as \(example)\(candidates.advice)"
+            + "such as \(example)\(candidateWorkloads.advice)"
     }
 
     /// The reason why Maelstrom accepts the history without checking any reply; nil if it checks
@@ -302,40 +305,5 @@ extension HistoryOperation {
             case .indeterminate, .open: "has an unknown outcome"
             }
         return evidence("\(subject) \(ending)")
-    }
-}
-
-extension Findings {
-    /// The results that `briefJSON` copies: Maelstrom's name for each, and the name of its copy.
-    private static let briefNamesByResult: KeyValuePairs<String, String> = [
-        "anomaly-types": "errors",
-        "bad-error-types": "errors",
-        "stable-count": "stable",
-        "lost-count": "lost",
-        "never-read-count": "never-read",
-        "stale-count": "stale",
-        "stable-latencies": "stable-latencies",
-        "lost-latencies": "lost-latencies",
-        "acceptable": "acceptable",
-        "final-reads": "final-reads",
-        "error": "error",
-    ]
-
-    /// The findings in the format of the verdicts in a file of many histories, such as
-    /// `{"valid":true,"stable":4,"lost":0,…}`.
-    fileprivate var briefJSON: JSONValue {
-        var verdict: JSONObject = ["valid": validity.json]
-        for (resultName, briefName) in Self.briefNamesByResult {
-            guard let value = results[resultName] else { continue }
-            let isEmptyListOfErrors = briefName == "errors" && value == []
-            if !isEmptyListOfErrors { verdict[briefName] = value }
-        }
-
-        if let lost = results["lost"], lost != [] { verdict["lost-values"] = lost }
-        if let failedKeys = results["failures"]?.arrayOrEmpty, !failedKeys.isEmpty {
-            let members = failedKeys.map { ($0.plainText, JSONValue.bool(false)) }
-            verdict["keys"] = JSONValue(members: members)
-        }
-        return .object(verdict)
     }
 }

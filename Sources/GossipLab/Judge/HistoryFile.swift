@@ -96,9 +96,10 @@ struct HistoryFile: ~Copyable {
         }
     }
 
-    /// Reads the whole file as one history, and streams its operations to `take`, with the index
-    /// before which all operations have been passed. Returns false if the history is marked as
-    /// unfinished.
+    /// Reads the whole file as one history, and streams its operations to `take`. Returns false if
+    /// the history is marked as unfinished.
+    ///
+    /// `oldestIndex` is the position in the history of the oldest invocation that is still open.
     mutating func readOperations(
         _ take: ([HistoryOperation], _ oldestIndex: Int) -> Void
     ) throws(InputFailure) -> Bool {

@@ -6,7 +6,8 @@ import Text
 /// The grades of a class: a row for each student, with the best solution of each puzzle.
 ///
 /// `gossip-lab lesson --grade FILE --per-student` prints it. It groups the rows of a `GradeTable`,
-/// which has one for each submission, by the student's ID or name.
+/// which has one for each submission, by the student's ID or name. A row with the verdict `.absent`
+/// is a line without a solution.
 struct StudentTable {
     private struct Student {
         /// The student's submissions; at least one.

@@ -5,9 +5,13 @@ import Text
 /// The evaluation of goals against the results of a sweep.
 ///
 /// A *goal* is a condition on a metric, and a *combination* is one scenario of the sweep with its
-/// runs. For the goal `delivery-mean <= 200ms`, the answer may be:
+/// runs. For the goal `delivery-mean <= 200ms`, the answer may be this combination, named by the
+/// values of the varied options:
 ///
 ///     cheapest     2kB, d 4, idontwant: delivery-mean 152, 3 MB
+///
+/// A *task* is a group of combinations that compete with each other, such as all those with values
+/// of 2 kB. A combination's *reach* is the share of the nodes that its values get to.
 struct GoalEvaluation {
     let goals: [Goal]
     let report: SweepReport
@@ -59,8 +63,8 @@ struct GoalEvaluation {
 
     // MARK: The best combination
 
-    /// For each *task*, a group of combinations that compete with each other, the cheapest
-    /// combination that meets the goals, or else the nearest. Too many tasks count as one.
+    /// For each task, the cheapest combination that meets the goals, or else the nearest. If the
+    /// tasks are too many for a line each, all combinations compete as one task.
     private var bestCombinationFacts: [Fact] {
         var tasks = names.tasks(of: report)
         if tasks.count > SweepReport.maxAnsweredTasks { tasks = [Array(tasks.joined())] }
@@ -90,7 +94,8 @@ struct GoalEvaluation {
     /// Returns the combinations that may be the answer. If the goals do not say how many nodes a
     /// value must reach, these are the combinations that reach the most.
     private func candidates(among all: [SweepReport.Combination]) -> [SweepReport.Combination] {
-        if quantities.contains(where: \.demandsReachAsGoal) { return all }
+        let goalsAccountForReach = quantities.contains(where: \.demandsReachAsGoal)
+        if goalsAccountForReach { return all }
 
         guard let highestReach = all.map(reach).max() else { return all }
         return all.filter { Metric.isSameReach(reach(of: $0), highestReach) }
@@ -137,6 +142,7 @@ struct GoalEvaluation {
 
         // The reach is rounded down to a tenth of a percent, so that 99.99 % is not taken for all.
         let reachPercent = (1_000 * reach(of: combination)).rounded(.down) / 10
+        // The residue, the share that is not reached, would say the same.
         let isResidueShown = quantities.contains { $0.metric == .residue }
         if reachPercent != 100, !isResidueShown {
             phrases.append("reaches \(reachPercent.compactText) % of the nodes")

@@ -127,8 +127,8 @@ struct TestSeriesReport {
 
     private static func percent(_ share: Double) -> String { (share * 100).fixed(0) }
 
-    /// Returns the count for a kind of failure, the finding of its first run, and the commands to
-    /// repeat and shrink that run.
+    /// Returns the count for a kind of failure, the finding of a run that is quick to repeat, and
+    /// the commands to repeat and shrink that run.
     private func lines(about kind: Kind, title: String) -> [String] {
         let example = kind.runs.quickestFirst[0]
 
