@@ -7,8 +7,8 @@ extension HistoryOperation {
     /// Appends the line for the latest entry of the operation: its outcome or, if it is open, its
     /// request.
     ///
-    /// If the operation has `compactReadValues`, `writeReadValues` must append them, with spaces
-    /// between them.
+    /// A read may keep its values as `compactReadValues`, in a form that only its checker knows.
+    /// `writeReadValues` must then append them, with spaces between them.
     package func writeEDNEntry(
         into bytes: inout [UInt8], writeReadValues: (any Sendable, inout [UInt8]) -> Void
     ) {
@@ -28,6 +28,7 @@ extension HistoryOperation {
             writeReadValues(compactReadValues, &bytes)
             bytes.append(UInt8(ascii: "]"))
         } else if case .array(let steps) = result, ["txn", "send", "poll"].contains(function) {
+            // Each step begins with a keyword: `[[:r 7 nil] [:w 7 4]]`.
             bytes.appendList(steps) { bytes, step in bytes.append(edn: step, startsWithName: true) }
         } else {
             bytes.append(edn: result)

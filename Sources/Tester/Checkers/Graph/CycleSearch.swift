@@ -4,9 +4,17 @@
 /// number of edges. The examples are the shortest that a bounded search finds. The verdict stands
 /// even if that search finds no example.
 ///
-/// `Cycle.Form` lists the forms, which differ mainly in their *anti-dependencies* (`readWrite`
-/// edges). One `CycleSearch` handles one ordering level: no ordering edges, process order, or
-/// real-time order.
+/// The nodes are transactions. The forms differ mainly in their *anti-dependencies*: `readWrite`
+/// edges, from a reader to the transaction that overwrote what it read. The most severe is first:
+///
+///     G0              only `writeWrite` edges
+///     G1c             `writeRead` edges as well
+///     G-single        exactly one anti-dependency
+///     G-nonadjacent   several anti-dependencies, no two in a row
+///     G2              two anti-dependencies in a row
+///
+/// One `CycleSearch` handles one *ordering level*, which adds edges to these data dependencies:
+/// none, those of process order, or those of real-time order too.
 struct CycleSearch {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge
@@ -76,10 +84,13 @@ struct CycleSearch {
 
     /// Searches for cycles of all forms. For each component, records only the most severe form with
     /// anti-dependencies and the most severe form without.
+    ///
+    /// `loops` are the edges from a transaction to itself, where it read its own later write.
     private mutating func findAll(loops: [Edge]) {
         let componentsWithG0 = findG0()
 
-        // A register's overwriter is known only because it read the value, so both forms exist.
+        // A register's overwriter is known only because it read the value. So with registers, each
+        // G0 cycle is a G1c cycle too, and both are reported.
         let g1cComponents = graph.components(kinds(for: .g1c))
         findG1c(g1cComponents, skipping: hasRegisters ? [] : componentsWithG0)
         recordReadsOfOwnLaterWrites(loops)
@@ -117,20 +128,25 @@ struct CycleSearch {
     /// Searches for G-single, G-nonadjacent and G2, each in the components that have no example of
     /// the forms before it.
     private mutating func findAntiDependencyCycles(_ g1cComponents: Components) {
+        // The candidates for G-single and G-nonadjacent have a way back to their start that never
+        // takes two anti-dependencies in a row.
         let nonadjacent = graph.nonadjacentComponents(ordering.kinds)
         let candidates = edges(.readWrite) { nonadjacent.hasCycleThrough($0) }
 
         let gSingle = findGSingle(from: candidates, g1cComponents)
         var explained = gSingle.componentsWithExample
 
-        // A detour through a cycle without anti-dependencies does not separate two
-        // anti-dependencies.
+        // That way back may visit a transaction twice, with a *detour* through a G0 or G1c cycle
+        // between two anti-dependencies. A detour does not separate them, so it proves nothing.
         let mayHaveDetours = g1cComponents.hasCycles
+
+        // If neither a detour nor G-single explains a candidate, it must lie on G-nonadjacent.
         let gNonadjacentStarts = candidates.filter { !explained.contains(component(of: $0)) }
         let componentsWithGNonadjacent = find(
             .gNonadjacent, from: gNonadjacentStarts, isCertain: !gSingle.exists && !mayHaveDetours)
         explained.formUnion(componentsWithGNonadjacent)
 
+        // Without candidates, each cycle through an anti-dependency has two in a row.
         let g2Starts = edges(.readWrite) { edge in
             components.containsBothEnds(edge) && !explained.contains(component(of: edge))
         }
@@ -143,6 +159,9 @@ struct CycleSearch {
     ) -> GSingleOutcome {
         let found = find(.gSingle, from: starts, isCertain: false)
         if !found.isEmpty { return GSingleOutcome(exists: true, componentsWithExample: found) }
+
+        // With budget left, the search was complete. But it ignores the cycles of lower ordering
+        // levels, which are among the findings already.
         if walker.budget > 0 {
             return GSingleOutcome(exists: hasFinding(of: .gSingle), componentsWithExample: [])
         }

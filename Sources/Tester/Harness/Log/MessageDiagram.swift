@@ -69,7 +69,8 @@ extension MessageBody {
         case .request(let body, _), .reply(let body, _):
             self.init(body.bytes)
         case .values(let values, let key, var reply):
-            // A value takes at least two bytes, so the others would be cut off.
+            // A body is cut off after `maxLength` bytes, and a value with its comma takes at least
+            // two, so further values would never be shown.
             let keptValues = values.prefix(Self.maxLength / 2)
             reply[key] = .array(keptValues.map { JSONValue($0.index) })
             self.init(reply.bytes)

@@ -27,6 +27,11 @@ struct NodeReply {
 /// * It fails, and has certainly had no effect.
 /// * It is *indeterminate*: it may or may not have taken place. The client then continues as a new
 ///   process of the history.
+///
+/// A `job` is an operation with its client, and a `call` is one of its requests that awaits a
+/// reply; `call.call` is the request itself. A client that is *replaced* makes no more requests,
+/// and is *retired* when its successor begins. `clientMessages` keeps each request and reply for
+/// the event that the simulation then reports.
 extension ProcessRun {
     /// An operation that ends without any request.
     struct ImmediateEnd {
@@ -51,7 +56,8 @@ extension ProcessRun {
             trafficLog.timing.finalReadsStart = entry.instant
         }
 
-        // Ask the workload what the client does.
+        // Ask the workload what the client does. The additional client of a command such as
+        // `broadcast n4` has no number, and uses that of its node.
         let client = simulation?.client(of: operation)
         let turn = ClientTurn(
             client: client ?? operation.node.index, action: operation.action, isFinal: isFinal,
@@ -136,7 +142,7 @@ extension ProcessRun {
     private func takeNextStep(
         after reply: NodeReply, to call: ClientTracker.PendingCall, of job: ClientTracker.Job
     ) {
-        let step = clients.receive(reply.body, to: call.call, by: job.client ?? call.node.index)
+        let step = clients.receive(reply.body, to: call.call, by: call.slot)
         if case .send(let request) = step {
             clientMessages[job.operation.number] = nil
             let followUp = clientTracker.beginFollowUp(call, with: request)
@@ -183,8 +189,10 @@ extension ProcessRun {
         guard canUseFastPath, line.count <= maxReplyLength else { return false }
 
         // 1. With its list emptied, the line is a message from this node to a client.
-        guard let parts = ReadListParser.Parts(line),
-            let message = try? PrintedMessage(parsing: parts.rest[...]), !message.hasTrailingText,
+        guard let parts = ReadListParser.Parts(line) else { return false }
+        let lineWithEmptyList = parts.rest[...]
+        guard let message = try? PrintedMessage(parsing: lineWithEmptyList),
+            !message.hasTrailingText,
             message.source == plan.nodeNames[nodeIndex], idsByAddress[message.destination] == nil
         else { return false }
 

@@ -15,7 +15,8 @@ extension TestRecord {
     var failureKinds: [String] {
         if exitStatus == 0 { return [] }
 
-        // Only a storm aborts a run midway and leaves a complete log.
+        // `failure` says why the run could not start or continue. If the log has events, the run
+        // was aborted midway, and only a storm of messages does that and leaves a complete log.
         if failure != nil { return [eventCount > 0 ? "a message storm" : Self.neverReadyKind] }
         if !nodeExits.isEmpty { return ["a node ended by itself"] }
 
@@ -70,14 +71,18 @@ extension TestRecord {
         guard isJudged else { return false }
 
         let hasNoTimeOuts = measurements.traffic.timeOutCount == 0
-        let ranSmoothly = hasNoTimeOuts && mistakes.allSatisfy(\.kind.isHypothesis)
+        let hasOnlyInferredMistakes = mistakes.allSatisfy(\.kind.isHypothesis)
+        let ranSmoothly = hasNoTimeOuts && hasOnlyInferredMistakes
         return verdict.findings.anomalies.contains { anomaly in
             anomaly.isForbidden && (anomaly.isCertain || ranSmoothly)
         }
     }
 
     /// True if the nodes fail by doing nothing, which a correct node may do early in a run: it may
-    /// wait for an election, or for its first batch. Final reads would come late enough.
+    /// wait for an election, or for its first batch. Shrinking then keeps the time limit.
+    ///
+    /// This concerns `lin-kv` and transactions. The other workloads with shared data are judged by
+    /// final reads, which follow a recovery period.
     var mayFailForLackOfTime: Bool {
         guard plan.workload.kind == .register, isJudged else { return false }
         guard verdict.findings.worstForbiddenAnomaly == nil else { return false }
@@ -86,10 +91,13 @@ extension TestRecord {
         return hasUnansweredType || mistakesToReport.first?.kind == .noReplication
     }
 
-    /// True if the run was under stress in real time, although its program does not need that. It
-    /// may have hit a race condition that virtual time hides, so it is repeated in real time.
+    /// True if the run had a disturbed schedule (*stress*) and took real time, although its program
+    /// could have run in virtual time. It may have hit a race condition that virtual time hides, so
+    /// it is repeated in real time.
     var isStressedInRealTime: Bool {
-        plan.isStressed && skippedTime == .zero && virtualTimeObstacle == nil && failure == nil
+        let tookRealTime = skippedTime == .zero
+        let wasForcedIntoRealTime = virtualTimeObstacle != nil
+        return plan.isStressed && tookRealTime && !wasForcedIntoRealTime && failure == nil
     }
 
     /// True if the log that was read lacks its last line.

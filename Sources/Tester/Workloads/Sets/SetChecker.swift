@@ -17,6 +17,8 @@ import Text
 ///
 /// Reads are large, so they are kept only until they are *settled*: folded into the `ValueState` of
 /// each value.
+///
+/// An *entry* of the history is an invocation or a completion, and its `index` is its position.
 struct SetChecker: HistoryChecker {
     fileprivate typealias Moment = HistoryOperation.Moment
 
@@ -85,6 +87,9 @@ struct SetChecker: HistoryChecker {
 
     private mutating func recordAddition(_ operation: HistoryOperation, _ step: Step) {
         additionName = operation.function
+
+        // Keep the limit ahead of the number of values, so that consecutive ones need no interning.
+        // Interned IDs count from the limit, so it is fixed once there is one.
         if interned.values.isEmpty, 2 * states.count > directIDLimit { directIDLimit *= 2 }
 
         let id = id(of: operation.request)
@@ -95,10 +100,12 @@ struct SetChecker: HistoryChecker {
         if operation.outcome == .ok { markKnown(id, at: step.end) }
     }
 
-    /// Records a successful read. Returns a remark if it lists a value that was never added, or
+    /// Records a successful read. Returns a mistake if it lists a value that was never added, or
     /// else if it lists a value twice.
     private mutating func recordRead(_ operation: HistoryOperation, _ step: Step) -> ReplyMistake? {
-        // Live values are consecutive, so they are smaller than the number of entries.
+        // A read may show a value whose addition is still open, and so not yet in `addedValues`.
+        // Live clients add 0, 1, 2 …, with an entry for each, so any number below the count of
+        // entries is plausible.
         let entryCount = step.end.index
         let plausibleIDLimit = min(entryCount, directIDLimit)
 
@@ -115,6 +122,7 @@ struct SetChecker: HistoryChecker {
         var firstUnexpected: JSONValue?
         for element in elements {
             let id = id(of: element)
+            // The last test is for plausible numbers that are too large to be their own IDs.
             let mayHaveBeenAdded =
                 id.index < plausibleIDLimit || addedValues.contains(id)
                 || (0..<entryCount).contains(element.integer ?? -1)
@@ -156,23 +164,26 @@ struct SetChecker: HistoryChecker {
         let oldReads = unsettledReads.filter { $0.step.end.index < index }
         unsettledReads.removeAll { $0.step.end.index < index }
 
-        // Visit the reads from last to first, and consider a value only until the last read without
-        // it and the last read with it are found.
-        var notYetAbsent = addedValues
-        var notYetPresent = knownValues
+        // Each value needs only the last read without it and the last read with it. So visit the
+        // reads from last to first, and take a value out of each search at its first match.
+        var seekingLastAbsent = addedValues
+        var seekingLastPresent = knownValues
         for read in oldReads.sorted(by: { $0.step.begin.index > $1.step.begin.index }) {
-            let absent = notYetAbsent.subtracting(read.values).filter { id in
-                // A value counts from the request to add it.
+            let absent = seekingLastAbsent.subtracting(read.values).filter { id in
+                // A read that ended before the request to add the value does not miss it.
                 guard let addition = states[id]?.addition else { return false }
                 return addition.begin.index < read.step.end.index
             }
             for id in absent { states[id]?.lastAbsent.advance(to: read.step) }
-            if !absent.isEmpty { notYetAbsent = notYetAbsent.subtracting(ValueSet(absent)) }
+            if !absent.isEmpty {
+                seekingLastAbsent = seekingLastAbsent.subtracting(ValueSet(absent))
+            }
 
-            let stillNotPresent = notYetPresent.subtracting(read.values)
-            let present = notYetPresent.subtracting(stillNotPresent)
+            // Subtracting twice leaves the intersection with the read.
+            let notInRead = seekingLastPresent.subtracting(read.values)
+            let present = seekingLastPresent.subtracting(notInRead)
             for id in present { states[id]?.lastPresent.advance(to: read.step) }
-            notYetPresent = stillNotPresent
+            seekingLastPresent = notInRead
         }
     }
 

@@ -15,6 +15,7 @@ package struct TransactionWorkload: MaelstromWorkload {
     package let kind = WorkloadKind.register
     /// The transaction was aborted, with or without a conflict.
     package let expectedErrorCodes: Set = [14, 30]
+    /// The type of data under each key: a register or a list.
     private let values: TransactionChecker.Values
 
     package var supportedOptions: Set<WorkloadOption> {
@@ -98,7 +99,7 @@ package struct TransactionWorkload: MaelstromWorkload {
         return parts.first == "r" ? "\(parts.prefix(2))" : "\(step)"
     }
 
-    /// Returns a remark if the reply changed anything in a step but the value of a read.
+    /// Returns a mistake if the reply changed anything in a step but the value of a read.
     private static func change(
         from requested: [JSONValue], to answered: [JSONValue]
     ) -> ReplyMistake? {
