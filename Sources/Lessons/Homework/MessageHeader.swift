@@ -26,7 +26,9 @@ struct MessageHeader {
     init?(_ line: String, before next: String) {
         let start = line.prefix(120)
         if let label = Self.senderLabel(of: line) {
-            (sender, address) = String(start.dropFirst(label.count)).nameAndAddress
+            let author = String(start.dropFirst(label.count)).nameAndAddress
+            sender = author.name
+            address = author.address
             isEmail = true
             return
         }
@@ -45,7 +47,8 @@ struct MessageHeader {
     }
 
     /// Returns the label of a line such as `From: Ada` or `Von: Ada <ada@example.org>`; nil for
-    /// other lines. A label in another language counts only with an address.
+    /// other lines. A label in another language counts only with an address, and a line with the
+    /// option `--solution` is a command.
     private static func senderLabel(of line: String) -> String? {
         let labels = ["From: ", "From:\t", "Von: ", "De: ", "De : "]
         guard let label = labels.first(where: line.hasPrefix),

@@ -157,10 +157,12 @@ struct SubmissionListParser {
             return
         }
 
-        // A heading that awaits its solution yields only to something that looks like a name.
+        // Any text before a solution is taken for its student. But if a heading such as `Ada`
+        // awaits the solution, the text must look like a name, and not like a sentence.
         let name = nameBeside(matches)
         let isBelowHeading = isSolutionAwaited && !isOwnerLabel
-        if !name.isEmpty, name.mayBeStudentName || !isBelowHeading {
+        let namesNewOwner = isBelowHeading ? name.mayBeStudentName : !name.isEmpty
+        if namesNewOwner {
             replaceOwner(with: Owner(kind: .label, row: emptyRow(of: name, in: line)))
         } else {
             reconsiderOwner(ofNameless: matches, in: line)
@@ -179,7 +181,11 @@ struct SubmissionListParser {
     }
 
     /// Ends the owner if solutions without a name are probably another student's, and warns if they
-    /// could be.
+    /// could be:
+    ///
+    ///     the owner                     for a new puzzle        for the same puzzle again
+    ///     a heading, `Ada`              stays                   stays, with a warning
+    ///     a label, `Ada: link n0 n6`    stays, with a warning   ends
     private mutating func reconsiderOwner(ofNameless matches: [Match], in line: Line) {
         guard let owner else { return }
 
@@ -225,20 +231,23 @@ struct SubmissionListParser {
     /// Returns the name before `match`; nil if there is none, or if it is the sender's own.
     private func otherStudent(before match: Match, in line: Line, sender: Submission) -> String? {
         let name = scanner.studentName(in: match.textBefore)
-        let words = ColumnHeading(name).words
+        let words = Self.lowercaseWords(in: name)
 
         // Without a colon, the words before a command may be part of a sentence.
         let hasColon = LabeledText(match.textBefore) != nil
         let isShortAndUnquoted = words.count <= 3 && !line.isQuoted
         guard hasColon || isShortAndUnquoted, name.mayBeStudentName else { return nil }
 
-        // A login may be the words of the name without spaces.
-        let senderWords = ColumnHeading("\(sender.student) \(sender.id)").words
+        // A login may be the words of the name without spaces: `adalovelace` or `lovelaceada`.
+        let senderWords = Self.lowercaseWords(in: "\(sender.student) \(sender.id)")
         let isSender =
             words.allSatisfy(senderWords.contains) || senderWords.contains(words.joined())
             || senderWords.contains(words.reversed().joined())
         return isSender ? nil : name
     }
+
+    /// Returns `["ada", "lovelace"]` for `Ada Lovelace (guest)`, as for the heading of a column.
+    private static func lowercaseWords(in name: String) -> [String] { ColumnHeading(name).words }
 
     // MARK: Lines without solutions
 
@@ -284,7 +293,8 @@ struct SubmissionListParser {
     private func rowFromCells(of line: Line) -> Submission? {
         func isSeparator(_ character: Character) -> Bool { ",;\t".contains(character) }
 
-        // In a table without a header, a time or an address is one of several cells of the name.
+        // In a table without a header, a time or an address may precede the name, which then
+        // extends to the last separator: `ada@example.org,Ada,it is too hard`.
         let text = line.text
         let firstCell = String(text.prefix { !isSeparator($0) }).withoutQuotesAndBullets
         let nameHasSeveralCells = firstCell.isEmailAddress || MessageHeader.isTime(firstCell)
