@@ -10,11 +10,13 @@ import Search
 ///
 /// Here the fan-out is a setting that the search may change, so its list *restricts* the search to
 /// 3 and 4. Any other list gives *conditions*: the goal must be met with 100 and with 1000 nodes.
-/// The *baseline* settings are those before the search has changed any.
+///
+/// A scenario is built in layers. The *base* supplies the defaults. The user's options turn it into
+/// the *baseline*, of which each condition has its own. The search adds the settings that it tries.
 struct AdviceQuestion {
     /// The search among all settings of the protocol.
     let search: SettingSearch
-    /// The scenario under each condition, with the baseline settings.
+    /// The baseline of each condition.
     let scenarios: [Scenario]
     /// The warnings about values that were probably meant differently.
     let warnings: [String]
@@ -25,11 +27,11 @@ struct AdviceQuestion {
     /// True if the goals are about failure detection rather than dissemination.
     let isAboutFailureDetection: Bool
     /// The settings that were given under each condition.
-    private let conditions: [GivenSettings]
+    let conditions: [GivenSettings]
     /// The scenario to which the settings are applied.
-    private let base: Scenario
+    let base: Scenario
     /// The settings that the user has restricted to some values.
-    private let restrictedAxes: [SearchSpace.Axis]
+    let restrictedAxes: [SearchSpace.Axis]
 
     /// The minimum number of values per run for a meaningful quantile.
     private static let minValueCount = 200.0
@@ -43,17 +45,18 @@ struct AdviceQuestion {
     ]
 
     /// Creates the question from `arguments`, the options of a scenario, whose values may be lists.
-    /// The goals must also be met under the faults in `under`. `seedCount` is the number of runs
-    /// per estimate; nil for the default.
+    /// The goals must also be met under `faults`, the value of `--under`. `seedCount` is the number
+    /// of runs per estimate; nil for the default.
     ///
     /// Throws a `ValidationError` about the first mistake.
     init(
-        arguments: [String], under: String?, goals: [Goal], cost: Quantity, seedCount: Int?
+        arguments: [String], under faults: String?, goals: [Goal], cost: Quantity, seedCount: Int?
     ) throws {
         let isAboutFailureDetection = goals.contains(where: \.isAboutFailureDetection)
         self.isAboutFailureDetection = isAboutFailureDetection
 
-        // 1. The options with a single value describe the baseline.
+        // 1. Each option is an axis with its list of values. Those with a single value describe
+        // the baseline that all conditions start from.
         let axes = try SweepAxis.axes(of: arguments)
         let singleValued = axes.filter { $0.argumentsPerValue.count == 1 }
         let given = try GivenSettings.parsing(singleValued.flatMap(\.argumentsPerValue))
@@ -73,10 +76,10 @@ struct AdviceQuestion {
         let combinations = try Self.combinations(of: axes.filter { !isSearchable($0) }, with: given)
         if isAboutFailureDetection {
             conditions = try combinations.map { [base] in
-                try $0.forFailureDetection(goals: goals, under: under, base: base)
+                try $0.forFailureDetection(goals: goals, under: faults, base: base)
             }
         } else {
-            conditions = try Self.conditions(from: combinations, alsoUnder: under)
+            conditions = try Self.conditions(from: combinations, alsoUnder: faults)
         }
         scenarios = try conditions.map { [base] in try $0.scenario(base: base) }
 
@@ -99,8 +102,8 @@ struct AdviceQuestion {
             goals: goals, cost: cost, seedCount: seedCount ?? defaultSeedCount
         ) { [conditions, scenarios, base] settings in
             let values = settings.map { (name: $0.name, value: $0.text) }
-            return try? zip(conditions, scenarios).map { condition, baseline in
-                try condition.scenario(adding: values, baseline: baseline, base: base)
+            return try? zip(conditions, scenarios).map { condition, ownBaseline in
+                try condition.scenario(adding: values, baseline: ownBaseline, base: base)
             }
         }
     }
@@ -141,6 +144,7 @@ struct AdviceQuestion {
     private static func restriction(
         _ axis: SweepAxis, of scenario: Scenario
     ) throws -> SearchSpace.Axis {
+        // An option with its value is a pair, such as `["--gossip-nodes", "3"]`.
         let optionsWithValue = axis.argumentsPerValue.filter { $0.count == 2 }
         let values = try optionsWithValue.map { arguments in
             try GivenSettings.parsing([arguments]).scenario(base: scenario).text(of: axis.name)
@@ -206,110 +210,6 @@ struct AdviceQuestion {
     }
 }
 
-// MARK: Programs
-
-extension AdviceQuestion {
-    /// The programs that the question may apply to; empty unless the protocol is memberlist.
-    var programs: [MemberlistProgram] {
-        guard scenarios[0].usesMemberlist else { return [] }
-        return MemberlistProgram.all(
-            for: scenarios, isAboutFailureDetection: isAboutFailureDetection)
-    }
-
-    /// The names of the settings that the answer may change.
-    var changeableSettingNames: Set<String> {
-        let axesWithChoice = search.space.axes.filter { $0.values.count > 1 }
-        return Set((axesWithChoice + restrictedAxes).map(\.name))
-    }
-
-    /// True if all goals are latency goals and bandwidth is unlimited. A program is then never
-    /// advised to gossip less often than by default, even if probes or push-pull would suffice.
-    private var wantsSpeed: Bool {
-        guard !isAboutFailureDetection, search.goals.allSatisfy(\.metric.isTime) else {
-            return false
-        }
-        return scenarios.allSatisfy {
-            $0.network.nodeBandwidth == nil && $0.network.linkBandwidth == nil
-        }
-    }
-
-    /// Returns a search over the settings that `program` exposes. They start from `given`; all
-    /// others keep the program's defaults. `answer` has the best settings for memberlist itself.
-    func search(
-        for program: MemberlistProgram, near answer: [SearchSpace.SettingChoice],
-        given: MemberlistProgram.SettingValues
-    ) -> SettingSearch {
-        var space = search.space.replacingAxisValues { axis in
-            valuesToTry(on: axis, for: program, near: answer)
-        }
-        let isRejoiningOff =
-            given["rejoin-interval"] == nil && program.defaults["rejoin-interval"] == "0s"
-        space.mayAddRejoinInterval =
-            !isAboutFailureDetection && program.exposes("rejoin-interval") && isRejoiningOff
-
-        let baselineSettings = space.axes.map { axis in
-            let allowedDefault = axis.values.first { $0 == program.defaults[axis.name] }
-            return axis.at(allowedDefault ?? axis.values[0])
-        }
-        return SettingSearch(
-            space, current: baselineSettings, keepsCurrent: true, goals: search.goals,
-            cost: search.cost, seedCount: search.seedCount, isBrief: true
-        ) { [conditions, scenarios, base] settings in
-            let values = program.values(given: given, chosen: settings)
-            return try? zip(conditions, scenarios).map { condition, baseline in
-                let fitted = MemberlistProgram.clampingFanout(values, nodeCount: baseline.nodeCount)
-                let pairs = fitted.map { (name: $0.key, value: $0.value) }
-                return try condition.scenario(adding: pairs, baseline: baseline, base: base)
-            }
-        }
-    }
-
-    /// Returns the values of `axis` to try for `program`; nil to leave the setting out of the
-    /// search. The first rule that applies decides:
-    ///
-    /// 1. A setting that the program does not expose keeps its default.
-    /// 2. A setting that the user has restricted has the user's values.
-    /// 3. The period, the interval between a node's messages, has all its values. If the question
-    ///    `wantsSpeed`, it has none above the default.
-    /// 4. The push-pull interval has the default and the usual intervals, if it needs a search.
-    /// 5. A setting that the search for memberlist does not vary keeps its default.
-    /// 6. Any other setting has only the default, the value in `answer`, and the maximum.
-    private func valuesToTry(
-        on axis: SearchSpace.Axis, for program: MemberlistProgram,
-        near answer: [SearchSpace.SettingChoice]
-    ) -> [String]? {
-        let onlyDefault = program.defaults[axis.name].map { [$0] } ?? []
-        let isPeriod = axis.name == search.space.period.name
-
-        // A search space always has a period, so that axis cannot be left out.
-        guard program.exposes(axis.name) else { return isPeriod ? onlyDefault : nil }
-
-        if restrictedAxes.contains(where: { $0.name == axis.name }) { return axis.values }
-
-        if isPeriod {
-            guard wantsSpeed, let defaultIndex = axis.values.firstIndex(where: onlyDefault.contains)
-            else { return axis.values }
-            return Array(axis.values[...defaultIndex])
-        }
-
-        // Without a higher multiplier, only push-pull can deliver missed values sooner.
-        let isPushPullInterval = axis.name == "gossip-interval"
-        if isPushPullInterval && (axis.values.count > 1 || !program.exposes("retransmit-mult")) {
-            let others = SearchSpace.antiEntropyIntervals.filter { !onlyDefault.contains($0) }
-            return onlyDefault + others
-        }
-
-        if axis.values.count == 1 { return onlyDefault }
-
-        let inAnswer = answer.filter { $0.name == axis.name }.map(\.text)
-        var values = onlyDefault
-        for value in inAnswer + axis.values.suffix(1) where !values.contains(value) {
-            values.append(value)
-        }
-        return values
-    }
-}
-
 // MARK: Conditions
 
 extension GivenSettings {
@@ -320,7 +220,7 @@ extension GivenSettings {
 
     /// Returns the scenario for these settings plus `values`. `baseline` is the scenario without
     /// `values`. Unless it is given, the time-out of a probe follows the probe interval.
-    fileprivate func scenario(
+    func scenario(
         adding values: [(name: String, value: String)], baseline: Scenario, base: Scenario
     ) throws -> Scenario {
         let chosen = try values.map { try Setting.parser(of: $0.name)($0.value) }
@@ -334,12 +234,12 @@ extension GivenSettings {
         return scenario
     }
 
-    /// Returns the settings for a question about failure detection. If `under` is not nil, an
-    /// eighth of the nodes stall.
+    /// Returns the settings for a question about failure detection. With `--under pause`, which
+    /// `faults` holds, an eighth of the nodes stall.
     ///
     /// Throws a `ValidationError` if the goals or the scenario do not allow such a question.
     fileprivate func forFailureDetection(
-        goals: [Goal], under: String?, base: Scenario
+        goals: [Goal], under faults: String?, base: Scenario
     ) throws -> GivenSettings {
         guard goals.allSatisfy(\.isAboutFailureDetection) else {
             throw ValidationError(
@@ -357,8 +257,8 @@ extension GivenSettings {
                     + "quadratic.")
         }
 
-        guard let under else { return self }
-        guard under == "pause" else {
+        guard let faults else { return self }
+        guard faults == "pause" else {
             throw ValidationError(
                 "'--under' must be 'pause' with such goals; give other faults as --fault "
                     + "'cut n3|* at 10s for 20s'.")

@@ -4,6 +4,8 @@ import Search
 /// The answer for one of the programs that are built on memberlist, such as
 /// `--cluster.pushpull-interval=1s` for Alertmanager.
 ///
+/// A *trial* is one choice of settings with the results of its runs.
+///
 /// The advice is simulated exactly as it is printed, with the program's defaults from
 /// `MemberlistProgram+Table.swift` for everything else. `PastedAdviceTests` parses the printed
 /// lines, and checks them with other seeds and its own copy of the defaults.
@@ -73,6 +75,7 @@ struct ProgramAdvice {
 
         if let trial = try reusing(best, in: search, with: runs) { return trial }
 
+        // Without a higher multiplier, only push-pull can deliver missed values sooner.
         if !program.exposes("retransmit-mult"),
             let trial = try Self.tuningPushPull(in: search, with: runs)
         {
@@ -102,9 +105,12 @@ struct ProgramAdvice {
         return trial.cost <= maxCost ? trial : nil
     }
 
-    /// Returns the trial with the longest push-pull interval that meets the goals with no other
-    /// change; nil if there is none. The search would pick the shortest, which costs few extra
-    /// messages.
+    /// Returns the trial with the first push-pull interval that meets the goals with no other
+    /// change; nil if there is none.
+    ///
+    /// Unless the user has listed the intervals, the default comes first, and then the others from
+    /// the longest down. A full search would go straight to the shortest, because that costs only a
+    /// few extra messages.
     private static func tuningPushPull(in search: SettingSearch, with runs: RunCache) throws
         -> Trial?
     {

@@ -46,6 +46,7 @@ struct ExplainCommand: ParsableCommand {
             after Ctrl-C, which ends the run with what happened so far, or the reading of a log.
             """)
 
+    /// The first word, which `validate` sorts out with the others. It need not be the value.
     @Argument(
         help: ArgumentHelp(
             "The value: 0 for the first one that a client broadcast, 1 for the next … (default: 0)",
@@ -77,6 +78,7 @@ struct ExplainCommand: ParsableCommand {
     /// The run. It is kept because a pipe can be read only once.
     private var request = RunRequest()
 
+    /// The properties that come from the command line. `validate` sets the others.
     private enum CodingKeys: CodingKey {
         case first, notable, trace, format, options, repetition
     }
@@ -345,7 +347,8 @@ extension ExplainCommand {
         return explanation
     }
 
-    /// Returns the history of a key in a test of real nodes. The number of `key` is the key.
+    /// Returns the history of a key in a test of real nodes. In a workload with keys, the `17` of
+    /// `explain 17` is a key, although it was parsed as a `ValueID`.
     private func history(
         ofKey key: ValueID, in log: consuming TestLog, showing line: ProgressLine
     ) throws -> String {

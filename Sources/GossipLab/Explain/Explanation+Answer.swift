@@ -11,7 +11,9 @@ import Text
 ///                  node sends the value again.
 ///
 /// An *absence* is a node that lacks the value, and its *mishaps* are the dropped messages that
-/// would have brought the value there.
+/// would have brought the value there. A node is *excused* if it is down in the end, and only live
+/// nodes count. A value is *hidden* if it was not found in all messages that carried it, so that
+/// its times and its path are unknown.
 extension Explanation {
     var answerFacts: [Fact] {
         let excused = excusedNodes

@@ -204,7 +204,8 @@ struct RunLine {
             seed: seed, digest: digest, isValid: isValid, measuring: { $0.value(inReport: json) })
         outcome.endsEarly = endsEarly
 
-        // Without a count of the values that had stopped spreading, any missing value may have.
+        // If the line does not count the values that had stopped spreading, assume that all
+        // incomplete values had.
         let stoppedCount =
             json.value(at: RunReport.earlyEndKey, "stopped-count")
             ?? json.value(at: "propagation", "incomplete-count")

@@ -1,0 +1,113 @@
+import Engine
+import Formats
+import Search
+
+/// The same question for a *program* that is built on memberlist, such as Alertmanager.
+///
+/// A program has its own defaults, and *exposes* only some of memberlist's settings to its users.
+/// So it gets a smaller search of its own, near the answer for memberlist itself. An *axis* of a
+/// search is one setting with the values to try.
+extension AdviceQuestion {
+    /// The programs that the question may apply to; empty unless the protocol is memberlist.
+    var programs: [MemberlistProgram] {
+        guard scenarios[0].usesMemberlist else { return [] }
+        return MemberlistProgram.all(
+            for: scenarios, isAboutFailureDetection: isAboutFailureDetection)
+    }
+
+    /// The names of the settings that the answer may change.
+    var changeableSettingNames: Set<String> {
+        let axesWithChoice = search.space.axes.filter { $0.values.count > 1 }
+        return Set((axesWithChoice + restrictedAxes).map(\.name))
+    }
+
+    /// True if all goals are latency goals and bandwidth is unlimited. A program is then never
+    /// advised to gossip less often than by default, even if probes or push-pull would suffice.
+    private var wantsSpeed: Bool {
+        guard !isAboutFailureDetection, search.goals.allSatisfy(\.metric.isTime) else {
+            return false
+        }
+        return scenarios.allSatisfy {
+            $0.network.nodeBandwidth == nil && $0.network.linkBandwidth == nil
+        }
+    }
+
+    /// Returns a search over the settings that `program` exposes. They start from `given`; all
+    /// others keep the program's defaults. `answer` has the best settings for memberlist itself.
+    func search(
+        for program: MemberlistProgram, near answer: [SearchSpace.SettingChoice],
+        given: MemberlistProgram.SettingValues
+    ) -> SettingSearch {
+        var space = search.space.replacingAxisValues { axis in
+            valuesToTry(on: axis, for: program, near: answer)
+        }
+        let isRejoiningOff =
+            given["rejoin-interval"] == nil && program.defaults["rejoin-interval"] == "0s"
+        space.mayAddRejoinInterval =
+            !isAboutFailureDetection && program.exposes("rejoin-interval") && isRejoiningOff
+
+        let baselineSettings = space.axes.map { axis in
+            let allowedDefault = axis.values.first { $0 == program.defaults[axis.name] }
+            return axis.at(allowedDefault ?? axis.values[0])
+        }
+        return SettingSearch(
+            space, current: baselineSettings, keepsCurrent: true, goals: search.goals,
+            cost: search.cost, seedCount: search.seedCount, isBrief: true
+        ) { [conditions, scenarios, base] settings in
+            let values = program.values(given: given, chosen: settings)
+            return try? zip(conditions, scenarios).map { condition, baseline in
+                let fitted = MemberlistProgram.clampingFanout(values, nodeCount: baseline.nodeCount)
+                let pairs = fitted.map { (name: $0.key, value: $0.value) }
+                return try condition.scenario(adding: pairs, baseline: baseline, base: base)
+            }
+        }
+    }
+
+    /// Returns the values of `axis` to try for `program`; nil to leave the setting out of the
+    /// search. The first rule that applies decides:
+    ///
+    /// 1. A setting that the program does not expose keeps its default.
+    /// 2. A setting that the user has restricted has the user's values.
+    /// 3. The period, the interval between a node's messages, has all its values. If the question
+    ///    `wantsSpeed`, it has none above the default.
+    /// 4. The push-pull interval has the default and the usual intervals, if the search for
+    ///    memberlist varies it, or if the program does not expose the retransmit multiplier.
+    /// 5. A setting that the search for memberlist does not vary keeps its default.
+    /// 6. Any other setting has only the default, the value in `answer`, and the maximum.
+    private func valuesToTry(
+        on axis: SearchSpace.Axis, for program: MemberlistProgram,
+        near answer: [SearchSpace.SettingChoice]
+    ) -> [String]? {
+        let isVariedForMemberlist = axis.values.count > 1
+        let onlyDefault = program.defaults[axis.name].map { [$0] } ?? []
+        let isPeriod = axis.name == search.space.period.name
+
+        // A search space always has a period, so that axis cannot be left out.
+        guard program.exposes(axis.name) else { return isPeriod ? onlyDefault : nil }
+
+        if restrictedAxes.contains(where: { $0.name == axis.name }) { return axis.values }
+
+        if isPeriod {
+            guard wantsSpeed, let defaultIndex = axis.values.firstIndex(where: onlyDefault.contains)
+            else { return axis.values }
+            return Array(axis.values[...defaultIndex])
+        }
+
+        // Without a higher multiplier, only push-pull can deliver missed values sooner.
+        let isPushPullInterval = axis.name == "gossip-interval"
+        if isPushPullInterval && (isVariedForMemberlist || !program.exposes("retransmit-mult")) {
+            let others = SearchSpace.antiEntropyIntervals.filter { !onlyDefault.contains($0) }
+            return onlyDefault + others
+        }
+
+        if axis.values.count == 1 { return onlyDefault }
+
+        let inAnswer = answer.filter { $0.name == axis.name }.map(\.text)
+        let maximum = axis.values.suffix(1)
+        var values = onlyDefault
+        for value in inAnswer + maximum where !values.contains(value) {
+            values.append(value)
+        }
+        return values
+    }
+}
