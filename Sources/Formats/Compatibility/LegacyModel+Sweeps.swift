@@ -1,11 +1,19 @@
 import ArgumentParser
 package import Engine
 
-/// The legacy models of a *sweep*, which runs each *combination* of settings with several seeds and
-/// stores the runs in a file.
+/// Lets a sweep that an earlier release has begun continue as it began, so that its old and new
+/// runs are comparable.
 ///
-/// A new sweep has no models. A sweep that an earlier release has begun continues with the models
-/// of its file, so that the old runs and the new ones are comparable.
+/// A *sweep* runs each *combination* of settings with several seeds, and stores the runs in a file.
+/// A *model* is one way in which earlier releases ran a scenario differently. Most have a *flag*
+/// that selects them today, such as `--legacy-memberlist`. A model is *flawed* if that behaviour
+/// was a mistake: with this flag, values reach nodes that were declared dead.
+///
+/// A new sweep has no models. One that continues a file uses these steps:
+///
+/// 1. `candidates` finds the models of a stored run, which the sweep then adopts.
+/// 2. `firstRun` plans each combination with the adopted models.
+/// 3. `counterpart` finds the planned run for a stored run whose flags still differ.
 extension LegacyModel {
     /// Returns the models with which `release` may have made the `stored` run, in a sweep that
     /// today has these `combinations`.
@@ -14,10 +22,14 @@ extension LegacyModel {
     ) -> [LegacyModel] {
         let hasOneProtocol = Set(combinations.map(\.broadcastProtocol.rule.name)).count == 1
         return all.filter { model in
+            // Only sweeps over several protocols ran the hub without the given anti-entropy.
             if case .noAntiEntropy = model.effect, hasOneProtocol { return false }
 
-            // A flawed model is never chosen for its own sake, so any release may continue it.
-            let isPossible = model.flaw != nil || release <= model.lastImplyingRelease
+            // A flawed model is never chosen for its own sake. So even in a run of a later release,
+            // it shows that an old sweep was continued.
+            let isFlawed = model.flaw != nil
+            let isImpliedByRelease = release <= model.lastImplyingRelease
+            let isPossible = isFlawed || isImpliedByRelease
             return isPossible && model.isSelected(in: PlannedRun(stored))
         }
     }
@@ -25,7 +37,14 @@ extension LegacyModel {
 
 extension [LegacyModel] {
     /// Returns the run that a sweep with these models plans in place of the `stored` run of
-    /// `release`, and whether the two runs differ.
+    /// `release`, and whether the two runs behave differently.
+    ///
+    /// The flag of each flawed model is adjusted in two cases:
+    ///
+    /// 1. The model has no effect on the run, as `--legacy-memberlist` without probes. Some
+    ///    releases stored the flag anyway, so it is cleared. The run stays the same.
+    /// 2. `release` had corrected the flaw, but had no flag for it yet, so it continued the sweep
+    ///    without the model. The flag is set, which makes a different run.
     package func counterpart(of stored: Scenario, by release: ReleaseNumber) -> (
         scenario: Scenario, isDifferent: Bool
     ) {
@@ -35,14 +54,15 @@ extension [LegacyModel] {
         for model in self where model.flaw != nil {
             guard let flagName = model.flag?.setting.name else { continue }
 
-            // Some releases set a flag even where it had no effect.
+            // 1. Clear a flag that has no effect.
             guard model.affects(run) else {
                 model.withInvertedFlag.apply(to: &scenario)
                 continue
             }
 
-            // Others continued the sweep with their own model, because they lacked the flag.
-            let lackedFlag = release > model.lastRelease && !release.hasInVocabulary(flagName)
+            // 2. Set a flag that the release did not know.
+            let hadCorrectedFlaw = release > model.lastRelease
+            let lackedFlag = hadCorrectedFlaw && !release.hasInVocabulary(flagName)
             if lackedFlag && !model.isSelected(in: run) {
                 model.apply(to: &scenario)
                 isDifferent = true
@@ -51,7 +71,8 @@ extension [LegacyModel] {
         return (scenario, isDifferent)
     }
 
-    /// Returns the seed that resolves `--do` for all runs; nil if each run has its own.
+    /// Returns the seed that picks the nodes of a command such as `kill 30%@1` for all runs; nil if
+    /// each run picks them with its own seed.
     fileprivate func seedOfCommands(firstSeed: UInt64) -> UInt64? {
         for case .commandsOfOneSeed(let seed) in map(\.effect) { return seed ?? firstSeed }
         return nil
@@ -61,7 +82,9 @@ extension [LegacyModel] {
 extension GivenSettings {
     /// Returns the first run of the combination that these settings describe in a sweep.
     ///
-    /// `commands` is the text of `--do`; nil if there is none. Throws a `ValidationError`.
+    /// `commands` is the text of `--do`, such as `kill 30%@1 end@9`; nil if there is none. If
+    /// `skipsInactive` is true, settings without an effect are left out. Throws a
+    /// `ValidationError`.
     package func firstRun(
         seed: UInt64, commandText commands: String?, models: [LegacyModel], skipsInactive: Bool
     ) throws -> Scenario {

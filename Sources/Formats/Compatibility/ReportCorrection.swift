@@ -52,15 +52,19 @@ package struct ReportCorrection: Sendable {
 
     // MARK: The corrections
 
-    /// The nodes that were down were counted, and any run that reached its limit was unconverged.
+    // Each comment says what the earlier releases did. The function returns the keys that this may
+    // have changed in their `stored` report.
+
+    /// They counted nodes that were down as live, and called any run that reached its limit
+    /// unconverged.
     @Sendable private static func keysOfConvergence(_ stored: JSONValue, _ new: JSONValue)
         -> [String]
     {
         var keys: [String] = []
 
-        let hasCountedDownNodes =
+        let tookDownNodesForLive =
             Metric.down.value(inReport: stored) == 0 && Metric.down.value(inReport: new) != 0
-        if hasCountedDownNodes {
+        if tookDownNodesForLive {
             keys.append("reached-share")
             // A protocol's own results stand under its name.
             if case .string(let name)? = stored.value(at: "scenario", "dissemination") {
@@ -72,21 +76,22 @@ package struct ReportCorrection: Sendable {
         return keys
     }
 
-    /// The duplicates were also divided by the nodes that never ran.
+    /// They divided the duplicates by all nodes, including those that never ran.
     @Sendable private static func keysOfDuplicates(_ stored: JSONValue, _ new: JSONValue)
         -> [String]
     {
         Metric.down.value(inReport: new) == 0 ? [] : ["duplicates-per-node"]
     }
 
-    /// The numbers and marks that a protocol file records, such as `estimate.mean` and `mark.L`,
-    /// came from other nodes: `on_stop` was sometimes skipped, and nodes that had restarted in the
-    /// last instant were counted.
+    /// They took the numbers and marks that a protocol file records, such as `estimate.mean` and
+    /// `mark.L`, from another set of nodes: they sometimes skipped `on_stop`, and counted nodes
+    /// that had restarted in the last instant.
     @Sendable private static func keysOfRecords(_ stored: JSONValue, _ new: JSONValue) -> [String] {
         guard case .string(let path)? = stored.value(at: "scenario", "protocol") else { return [] }
         let fileName = path.pathParts.name
         guard case .object(let metrics)? = stored.value(at: fileName) else { return [] }
 
+        // The counts of marks may differ only if the run ends at once when the clients stop.
         var keys: [String] = []
         let hasNoRecovery = stored.value(at: "scenario", "recovery") == "0ms"
         if hasNoRecovery { keys = metrics.members.map(\.key).filter(ProtocolMetric.countsMarks) }
@@ -100,7 +105,7 @@ package struct ReportCorrection: Sendable {
         return keys
     }
 
-    /// A run that its script had ended early got a verdict.
+    /// They gave a verdict to a run that its script had ended early.
     @Sendable private static func keysOfEarlyEnd(_ stored: JSONValue, _ new: JSONValue) -> [String]
     {
         let hasEndedEarly = new.value(at: RunReport.earlyEndKey) != nil

@@ -180,7 +180,7 @@ private struct WrittenComparison {
         if right == "never" && quantity.metric.canBeNever { return .number(.infinity) }
         if let number = quantity.metric.unit.value(in: right) { return .number(number) }
 
-        // After arithmetic, any text is parsed as a term, as in `nodes - links ~ -14`.
+        // If the left side has arithmetic, any right side is a term: `nodes - links ~ -14`.
         let mayBeTerm = rightSideLooksLikeTerm || (!quantity.isPlainMetric && !right.isEmpty)
         guard mayBeTerm else { throw missingValueError(for: quantity) }
 

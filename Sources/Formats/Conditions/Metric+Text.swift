@@ -16,6 +16,7 @@ extension Metric {
         let word = name.lowercased()
         // Tables call the median p50.
         if let metric = byName[word.replacing("p50", with: "median")] { return metric }
+        // The maximum is the quantile 1.
         if word == "latency-max" { return .latency(1) }
         return numericSetting(called: word)
     }
@@ -119,7 +120,7 @@ extension Metric {
         case .count, .number, .bytes: return Self.rounded(value, digits: abs(value) < 1 ? 3 : 1)
         case .real: return value.significant()
         case .decimal:
-            // A small ratio keeps two significant digits.
+            // A small ratio keeps two significant digits: 0.0042 gets four decimals.
             let digits = (2..<9).first { abs(value) * pow(10, Double($0)) >= 10 } ?? 9
             return Self.rounded(value, digits: digits)
         case .share: return Self.rounded(value * 100, digits: value < 0.02 ? 2 : 1) + " %"

@@ -27,7 +27,7 @@ extension Session {
     package func json(extending report: JSONValue) -> JSONValue {
         guard case .object(var object) = report else { return report }
         object["scenario"] = plannedRun.json
-        // A session has `end` instead.
+        // Remove the report's early end, because a session has `end` instead.
         object[RunReport.earlyEndKey] = .none
 
         let commands = zip(entries, commandTexts).map { entry, text in
@@ -47,7 +47,8 @@ extension Session {
 
     // MARK: Reading
 
-    /// Reads a session, or the report of a run, from the file at `path`.
+    /// Reads a session, or the report of a run, from the file at `path`. If the run needs a
+    /// protocol file, its code comes from the `--protocol` in `given`.
     ///
     /// Throws a `ValidationError` that names the file and says what is wrong.
     init(fileAt path: String, loading given: GivenSettings = GivenSettings()) throws {
@@ -71,17 +72,34 @@ extension Session {
         }
         let stored = try Scenario(storedIn: json, allowsNoTimeLimit: true)
         let loaded = try load(stored)
-        let hasFileChanged = loaded.protocolFile?.hash != stored.protocolFile?.hash
-        let engine = try EngineVersion(of: json)
 
-        guard let commands = json.value(at: "commands") else {
-            self.init(scenario: loaded, entries: [], engine: engine)
-            readCommonFacts(in: json, hasFileChanged: hasFileChanged)
-            if !hasFileChanged { readReportedDigest(in: json) }
-            return
+        if let commands = json.value(at: "commands") {
+            try self.init(session: json, commands: commands, stored: stored, loaded: loaded)
+        } else {
+            try self.init(report: json, stored: stored, loaded: loaded)
         }
+    }
 
+    /// Creates a session without commands from the report of an ordinary run. `stored` is the
+    /// scenario in `json`, and `loaded` is the same with today's code of its protocol file.
+    private init(report json: JSONValue, stored: Scenario, loaded: Scenario) throws {
+        self.init(scenario: loaded, entries: [], engine: try EngineVersion(of: json))
+
+        let hasFileChanged = loaded.hasOtherProtocolCode(than: stored)
+        readCommonFacts(in: json, hasFileChanged: hasFileChanged)
+        if !hasFileChanged { readReportedDigest(in: json) }
+    }
+
+    /// Creates a session with `commands`. `stored` and `loaded` are as for a report.
+    private init(
+        session json: JSONValue, commands: JSONValue, stored: Scenario, loaded: Scenario
+    ) throws {
+        let engine = try EngineVersion(of: json)
+        let hasFileChanged = loaded.hasOtherProtocolCode(than: stored)
         let hasSameEvents = engine.hasSameEvents(as: .current) && !hasFileChanged
+
+        // A file of an earlier release keeps that release's behaviour, its *legacy models*. They
+        // apply both to the commands and to the scenario.
         let entries = try Self.entries(
             in: commands, startingFrom: loaded, models: LegacyModel.models(forCommandsIn: json),
             hasSameEvents: hasSameEvents)
@@ -94,7 +112,9 @@ extension Session {
             engine: engine)
 
         readCommonFacts(in: json, hasFileChanged: hasFileChanged)
-        isFinished = json.value(at: "partial") == nil && stored.workload.timeLimit != nil
+        let wasStoppedEarly = json.value(at: "partial") != nil
+        let isEndless = stored.workload.timeLimit == nil
+        isFinished = !wasStoppedEarly && !isEndless
         scriptAsTyped = typedScript(in: json, until: end.instant)
         hasPermanentFaults = json.value(at: "final-faults") == .bool(true)
         comparisonFacts = try ComparisonFacts(in: json, stored: stored, loaded: scenario)
@@ -210,5 +230,11 @@ extension Session {
                 && expectedInstant == stored.moment.instant
         }
         return hasSameEntries ? typedSession.scriptAsTyped : nil
+    }
+}
+
+extension Scenario {
+    fileprivate func hasOtherProtocolCode(than other: Scenario) -> Bool {
+        protocolFile?.hash != other.protocolFile?.hash
     }
 }

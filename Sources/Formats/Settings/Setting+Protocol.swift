@@ -6,6 +6,9 @@ import Engine
 /// `--dissemination plumtree`. *Anti-entropy* repairs losses by periodic exchanges with random
 /// peers, as with `--gossip-mode push`.
 ///
+/// A row begins with the option's name, its group in the menu (`.spreading` or `.repair`), its help
+/// and the format of its values. `steps` are the values that the menu steps through.
+///
 /// Most rows are *inactive* under some protocols, which have no use for them. `ifAbsent` gives the
 /// reason where `get` returns nil, and `inactivity` gives any other reason. A `neutral` value is
 /// accepted even then.
@@ -13,6 +16,7 @@ extension Setting {
     // MARK: Dissemination
 
     static let disseminationSettings = [
+        // `builtInProtocol` also accepts names that stand for several settings, such as push-pull.
         Setting(
             "dissemination", .spreading,
             "A built-in protocol, as for --protocol.",
@@ -105,6 +109,8 @@ extension Setting {
                 return Inactivity(reason: "no batches", advice: advice)
             }),
     ]
+
+    // The next two rows are not in the list above, because `Setting.all` has them near its end.
 
     static let retryInterval = Setting(
         "retry-interval", .spreading,
@@ -230,7 +236,10 @@ extension Setting {
     /// push-sum, which computes an average; nil for a protocol that spreads values.
     @Sendable private static func antiEntropyInactivity(_ scenario: Scenario) -> Inactivity? {
         let traits = scenario.broadcastProtocol.traits
-        guard traits.recovery.hasBuiltInFullRepair, traits.goal != nil else { return nil }
+        let needsNoAntiEntropy = traits.recovery.hasBuiltInFullRepair
+        let computesResult = traits.goal != nil
+        guard needsNoAntiEntropy, computesResult else { return nil }
+
         return Inactivity(
             reason: "\(traits.name) has no repair",
             advice: "has no use with '--protocol \(traits.name)', whose rounds have "

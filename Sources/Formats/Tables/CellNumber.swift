@@ -27,7 +27,7 @@ struct CellNumber {
 
         var fraction = ""
         if Self.endsWithDecimalMark(separators) {
-            // With an exponent, there are no thousands.
+            // A number with an exponent, such as `1.160e3`, has no thousands.
             if Self.areThousands(groups, separators), suffix.allSatisfy(\.isLetter) {
                 textIfMarkIsThousands = "\(sign)\(groups.joined() as String)\(suffix)"
             }

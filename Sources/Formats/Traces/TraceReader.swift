@@ -112,7 +112,7 @@ package struct TraceReader {
         let kind = Message.Kind(rawValue: try members.text("kind")) ?? .dissemination
 
         var content = Message.Content(kind: kind, payload: payload)
-        // The verb of a built-in protocol tells its own repairs from anti-entropy.
+        // A built-in protocol's own repairs differ from anti-entropy by a verb: `"says":"graft"`.
         if scenario.protocolFile == nil, case .string(let verb) = members.line.value(at: "says") {
             content = Message.Content(kind, carrying: values, ControlMessage(verb))
         }

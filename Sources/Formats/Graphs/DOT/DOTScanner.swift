@@ -36,13 +36,14 @@ struct DOTScanner {
         /// True for a name or a value, which DOT's grammar calls an ID.
         var isID: Bool { kind == .quoted || kind == .html || (kind == .word && keyword == nil) }
 
+        /// The lengths of the `keywords`, which rule out other words without lowercasing them.
         private static var keywordLengths: ClosedRange<Int> { 4...8 }
         private static let keywords: Set = [
             "strict", "graph", "digraph", "subgraph", "node", "edge",
         ]
     }
 
-    /// The lengths in UTF-8, in bytes.
+    // The lengths of two characters in UTF-8, in bytes.
     private static var noBreakSpaceLength: Int { 2 }
     private static var typographicQuoteLength: Int { 3 }
 

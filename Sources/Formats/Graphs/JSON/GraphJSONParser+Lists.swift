@@ -40,7 +40,10 @@ extension GraphJSONParser {
         let lists = entries.map { $0.keys ?? $0.children.compactMap(\.nodeNameWithinLimit) }
         let mentionedNames = Set(lists.joined().map { Array($0.utf8) })
         let mentionedKeyCount = keys.count { mentionedNames.contains(Array($0.utf8)) }
-        guard entries.allSatisfy(isLink) else { return mentionedKeyCount > 0 }
+
+        // If some entry, such as ["b"], cannot be a link, one such key is enough.
+        let couldAllBeLinks = entries.allSatisfy(isLink)
+        if !couldAllBeLinks { return mentionedKeyCount > 0 }
 
         // Each entry could be a link whose id equals a node's name: {"0": [0, 1], "1": [1, 2]}.
         // So every key must occur in a list, and no key in its own list.
@@ -75,7 +78,7 @@ extension GraphJSONParser {
     private static func areRecords(_ entries: [Element], keys: [String]?) -> Bool {
         guard let keys else { return true }
 
-        // In a dictionary of dictionaries, a node may be called 'peers'.
+        // A node may itself be called 'peers': {"a": {"peers": {}}, "peers": {"a": {}}}.
         let shortKeys = Set(keys.filter { $0.utf8.count < keywordLengthLimit })
         guard shortKeys.isDisjoint(with: neighborKeys) else { return false }
 
@@ -111,11 +114,16 @@ extension GraphJSONParser {
 
     /// Links each of `nodes` to the neighbours in its list, which is an array, such as
     /// `["b", "c"]`, or an object with the neighbours as keys, such as `{"b": 1.5, "c": 2}`.
+    ///
+    /// A neighbour that is no node yet is *unlisted*. It is added as a node.
     mutating func addLinks(
         from nodes: [Int], to lists: [Element?], warnsOfUnlisted: Bool
     ) throws(GraphFileError) {
+        // Nodes are numbered in order, so the unlisted ones get the numbers from here on.
         let listedCount = builder.nodeNames.count
-        // pandas writes a matrix as an object for each node, with a number for every node.
+
+        // pandas writes a matrix as an object for each node, with a number for every node:
+        // {"a": {"a": 0, "b": 1}, "b": {"a": 1, "b": 0}}.
         let isMatrix = listedCount > 1 && lists.allSatisfy { $0?.keys?.count == listedCount }
 
         var firstUnlisted: Element?
@@ -129,7 +137,8 @@ extension GraphJSONParser {
                     list.isObject ? Neighbor(node: item, linkAttributes: item) : neighbor(in: item)
                 let name = keys?[index] ?? neighbor.node.nodeName
                 let target = try findOrAddNode(name, at: neighbor.node)
-                if target >= listedCount && firstUnlisted == nil { firstUnlisted = neighbor.node }
+                let isUnlisted = target >= listedCount
+                if isUnlisted && firstUnlisted == nil { firstUnlisted = neighbor.node }
 
                 try builder.addLink(source, target, isDirected: areListedLinksDirected)
                 if let attributes = neighbor.linkAttributes { setLinkAttributes(from: attributes) }

@@ -84,7 +84,7 @@ struct ListScanner {
     /// True at white space, or at a parenthesis that does not begin a tuple.
     private var isAtBlankOrLoneParenthesis: Bool {
         let next = peek()
-        return next <= " " || next == ")" || (next == "(" && endOfTuple == nil)
+        return next <= " " || next == ")" || (next == "(" && closingParenthesisOfTuple == nil)
     }
 
     /// True at `#`, at `//`, or at a `%` that begins a line, except in the dictionary `%{a => b}`.
@@ -97,8 +97,12 @@ struct ListScanner {
         }
     }
 
-    /// The offset of the brace after a type such as `map[string][]string`, or the end of a nil
-    /// value such as `[]string(nil)`; nil if neither begins here.
+    /// The offset at which to go on if a type of Go begins here; nil if none does.
+    ///
+    ///     map[string][]string{"a": …}     at the brace, which begins the value
+    ///     []interface {}{"b"}             at the second `{`; the first belongs to the type
+    ///     []string(nil)                   after `(nil)`
+    ///     map[0:[1]]                      nil: a colon or a comma shows that this is a value
     private var endOfGoType: Int? {
         // The first letters of `goTypeStarts` rule out most tokens at once.
         guard "m[is".unicodeScalars.contains(peek()) else { return nil }
@@ -109,10 +113,15 @@ struct ListScanner {
         }
         guard prefixLength(among: Self.goTypeStarts) != nil else { return nil }
 
-        // A comma or a colon shows that this is a value, such as `map[0:[1]]`.
-        while let next = rest.first, next.ascii >= " ", !",:".utf8.contains(next) {
+        let nilValue = "(nil)".utf8
+        while let next = rest.first {
+            let canBeInType = next.ascii >= " " && !",:".utf8.contains(next)
+            guard canBeInType else { return nil }
+
             if next.ascii == "{" { return rest.startIndex }
-            if let length = prefixLength(among: ["(nil)"]) { return rest.startIndex + length }
+            if rest.starts(with: nilValue) { return rest.startIndex + nilValue.count }
+
+            // Move on by one byte, or past a whole `interface {}`.
             rest = rest.dropFirst(prefixLength(among: Self.goTypesWithBraces) ?? 1)
         }
         return nil
@@ -157,7 +166,7 @@ struct ListScanner {
     private mutating func readWord() -> String {
         let start = position
         repeat {
-            if peek() == "(", let end = endOfTuple { position = end }
+            if peek() == "(", let closing = closingParenthesisOfTuple { position = closing }
             position += 1
         } while peek() > " " && peek() != ")" && punctuation == nil
         return String(decoding: bytes[start..<position], as: UTF8.self)
@@ -195,7 +204,7 @@ struct ListScanner {
     // MARK: Bytes
 
     /// The offset of the parenthesis that closes this one, if no bracket opens between them.
-    private var endOfTuple: Int? {
+    private var closingParenthesisOfTuple: Int? {
         guard let end = offset(ofClosing: ")") else { return nil }
         let isNested = bytes[(position + 1)..<end].contains(where: "([{".utf8.contains)
         return isNested ? nil : end
@@ -214,71 +223,5 @@ struct ListScanner {
     /// Returns a byte as a character; a line break beyond the end.
     private func peek(_ offset: Int = 0) -> Unicode.Scalar {
         position + offset < bytes.count ? bytes[position + offset].ascii : "\n"
-    }
-}
-
-extension ArraySlice<ListScanner.Token> {
-    /// The tokens between the brackets if the line is one value, as in `[…]`, `graph = {…}` or
-    /// `array([…])`; nil otherwise.
-    var collectionLiteralContents: Self? {
-        guard let start = startOfLiteral else { return nil }
-        let end = self[start...].firstIndex { $0.kind == .closingBracket && $0.depth == 0 }
-        guard let end else { return nil }
-
-        let hasSecondValue = self[end...].contains { $0.kind == .openingBracket }
-        return hasSecondValue ? nil : self[(start + 1)..<end]
-    }
-
-    /// The index of the first opening bracket after `=`, or else of the first one in the line if it
-    /// begins the line or follows a constructor.
-    private var startOfLiteral: Int? {
-        let equalsSign = firstIndex {
-            $0.depth == 0 && $0.kind == .relationSymbol && $0.text == "="
-        }
-        if let equalsSign,
-            let bracket = self[equalsSign...].firstIndex(where: { $0.kind == .openingBracket })
-        {
-            return bracket
-        }
-
-        guard let bracket = firstIndex(where: { $0.kind == .openingBracket }) else { return nil }
-        return bracket == startIndex || beginsWithConstructor ? bracket : nil
-    }
-
-    /// True for a line such as `map[…]`, `%{…}` or `np.array([…])`.
-    private var beginsWithConstructor: Bool {
-        let maximumNameLength = 20
-        let name = first?.text.prefix(maximumNameLength).lowercased() ?? ""
-        return name == "map" || name == "%"
-            || ["array(", "matrix(", "tensor(", "dict("].contains { name.contains($0) }
-    }
-
-    /// The pairs such as `'weight': 3` or `delay=5`.
-    var attributes: [NeighborList.Attribute] {
-        indices.dropFirst().dropLast().compactMap { index in
-            let name = self[index - 1]
-            let value = self[index + 1]
-            let isPair =
-                self[index].kind == .relationSymbol && name.kind == .word && value.kind == .word
-            return isPair ? (name.text, value.text) : nil
-        }
-    }
-}
-
-extension String {
-    /// The pieces of a tuple, without quotes; nil for other text. `(b, 3)` has two parts and an
-    /// empty prefix, and `b(3)` has the prefix `b` and one part.
-    var tupleComponents: (prefix: String, parts: [String])? {
-        guard utf8.last?.ascii == ")", let open = utf8.firstIndex(of: UInt8(ascii: "(")) else {
-            return nil
-        }
-
-        let contents = utf8[open...].dropFirst().dropLast()
-        let parts = contents.split(separator: UInt8(ascii: ",")).map { part in
-            let unquoted = part.filter { !"'\"".utf8.contains($0) }
-            return String(decoding: unquoted, as: UTF8.self).withSingleSpaces
-        }
-        let prefix = String(decoding: utf8[..<open], as: UTF8.self).withSingleSpaces
-        return (prefix, parts)
     }
 }
