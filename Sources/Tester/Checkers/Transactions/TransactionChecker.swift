@@ -66,7 +66,8 @@ package struct TransactionChecker: HistoryChecker {
             return groups.map { _ in .unknown(because: obstacle) }
         }
 
-        // One graph serves all models, so it gets the time edges that any of them needs.
+        // A model's `ordering` may add edges for time: between the transactions of one client, or
+        // in real time. One graph serves all models, so it gets the edges that any of them needs.
         let orderings = Set(groups.joined().map(\.ordering))
         var graph = analysis.graph
         log.addTimeEdges(to: &graph, orderings)

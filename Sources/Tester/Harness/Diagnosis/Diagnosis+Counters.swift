@@ -24,8 +24,8 @@ extension Diagnosis {
     /// Returns the observations that follow the summary, by the first case that applies:
     ///
     /// 1. The traffic log is incomplete: those that need only a part of the run.
-    /// 2. A rule names the cause: only the stored sum, because the rule shows the messages that
-    ///    matter.
+    /// 2. A rule of the diagnosis names the cause: only the stored sum, because the rule shows the
+    ///    messages that matter.
     /// 3. The sum is in a service: the stored sum, and a wrong change or the node's reads of it.
     /// 4. Nodes use a service, but no key looks like a sum: as in case 1.
     /// 5. Nodes use no service: the messages between them.
@@ -35,8 +35,10 @@ extension Diagnosis {
     ) -> [Observation?] {
         guard trafficLog.isComplete else { return generalDetails(of: read) }
 
+        // The cells are the keys of a service that look like the counter.
         let isSumInService = !stored.cells.isEmpty
-        if causeOfWrongResult() != nil {
+        let isCauseKnown = causeOfWrongResult() != nil
+        if isCauseKnown {
             return isSumInService ? [observationOfStoredValues(stored, counter)] : []
         }
 
@@ -48,12 +50,10 @@ extension Diagnosis {
             ]
         }
 
-        if !storeAccesses.isEmpty { return generalDetails(of: read) }
+        let usesService = !storeAccesses.isEmpty
+        if usesService { return generalDetails(of: read) }
 
-        return [
-            addedNumbers(before: read, counter) ?? lastMessages(before: read, counter),
-            repeatedDelta(to: read.node, counter) ?? firstImpossibleRead(counter),
-        ]
+        return observationsOfPeerMessages(before: read, counter)
     }
 
     /// Returns data that was lost in a service, and the messages of the first wrong final read.
@@ -106,7 +106,8 @@ extension Diagnosis {
                 line += "; its own clients added \(counter.total(at: read.node))"
             }
         }
-        if trafficLog.wasKilled(read.node, from: -1, to: read.call.end) {
+        if trafficLog.wasKilled(read.node, from: TrafficLog.positionBeforeStart, to: read.call.end)
+        {
             line += "; it was killed and restarted"
         }
         return line
@@ -153,210 +154,6 @@ extension Diagnosis {
         ]
         return results
     }
-
-    // MARK: Nodes that add up the numbers in their messages
-
-    /// Returns what the messages brought to a node that adds up all numbers in one field; nil if
-    /// that model does not reproduce the reads.
-    ///
-    ///     every read of n0 equals its own clients' adds plus each "by" that had reached it
-    ///         40 messages brought 85; the other nodes' clients added 91
-    ///         lost on the way: 3 messages with 6
-    private func addedNumbers(
-        before read: CounterFailure.Read, _ counter: CounterFailure
-    ) -> Observation? {
-        guard let model = fitCounterModel(.adding) else { return nil }
-        let updates = (counterUpdates[read.node] ?? []).filter { !model.entries(of: $0).isEmpty }
-        guard !updates.isEmpty else { return nil }
-
-        func messageCount(_ updates: [CounterModel.Update]) -> String {
-            updates.count.withNoun("message")
-        }
-        func total(_ updates: [CounterModel.Update]) -> Int {
-            updates.flatMap(model.entries).reduce(0) { $0 &+ $1.number }
-        }
-
-        let arrived = updates.filter { ($0.message.arrivalOrder ?? .max) < read.call.end }
-        let addedElsewhere = nodeNames.filter { $0 != read.node }.map(counter.total).reduce(0, +)
-        var evidence = [
-            "\(messageCount(arrived)) brought \(total(arrived)); the other nodes' clients added "
-                + "\(addedElsewhere)"
-        ]
-
-        let lost = updates.filter { $0.message.dropReason != nil }
-        if !lost.isEmpty {
-            evidence.append("lost on the way: \(messageCount(lost)) with \(total(lost))")
-        }
-
-        let withLostReply = arrived.filter { trafficLog.answer(to: $0.message)?.dropReason != nil }
-        if !withLostReply.isEmpty {
-            evidence.append(
-                "arrived, but the reply was lost: \(messageCount(withLostReply)) with "
-                    + "\(total(withLostReply))")
-        }
-
-        return Observation(
-            .wrongResult, at: read.call.answer.sentAt,
-            "every read of \(read.node) equals its own clients' adds plus each \"\(model.field)\" "
-                + "that had reached it", evidence: evidence)
-    }
-
-    /// Returns the first delta that reached a node more often than clients had added it.
-    ///
-    ///     by 1.300 s, the delta 4 of n1 had been sent to n0 3 times, and clients had added it
-    ///     there 2 times
-    private func repeatedDelta(to node: String, _ counter: CounterFailure) -> Observation? {
-        guard let model = fitCounterModel(.adding) else { return nil }
-
-        // The messages so far, by the owner of a delta and by the delta.
-        var copies: [String: [Int: [Message]]] = [:]
-        for update in counterUpdates[node] ?? [] where update.message.arrivalOrder != nil {
-            let message = update.message
-            for entry in model.entries(of: update) where entry.number != 0 {
-                let addCount = (counter.adds[entry.owner] ?? []).count {
-                    $0.delta == entry.number && $0.start < message.sendOrder
-                }
-                // No client had added this number, so the field does not hold single deltas.
-                guard addCount > 0 else { return nil }
-
-                let messages = (copies[entry.owner]?[entry.number] ?? []) + [message]
-                copies[entry.owner, default: [:]][entry.number] = messages
-                guard messages.count > addCount else { continue }
-
-                return Observation(
-                    .wrongResult, at: message.sentAt,
-                    "by \(message.sentAt.secondsText), the delta \(entry.number) of \(entry.owner) "
-                        + "had been sent to \(node) \(messages.count.times), and clients had added "
-                        + "it there \(addCount.times)",
-                    evidence: messages.suffix(3).map(traceLine))
-            }
-        }
-        return nil
-    }
-
-    // MARK: Reads that the adds cannot explain
-
-    /// The number of reads, from the start of the run, that are searched for an impossible one.
-    private static var maxSearchedCounterReads: Int { 3_000 }
-
-    /// Returns the first impossible read of a node whose final read is wrong. A read is impossible
-    /// if it is outside `possibleSums`, or if it shows that a grow-only counter has decreased.
-    private func firstImpossibleRead(_ counter: CounterFailure) -> Observation? {
-        let adds = counter.allAdds
-        let wrongNodes = Set(counter.wrongReads.map(\.node))
-        let isGrowOnly = counter.isGrowOnly
-
-        var latestReads: [String: CounterFailure.Read] = [:]
-        for read in counter.reads.prefix(Self.maxSearchedCounterReads) {
-            guard wrongNodes.contains(read.node) else { continue }
-            let previous = latestReads.updateValue(read, forKey: read.node)
-            let (lowest, highest) = possibleSums(for: read, adds)
-
-            let objection: String
-            if read.value > highest {
-                objection = "the adds until then allow at most \(highest)"
-            } else if isGrowOnly, let previous, read.showsDecrease(since: previous) {
-                objection = "it had answered \(previous.value) before"
-            } else if read.value < lowest {
-                objection = "the adds that it had acknowledged make at least \(lowest)"
-            } else {
-                continue
-            }
-            return observation(ofImpossibleRead: read, after: previous, objection: objection)
-        }
-        return nil
-    }
-
-    /// Returns the bounds of a read. It must include the adds that its own node had acknowledged,
-    /// and may include any other add that began before its reply. `adds` are in order.
-    private func possibleSums(
-        for read: CounterFailure.Read, _ adds: [CounterFailure.Add]
-    ) -> (lowest: Int, highest: Int) {
-        var lowest = 0
-        var highest = 0
-        for add in adds.between(-1, and: read.call.end, by: \.start) {
-            let isRequired =
-                add.node == read.node && add.isAcknowledged && add.end < read.call.start
-            if isRequired || add.delta < 0 { lowest += add.delta }
-            if isRequired || add.delta > 0 { highest += add.delta }
-        }
-        return (lowest, highest)
-    }
-
-    /// Returns an impossible read, with the last messages that its node had received before it.
-    ///
-    ///     at 2.100 s, n0 answered a read with 2, although it had answered 31 before. Since its
-    ///     read of 31, it had been killed and restarted, and received 1 message with adds or from
-    ///     nodes
-    private func observation(
-        ofImpossibleRead read: CounterFailure.Read, after previous: CounterFailure.Read?,
-        objection: String
-    ) -> Observation {
-        let start = previous?.call.start ?? -1
-        let arrivals = trafficLog.arrivals(at: read.node)
-            .between(start, and: read.call.end) { $0.arrivalOrder ?? 0 }
-            .filter { isNode($0.sender) || $0.type == "add" }
-        let wasKilled = trafficLog.wasKilled(read.node, from: start, to: read.call.end)
-
-        let answeredAt = read.call.answer.sentAt
-        let since = previous.map { "its read of \($0.value)" } ?? "the start"
-        let restart = wasKilled ? "been killed and restarted, and " : ""
-        return Observation(
-            .wrongResult, at: answeredAt,
-            "at \(answeredAt.secondsText), \(read.node) answered a read with \(read.value), "
-                + "although \(objection). Since \(since), it had \(restart)received "
-                + "\(arrivals.count.withNoun("message")) with adds or from nodes",
-            evidence: arrivals.suffix(4).map { "\($0.time.secondsText)  \($0.line)" })
-    }
-
-    // MARK: The last messages between nodes
-
-    /// Returns the last messages from up to four other nodes to a node with a wrong final read.
-    ///
-    ///     other nodes sent n0 52 messages before its final read, of which 9 got lost. The last
-    ///     ones were these
-    private func lastMessages(
-        before read: CounterFailure.Read, _ counter: CounterFailure
-    ) -> Observation? {
-        guard !peerMessages.isEmpty else { return nil }
-
-        let updates = (counterUpdates[read.node] ?? []).filter {
-            $0.message.sendOrder < read.call.end
-        }
-        let peers = nodeNames.filter { $0 != read.node }.prefix(4)
-        let evidence = peers.flatMap { linesAboutLastMessage(from: $0, among: updates, counter) }
-
-        let lostCount = updates.count { $0.message.dropReason != nil }
-        let lost = lostCount == 0 ? "none" : "\(lostCount)"
-        return Observation(
-            .wrongResult, at: read.call.answer.sentAt,
-            "other nodes sent \(read.node) \(updates.count.withNoun("message")) before its final "
-                + "read, of which \(lost) got lost. The last ones were these", evidence: evidence)
-    }
-
-    /// Returns a line about a peer's last message, preferring those with numbers. A second line
-    /// follows if another message with numbers was the last to arrive.
-    private func linesAboutLastMessage(
-        from peer: String, among updates: [CounterModel.Update], _ counter: CounterFailure
-    ) -> [String] {
-        let fromPeer = updates.filter { $0.message.source == peer }
-        let withNumbers = fromPeer.filter { !$0.entries.isEmpty }.map(\.message)
-        guard let lastSent = withNumbers.last ?? fromPeer.last?.message else {
-            return ["\(peer), whose clients added \(counter.total(at: peer)), sent it nothing"]
-        }
-
-        // The message cannot include an add that came after it.
-        var line = "\(traceLine(of: lastSent)); \(peer)'s clients added \(counter.total(at: peer))"
-        let lastAdd = counter.adds[peer]?.last { $0.delta != 0 }
-        if let lastAdd, lastAdd.request.time > lastSent.sentAt {
-            line += ", the last at \(lastAdd.request.time.secondsText)"
-        }
-
-        let arrived = withNumbers.filter { $0.arrivalOrder != nil }
-        let lastArrived = arrived.max { ($0.arrivalOrder ?? 0) < ($1.arrivalOrder ?? 0) }
-        guard let lastArrived, lastArrived.sendOrder != lastSent.sendOrder else { return [line] }
-        return [line, "\(traceLine(of: lastArrived)) (the last to arrive)"]
-    }
 }
 
 /// A number of the run that a wrong read may equal, such as the number of adds.
@@ -374,9 +171,7 @@ private struct Quantity {
     init(_ name: String, _ value: Int) { self.init(name) { _ in value } }
 }
 
-extension CounterFailure.Read {
-    /// Returns true if this read began after `earlier` had ended, and returned less.
-    fileprivate func showsDecrease(since earlier: Self) -> Bool {
-        earlier.call.end < call.start && value < earlier.value
-    }
+extension TrafficLog {
+    /// A position before that of the first event, for ranges that begin with the run.
+    static var positionBeforeStart: Int { -1 }
 }

@@ -50,12 +50,13 @@ extension Diagnosis {
     func observationsOfMissingValues() -> [Observation] {
         guard let first = incompleteReads.first else { return [] }
         let summary = summaryOfIncompleteReads(startingWith: first)
+        // The flow says which messages carried which values. It needs a complete traffic log.
         guard let flow = valueFlow else { return [summary] }
 
         var groups = groupsByFate(in: flow).sorted { $0.values.count > $1.values.count }
         var details: [Observation] = []
         if let backlog {
-            // These values were only waiting for their turn.
+            // A node was still working off a queue of values, so these were only waiting.
             groups.removeAll { $0.fate == .neverSent || $0.fate == .late }
             details.append(observation(of: backlog))
         }

@@ -47,6 +47,8 @@ extension JSONObject {
     }
 }
 
+// MARK: - Other words for reports
+
 extension ArraySlice<UInt8> {
     /// Returns the line as text, cut off after `length` bytes.
     func excerpt(length: Int = 200) -> String {

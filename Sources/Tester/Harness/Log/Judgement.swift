@@ -58,7 +58,8 @@ package struct Judgement: Hashable, Sendable {
         return mayPassSomeChallenge ? [] : excessesByChallenge.flatMap(\.self)
     }
 
-    /// The reasons why the run is not judged; empty if it has passed or failed.
+    /// The reasons why the run is not judged; empty if it has passed or failed. Such a *gap* is,
+    /// for example, another node count than the challenge's, or a machine that was too busy.
     package var reasonsNotJudged: [ChallengeVerdict.Gap] {
         let verdicts = decisiveResults.map(\.overallVerdict)
         if verdicts.contains(.passed) { return [] }
@@ -66,14 +67,16 @@ package struct Judgement: Hashable, Sendable {
         let gapsByChallenge = verdicts.map(\.gaps).filter { !$0.isEmpty }
         if challengeName != nil { return gapsByChallenge.first ?? [] }
 
-        // A run without a challenge need not resemble one, so only a busy machine counts. It must
-        // affect each of the challenges that are not judged.
+        // A run without a challenge is free to have other settings, so only a busy machine counts,
+        // and only if it is among the gaps of every challenge that has any.
         let busyMachineGaps = gapsByChallenge.map { gaps in gaps.filter(\.isBusyMachine) }
-        if busyMachineGaps.contains(where: \.isEmpty) { return [] }
+        let affectsEveryChallenge = busyMachineGaps.allSatisfy { !$0.isEmpty }
+        guard affectsEveryChallenge else { return [] }
         return busyMachineGaps.first ?? []
     }
 
-    /// Returns the judgement on a run that could not start.
+    /// Returns the judgement on a run that could not start. It has no verdict, but counts as
+    /// invalid.
     package static func failure(_ reason: String) -> Judgement {
         Judgement(verdictWord: "NO VERDICT", reason: reason, isValid: false)
     }
@@ -143,7 +146,8 @@ extension TestRecord {
     /// 4. Otherwise Maelstrom's verdict, with the `cause` or else the checker's finding.
     private func headline(for verdict: Verdict, cause: Mistake?) -> Judgement {
         if let failure {
-            // An aborted run reports why it was aborted, whatever else the nodes did.
+            // An aborted run reports why it was aborted, whatever else the nodes did. For a run
+            // that never started, the mistake of a node is preferred.
             let hasStarted = eventCount > 0
             let reason = hasStarted ? failure : (cause?.clause ?? failure)
             return Judgement(verdictWord: "NO VERDICT", reason: reason)

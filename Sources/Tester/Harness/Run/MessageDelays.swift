@@ -7,12 +7,12 @@ import Engine
 struct MessageDelays {
     /// The maximum duration of each class of hold.
     private static let maxDurations: [TimeSpan] = [2, 20, 200].map { .milliseconds($0) }
-    /// One message in this many begins a hold, as far as `shareOfTime` allows.
+    /// One message in this many begins a hold, as far as `spacingFactor` allows.
     private static let messagesPerHold = 5
-    /// The holds of one class take at most `1 / shareOfTime` of a sender's time, so that a long
-    /// chain of messages still ends before its client times out. The three classes together take
-    /// at most three eighths.
-    private static let shareOfTime: Int64 = 8
+    /// A hold keeps its sender from beginning another of its class for this multiple of its
+    /// duration: a hold of 10 ms, for 80 ms. So each class takes at most an eighth of the sender's
+    /// time, and a long chain of messages still ends before its client times out.
+    private static let spacingFactor: Int64 = 8
 
     private struct Sender {
         var random: RandomStream
@@ -35,15 +35,17 @@ struct MessageDelays {
     mutating func nextHold(of sender: NodeID, at now: Instant) -> TimeSpan? {
         let index = sender.index
 
-        // One draw decides both whether a hold begins, and its class.
+        // One draw decides both whether a hold begins, and its class. Of the 15 possible numbers,
+        // 0, 1 and 2 are the classes, and the others mean no hold.
         let classCount = Self.maxDurations.count
-        let holdClass = senders[index].random.integer(below: Self.messagesPerHold * classCount)
-        guard holdClass < classCount else { return nil }
+        let draw = senders[index].random.integer(below: Self.messagesPerHold * classCount)
+        guard draw < classCount else { return nil }
+        let holdClass = draw
 
         let duration = senders[index].random.span(below: Self.maxDurations[holdClass])
         guard now >= senders[index].earliestStarts[holdClass] else { return nil }
 
-        let timeToNextHold = TimeSpan.microseconds(duration.microseconds * Self.shareOfTime)
+        let timeToNextHold = TimeSpan.microseconds(duration.microseconds * Self.spacingFactor)
         senders[index].earliestStarts[holdClass] = now + timeToNextHold
         return duration
     }

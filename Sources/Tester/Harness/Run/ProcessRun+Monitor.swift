@@ -166,6 +166,7 @@ extension ProcessRun {
 
     /// Reports a node that prints more than `maxLinesPerSecond`, measured over at least a second.
     private func checkOutputRate(of nodeIndex: Int, now: Instant) {
+        // Lines are timed by the machine's clock, whereas `now` is the time of the run.
         guard let lines = monitor.recentLineCounts[nodeIndex],
             machine.time - lines.since >= .seconds(1)
         else { return }

@@ -6,9 +6,9 @@ import Workloads
 /// The seed decides when random partitions begin and end, and a run with too little separation
 /// proves nothing. These properties therefore search for a suitable seed.
 extension TestPlan {
-    /// The number of seeds that `seedThatCanBeJudged` tries. Seven seeds in eight will do.
+    /// The number of seeds that `seedThatCanBeJudged` tries. Seven seeds in eight are suitable.
     private static let seedCountForLongSeparation: UInt64 = 20
-    /// The number of seeds that `partitioned` tries. At least one in about 50 will do.
+    /// The number of seeds that `partitioned` tries. At least one in about 50 is suitable.
     private static let seedCountForFinalSeparation: UInt64 = 1_000
 
     /// The same test without scheduled or random faults.
@@ -32,6 +32,7 @@ extension TestPlan {
 
         for offset in 0..<Self.seedCountForLongSeparation {
             let seed = scenario.seed &+ offset
+            // These are the faults that a run with this seed has.
             let disturbances = Disturbances(reconstructing: probe.seeded(seed))
             if disturbances.longestSeparation >= ChallengeRules.minSeparation { return seed }
         }
@@ -51,7 +52,12 @@ extension TestPlan {
 
         for offset in 0..<Self.seedCountForFinalSeparation {
             probe.scenario.seed = scenario.seed &+ offset
-            guard let record = probe.referenceRecord, !record.lacksPartitions else { continue }
+
+            // Run the test with correct nodes, and see when its partitions begin and end.
+            guard let record = probe.referenceRecord else { continue }
+            let separatesUntilClientsStop = !record.lacksPartitions
+            guard separatesUntilClientsStop else { continue }
+
             plan.scenario.seed = probe.scenario.seed
             return plan
         }
