@@ -10,6 +10,10 @@ import Text
 ///
 /// This type finds the separator and the header, and repairs rows in which an unquoted comma has
 /// split a cell. `SubmissionColumns` decides what each column means.
+///
+/// A *solution* is a list of *moves*, such as `link n0 n4, link n0 n8`. A cell has either the bare
+/// moves, or a *command* with them: `gossip-tui lesson … --solution 'link n0 n6'`. An *attempt* is
+/// text that some puzzle accepts as its moves. The `scanner` recognizes all of these.
 struct SubmissionTable {
     struct Row {
         let line: Int
@@ -191,23 +195,30 @@ struct SubmissionTable {
         return isForOtherText && scanner.beginsWithMove(piece) && scanner.isAttempt(piece)
     }
 
-    /// Returns true if `piece` continues the solution in `cell`.
+    /// Returns true if `piece` continues the solution in `cell`. It does in two cases:
+    ///
+    ///     cell                      piece
+    ///     --solution 'link n0 n4    link n0 n8'    the quote is still open
+    ///     link n0 n4                link n0 n8     no quotes, and the piece is out of place
     ///
     /// - Parameter isOutOfPlace: True if the row has too many cells, or if `piece` is a move in a
     ///   column for other text.
     private func continues(_ cell: String, with piece: String, isOutOfPlace: Bool) -> Bool {
         let isMove = scanner.beginsWithMove(piece)
         guard isMove || isOutOfPlace else { return false }
+        // A piece with a command is a solution of its own.
         guard !piece.isEmpty, scanner.commands(in: piece).isEmpty else { return false }
 
-        // A command whose quote is still open goes on.
+        // The scanner returns a command without moves if their quote is not closed.
         let command = scanner.commands(in: cell).last
-        if let command, command.solution.moves == nil { return true }
+        let isQuoteOpen = command != nil && command?.solution.moves == nil
+        if isQuoteOpen { return true }
 
         // Moves without quotes go on only if `piece` cannot be a cell of its own.
         let endsInUnquotedMoves = command?.isUnquoted ?? scanner.beginsWithMove(cell)
         guard isOutOfPlace, endsInUnquotedMoves else { return false }
 
+        // A piece that does not begin with a move must make sense together with the moves so far.
         let movesSoFar = command?.solution.moves ?? cell
         return isMove || scanner.isAttempt("\(movesSoFar), \(piece)")
     }

@@ -18,7 +18,7 @@ extension Prose {
 
     /// A space at which a paragraph is not wrapped. The finished lines have plain spaces instead.
     private static let noBreakSpace = "\u{A0}"
-    /// The column beyond which no screen shows a table, so that cells are not aligned.
+    /// A width that no screen exceeds. Cells beyond it are not aligned.
     private static let maxTableWidth = 200
     /// The spaces between the columns of a table.
     private static let columnGap = 3
@@ -56,9 +56,11 @@ extension Prose {
             case .paragraph(let parts, let marker, let indent):
                 return .paragraph(take(parts), marker: marker, indent: indent)
             case .table(let rows, let alignments):
+                // Each cell takes at least one column of the screen.
+                let maxCellCount = maxTableWidth
                 var keptRows: [Row] = []
                 for row in rows.prefix(tableRowsLeft) {
-                    keptRows.append(row.prefix(maxTableWidth).map { cell in take(cell) })
+                    keptRows.append(row.prefix(maxCellCount).map { cell in take(cell) })
                 }
                 tableRowsLeft -= keptRows.count
                 return .table(keptRows, alignments)
@@ -108,7 +110,9 @@ extension Prose {
         -> [Line]
     {
         let wrapped = text.wrapped(to: width - marker.displayWidth)
-        var lines = wrapped.enumerated().map { index, line in (index == 0 ? marker : indent) + line
+        var lines = wrapped.enumerated().map { index, line in
+            let prefix = index == 0 ? marker : indent
+            return prefix + line
         }
 
         // Rows are scarce, so further lines are indented only if that takes no additional row.
