@@ -9,7 +9,8 @@ import JSON
 /// The caller knows the layout and reads from front to back, so most codes are skipped unchecked.
 /// Reading beyond the end gives zeros.
 struct PythonReply {
-    /// A description, fields or a failure; nil if the reply has only the effects of events.
+    /// The reply's text: the protocol's description, the fields of a node, or a failure. Nil if the
+    /// reply has only the effects of events.
     private(set) var json: JSONValue?
     private let bytes: [UInt8]
     /// The number of bytes that have been read.
