@@ -1,6 +1,5 @@
 import ArgumentParser
 import Engine
-import Platform
 import Text
 
 /// Derives the latencies of links from a graph's file, as `--link-latency` asks:
@@ -9,6 +8,9 @@ import Text
 ///   `ams,fra,8`. Here, *column* stands for both.
 /// * With `distance`, from the longitudes and latitudes of the nodes, at the speed of light in
 ///   fibre.
+///
+/// `LinkLatencyReader+Units` reads the cells of a column, and `LinkLatencyReader+Places` locates
+/// the nodes.
 struct LinkLatencyReader {
     private typealias Arc = LinkLatencies.Arc
 
@@ -69,6 +71,7 @@ struct LinkLatencyReader {
 
         let advice: String
         if choices.isEmpty {
+            // Without a header, a column is named by its number.
             advice = "add a column with milliseconds, as in 'a b 20', and give '--link-latency 3'"
         } else {
             let list = choices.map(\.quotedExcerpt).listed(atMost: 8, separator: ", ")
@@ -107,6 +110,7 @@ struct LinkLatencyReader {
     /// Returns the arcs from each node that have a value in `column`. Each direction has the
     /// fastest value that is listed for it, or else that of the opposite direction.
     private func arcs(in column: GraphMetadata.LinkAttribute) throws -> [[Arc]] {
+        // The scale is the number of microseconds that a 1 without a unit stands for.
         let scale = Self.microseconds(perUnitInHeading: column.name) ?? Self.defaultScale
         let values = column.values.filter { $0.source != $0.target }
         let numbers = values.map { Self.number(in: $0.text[...], scale: scale) }
@@ -152,136 +156,5 @@ struct LinkLatencyReader {
         return ValidationError(
             "\(file): the link from \(source) to \(target) has \(value.text.quotedExcerpt) in "
                 + "\(columnName.quotedExcerpt), \(problem).")
-    }
-
-    // MARK: Numbers and units
-
-    /// The microseconds per unit if neither a number nor its heading has a unit: milliseconds.
-    static var defaultScale: Double { 1_000 }
-    /// The length in bytes from which a word is not looked up as a unit.
-    private static var unitLengthLimit: Int { 16 }
-    private static let metresPerUnit: [String: Double] = [
-        "km": 1_000, "kilometers": 1_000, "kilometres": 1_000, "meters": 1, "metres": 1,
-        "mi": 1_609.344, "miles": 1_609.344,
-    ]
-
-    /// Parses a cell such as `12,5`, `80us` or `2000 km`; nil if it is no latency. Without a unit,
-    /// the number counts `scale` microseconds.
-    static func number(in cell: Substring, scale: Double) -> LatencyNumber? {
-        guard let number = CellNumber(cell) else { return nil }
-        return try? LatencyNumber(number) { try latency(in: $0, scale: scale) }
-    }
-
-    /// Parses a number that has a decimal point and no separators, such as `12.5` or `80us`.
-    private static func latency(in text: String, scale: Double) throws -> TimeSpan {
-        let unitLength = text.reversed().prefix(while: \.isLetter).count
-        let unit = text.suffix(unitLength)
-        guard let count = Double(String(text.dropLast(unitLength)).trimmed),
-            let microsecondsPerUnit = unit.isEmpty ? scale : microseconds(per: unit)
-        else { throw ValidationError("it is no latency") }
-
-        let total = count * microsecondsPerUnit
-        guard (0...Double(maximumLatency.microseconds)).contains(total) else {
-            throw ValidationError("it is out of range")
-        }
-        return .microseconds(Int64(total.rounded()))
-    }
-
-    /// Returns true if `word` is a unit of time or of length. In capitals, `US` is a country.
-    static func isUnit(_ word: String) -> Bool {
-        guard word.utf8.count < unitLengthLimit, word != "US" else { return false }
-        return metresPerUnit[word.lowercased()] != nil || OptionText.Unit(name: word[...]) != nil
-    }
-
-    /// Returns the latency per unit for a heading that ends with a unit, such as `delay_us`,
-    /// `Latency (s)` or `lengthKm`; otherwise nil.
-    static func microseconds(perUnitInHeading heading: String) -> Double? {
-        guard let lastWord = words(inHeading: heading).last else { return nil }
-        return microseconds(per: lastWord[...])
-    }
-
-    /// Returns the latency per unit of a fibre's length, or per unit of time up to seconds; nil for
-    /// any other word.
-    private static func microseconds(per unit: Substring) -> Double? {
-        if let metres = metresPerUnit[unit.lowercased()] {
-            return metres / EarthPoint.metresPerMicrosecond
-        }
-        guard let timeUnit = OptionText.Unit(name: unit),
-            timeUnit.nanosecondCount <= OptionText.Unit.seconds.nanosecondCount
-        else { return nil }
-        return Double(timeUnit.nanosecondCount) / 1_000
-    }
-
-    /// Returns the words of a heading in lower case. `RTTDelay_ms` has `rtt`, `delay` and `ms`.
-    static func words(inHeading heading: String) -> [String] {
-        // A run of capitals (`RTT`), or small letters after an optional capital (`Delay`, `ms`).
-        heading.matches(of: #/\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+/#).map { $0.output.lowercased() }
-    }
-
-    // MARK: Locations
-
-    /// A unit vector from the centre of the Earth, with z towards the North Pole.
-    private typealias UnitVector = SIMD3<Double>
-
-    private func latenciesOfLinks(between places: [EarthPoint]) -> [TimeSpan] {
-        var latencies: [TimeSpan] = []
-        for (node, neighbors) in graph.neighbors.enumerated() {
-            for neighbor in neighbors {
-                latencies.append(places[node].latency(to: places[neighbor.index]))
-            }
-        }
-        return latencies
-    }
-
-    /// Returns the place of each node, by the first rule that applies:
-    ///
-    /// 1. Its location in the file.
-    /// 2. The middle of its neighbours that are fewer hops away from a node with a location.
-    /// 3. The middle of all nodes with a location.
-    private func placesOfNodes() -> [EarthPoint] {
-        var vectors = metadata.locations.map { $0.map(Self.unitVector(to:)) }
-        let centre = Self.middle(of: vectors.compactMap(\.self))
-        placeAmidNeighbors(&vectors)
-
-        return vectors.map { vector in
-            let metres = (vector ?? centre) * EarthPoint.radius
-            return EarthPoint(coordinates: SIMD3(metres, rounding: .toNearestOrEven))
-        }
-    }
-
-    /// Fills in missing vectors by a breadth-first search from the nodes that have a vector. The
-    /// search follows links in both directions.
-    private func placeAmidNeighbors(_ vectors: inout [UnitVector?]) {
-        var adjacentNodes = graph.neighbors.map { $0.map(\.index) }
-        for (node, neighbors) in graph.neighbors.enumerated() {
-            for neighbor in neighbors { adjacentNodes[neighbor.index].append(node) }
-        }
-
-        var frontier = vectors.indices.filter { vectors[$0] != nil }
-        while !frontier.isEmpty {
-            let reached = Set(frontier.flatMap { adjacentNodes[$0] })
-            frontier = reached.filter { vectors[$0] == nil }.sorted()
-
-            // Compute all middles first, so that the nodes of a frontier do not affect each other.
-            let middles = frontier.map { node in
-                Self.middle(of: adjacentNodes[node].compactMap { vectors[$0] })
-            }
-            for (node, middle) in zip(frontier, middles) { vectors[node] = middle }
-        }
-    }
-
-    /// Converts a longitude (x) and a latitude (y) in degrees.
-    private static func unitVector(to location: TopologyGraph.Position) -> UnitVector {
-        let longitude = location.x * .pi / 180
-        let latitude = location.y * .pi / 180
-        return [cos(latitude) * cos(longitude), cos(latitude) * sin(longitude), sin(latitude)]
-    }
-
-    /// Returns the mean direction of `vectors`, or the North Pole if they cancel out.
-    private static func middle(of vectors: [UnitVector]) -> UnitVector {
-        let sum = vectors.reduce(.zero, +)
-        let length = (sum * sum).sum().squareRoot()
-        let northPole: UnitVector = [0, 0, 1]
-        return length < 1e-9 ? northPole : sum / length
     }
 }

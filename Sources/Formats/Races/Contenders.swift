@@ -40,6 +40,7 @@ package struct Contenders: Hashable, Sendable {
         allowsNoTimeLimit: Bool = false
     ) throws {
         let arguments = try RaceArguments(arguments, program: program)
+        // A run with `--do` begins with the dashboard's defaults.
         let base = commands == nil ? Scenario() : .dashboardBase
         let readers = try Self.readContenders(in: arguments, base: base)
         try Self.checkCommonOptionsApply(arguments.commonOptions, to: readers)

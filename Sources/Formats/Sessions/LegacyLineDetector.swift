@@ -29,42 +29,58 @@ struct LegacyLineDetector {
 
     /// The release that has printed the line and would run it differently; nil if there is none.
     ///
-    /// If several releases print the same line, it counts as a line of the latest.
+    /// A release has printed the line if the values of the options, the commands, and the words
+    /// before the commands all have its forms, and if it knew every name in the line. If several
+    /// releases print the same line, it counts as a line of the latest.
     var printingRelease: ReleaseNumber? {
+        // The candidates are the last release of each old model that would change this run.
         let candidates = session.plannedRun.modelsOfUnmarkedLines.map(\.lastRelease)
         guard !candidates.isEmpty else { return nil }
         guard session.end != nil, hasPrintedValues, hasPrintedCommands else { return nil }
 
         return candidates.first { release in
-            // If the run differs from that of a still earlier release, `release` would have marked
-            // the line with `engine=`.
-            let needsEngine = candidates.contains { $0 < release }
-            return hasPrefixWords(of: release, needsEngine: needsEngine)
+            let differsFromEarlierRelease = candidates.contains { $0 < release }
+            return hasPrefixWords(of: release, differsFromEarlierRelease: differsFromEarlierRelease)
                 && neededWords(for: release).allSatisfy(release.hasInVocabulary)
         }
     }
 
-    /// Returns true if `release` would have printed the words before the first command, such as
-    /// `engine=4 endless`.
-    private func hasPrefixWords(of release: ReleaseNumber, needsEngine: Bool) -> Bool {
+    /// Returns true if `release` would have printed the words before the first command.
+    ///
+    /// In place of a version, those releases could name their *engine*, the revision of the
+    /// simulator, which is 4 since 0.7.0. They printed two forms of lines:
+    ///
+    /// - The *short* form is for runs without a latency map. It has `engine=4` if, and only if,
+    ///   `release` runs the line differently from a still earlier release:
+    ///
+    ///       --dissemination hub --do 'kill n0@2 end@14'
+    ///
+    /// - The *full* form of the laboratory's reports always has the engine, a seed and this preset:
+    ///
+    ///       --protocol hub --seed 42 --preset maelstrom-grid
+    ///       --do 'engine=4 endless kill n0@2 end@14'
+    private func hasPrefixWords(of release: ReleaseNumber, differsFromEarlierRelease: Bool) -> Bool
+    {
+        // A line with `version=` or `origin=` is never taken for an old one.
         guard line.release == nil, line.originWord == nil else { return false }
 
-        let hasLatencyMap = given.contains("latency-map")
+        let mayBeShortForm = !given.contains("latency-map")
         guard let engine = line.engine else {
-            return !needsEngine && !line.isEndless && !hasLatencyMap
+            return mayBeShortForm && !differsFromEarlierRelease && !line.isEndless
         }
 
-        // Version 0.7.0 named the engine only where later versions do, too.
+        // Release 0.7.0 named the engine only where later ones do, too, so such a line is theirs.
         guard engine.number == 4, release >= ReleaseNumber(0, 8) else { return false }
-        let isFromLaboratory =
+        let isFullForm =
             given.presetName == NamedScenario.maelstromGrid.name && given.contains("seed")
-        return isFromLaboratory || (needsEngine && !hasLatencyMap)
+        return isFullForm || (mayBeShortForm && differsFromEarlierRelease)
     }
 
     /// True if the numbers, durations and faults among the options have their printed forms, as in
     /// `--rest 250ms --fault 'kill n3 at 1s'`.
     private var hasPrintedValues: Bool {
         let scenario = session.scenario
+        // A fault has two printed forms: its description, and the scenario's text for it.
         let printedFaults = scenario.faults.flatMap { ["\($0)", scenario.text(of: $0)] }
         guard mayHaveNodeNames || given.faultTexts.allSatisfy(printedFaults.contains) else {
             return false
@@ -101,7 +117,8 @@ struct LegacyLineDetector {
         }
 
         // The words of a change of settings varied between releases, and are left to
-        // `neededWords(for:)`. But commands have always used the names that files use.
+        // `neededWords(for:)`. But a printed command has always used a setting's name in saved
+        // files: `dissemination` and `node-count`, and never `protocol` or `nodes`.
         return typed.settingWords.allSatisfy { Setting.named($0) != nil && $0 != "protocol" }
     }
 

@@ -16,7 +16,8 @@ extension Scenario {
     /// The command-line arguments for all settings that differ from the defaults, and for the seed.
     package var arguments: [String] { arguments(in: nil) }
 
-    /// Returns those arguments after the option for `challenge`, which changes the defaults.
+    /// Returns `--challenge` with its name, if there is a `challenge`, and then the arguments for
+    /// the seed and for all settings that differ from the defaults under that challenge.
     package func arguments(in challenge: BroadcastChallenge?) -> [String] {
         let defaults = defaultsForArguments(in: challenge)
         let requiredNames = namesOfRequiredArguments(given: defaults)
@@ -37,9 +38,15 @@ extension Scenario {
         challenge?.apply(to: &defaults)
         guard broadcastProtocol.traits.tuning.hasOwnDefaults else { return defaults }
 
+        // The built-in rule of this name has the default parameters. A rule that is not built in,
+        // such as that of a protocol file, is taken as it is.
         let builtInRule = DisseminationRule.all.first { $0.name == broadcastProtocol.rule.name }
         defaults.broadcastProtocol.switchRule(builtInRule ?? broadcastProtocol.rule)
+
+        // A protocol that may miss nodes without faults has a longer recovery period by default.
         if challenge == nil { defaults.recovery = recoveryForExchanges }
+
+        // The rule of a protocol file may bring this flag along, but it is never a default.
         defaults.hasLegacyCopying = false
         return defaults
     }
@@ -48,7 +55,7 @@ extension Scenario {
     private func namesOfRequiredArguments(given defaults: Scenario) -> Set<String> {
         var names: Set = ["seed"]
 
-        // In this case, `defaults` has the protocol already, so it would not count as a difference.
+        // A protocol with its own defaults is part of `defaults`, so it shows as no difference.
         if broadcastProtocol.traits.tuning.hasOwnDefaults {
             names.formUnion(["dissemination", Setting.protocolFile.name, Setting.assignments.name])
         }
@@ -85,6 +92,8 @@ extension Scenario {
     /// column, and otherwise the latencies themselves.
     private var linkLatencyArgument: String? {
         guard let latencies = network.linkLatencies else { return nil }
+
+        // A topology's `argument` is its name unless its file cannot be read again.
         let isInTopologyFile =
             latencies.file == overlay.givenGraph?.name && overlay.argument == overlay.name
         if isInTopologyFile { return latencies.name }

@@ -131,6 +131,7 @@ struct GraphMLParser {
             case "data", "desc":
                 let text = try scanner.readContent()
                 let name = attributeName(of: child, in: "graph")
+                // The coordinate reference system: `epsg:4326` has longitudes and latitudes.
                 if name.utf8.elementsEqual("crs".utf8) { graph.isGeographic = text.isGeographicCRS }
             default: throw Self.unsupportedElementError(child)
             }

@@ -11,7 +11,7 @@
 /// Three weighted links such as `0 1 4` are a square table too. So a matrix that was found is only
 /// one possible reading of a file, unless it `isUnambiguous`.
 struct AdjacencyMatrix {
-    /// The most rows that fit into a file, with a margin for titles.
+    /// The most rows of a matrix that fits into a graph's file, with a margin for titles.
     static let rowLimit = 4_200
 
     /// The places where a table names its nodes.
@@ -94,17 +94,16 @@ struct AdjacencyMatrix {
         }
         guard completeRows(), readValues(inColumns: columnOfNode) else { return nil }
 
-        // A number in the corner is more likely an entry, unless the rest is plainly a matrix.
+        // The *corner* is the field above the labels. A number there suggests that the header and
+        // the labels are really entries, unless the rest is plainly a matrix.
         let hasCorner = layout.hasHeader && layout.hasLabels && top.fields.count > size
-        if hasCorner && top[0].looksLikeNumber {
-            let isPlainMatrix =
-                isBinary && size > 2 && Self.areIndices(names) && values.joined().contains(1)
-            guard isPlainMatrix else { return nil }
-        }
+        if hasCorner && top[0].looksLikeNumber && !isPlainlyMatrix { return nil }
+
         isUnambiguous = areLabelsConclusive || hasTypicalEntries
     }
 
-    /// Returns true if `row` gives the number of nodes, or if at most half of it is entries.
+    /// Returns true if `row` gives the number of nodes, as `3` or `3 3` may, or if at most half of
+    /// it is entries, as in `network 1`.
     private func isPossibleTitle(_ row: TableRow) -> Bool {
         let givesSize = row.fields.count <= 2 && row.declaredCounts?.first == nodeCount
         if givesSize { return true }
@@ -120,13 +119,7 @@ struct AdjacencyMatrix {
     static func withOneEntryPerField(_ rows: [TableRow]) -> [TableRow] {
         let margin = rows.map { $0.fields.prefix(while: \.isEmpty).count }.min() ?? 0
 
-        // The last rows decide, because the first ones may be titles.
-        let bitCount = rows.last?.fields.last?.utf8.count
-        let arePacked = rows.suffix(3).allSatisfy { row in
-            guard row.fields.count - margin <= 2, let last = row.fields.last else { return false }
-            return isBitString(last) && last.utf8.count == bitCount
-                && row.fields.count(where: isBitString) == 1
-        }
+        let arePacked = areEntriesPacked(in: rows, margin: margin)
 
         return rows.map { row in
             var row = row
@@ -135,6 +128,18 @@ struct AdjacencyMatrix {
                 row.fields = row.fields.dropLast() + bits.utf8.map { $0.ascii == "0" ? "0" : "1" }
             }
             return row
+        }
+    }
+
+    /// Returns true if the rows are bit strings of one length, each after an optional label, as in
+    /// `a 010`, `b 101`, `c 010`. `margin` is the number of empty columns on the left.
+    private static func areEntriesPacked(in rows: [TableRow], margin: Int) -> Bool {
+        // The last rows decide, because the first ones may be titles.
+        let bitCount = rows.last?.fields.last?.utf8.count
+        return rows.suffix(3).allSatisfy { row in
+            guard row.fields.count - margin <= 2, let last = row.fields.last else { return false }
+            return isBitString(last) && last.utf8.count == bitCount
+                && row.fields.count(where: isBitString) == 1
         }
     }
 
@@ -178,6 +183,13 @@ struct AdjacencyMatrix {
     /// 2. The row is the header of an edge list, such as `source,target,weight`: nil.
     /// 3. The headings only number the columns: the labels name the nodes.
     /// 4. Any labels only number the rows: the headings name the nodes, unless they are entries.
+    ///
+    /// Rules 3 and 4 are for pandas, which numbers the rows or the columns that have no names.
+    ///
+    ///     rule 1     rule 3     rule 4
+    ///     ,b,a       ,0,1       ,a,b
+    ///     a,1,0      a,0,1      0,0,1
+    ///     b,0,1      b,1,0      1,1,0
     private mutating func readHeader(_ header: TableRow, aboveLabels: Bool) -> [Int]? {
         let size = nodeCount
         let headings = header.fields.suffix(size).map(Self.name(in:))
@@ -185,21 +197,27 @@ struct AdjacencyMatrix {
         guard headings.count == size, header.fields.count <= maximumWidth, Self.areNames(headings)
         else { return nil }
 
+        // Rule 1.
         if aboveLabels {
             let columnsByName = Dictionary(uniqueKeysWithValues: zip(headings, 0...))
             let columns = names.compactMap { columnsByName[$0] }
             if columns.count == size {
-                let corner = header.fields.count > size ? header[0] : headings[0]
-                areLabelsConclusive = !corner.looksLikeNumber
+                // In a symmetric matrix without names, the first row equals the first column too.
+                // But such a row begins with a number.
+                let firstField = header.fields.count > size ? header[0] : headings[0]
+                areLabelsConclusive = !firstField.looksLikeNumber
                 return columns
             }
         }
+
+        // Rule 2.
         guard header.linkColumns == nil else { return nil }
 
-        // pandas numbers the rows or the columns that have no names.
+        // Rule 3.
         let areColumnsNumbered = Self.areIndices(headings)
         if aboveLabels && areColumnsNumbered { return Array(0..<size) }
 
+        // Rule 4. Without labels, `names` holds the numbers of the rows.
         guard Self.areIndices(names) else { return nil }
         let areEntries = !areColumnsNumbered && headings.allSatisfy { Self.entryValue($0) != nil }
         if areEntries { return nil }
@@ -232,9 +250,13 @@ struct AdjacencyMatrix {
         }
         if isLowerTriangle && size > 2 { return true }
 
-        // A sheet may leave cells empty, but white space cannot.
-        guard rows[0].separator != nil else { return false }
+        // A spreadsheet may leave out the empty cells at the end of a row: ',1,1' / '1' / '1'.
+        // Rows that are separated by white space have no empty cells.
+        let isSpreadsheet = rows[0].separator != nil
+        guard isSpreadsheet else { return false }
         let mayOmitCells = areLabelsConclusive || rows.contains { $0.fields.contains("") }
+
+        // Names, or one complete row, must confirm the size.
         return mayOmitCells && (hasNames || rows.contains { $0.fields.count == size })
     }
 
@@ -249,40 +271,17 @@ struct AdjacencyMatrix {
         return true
     }
 
-    /// The most bytes in an entry.
-    private static var maximumEntryLength: Int { 40 }
-
-    /// Returns an entry such as `1`, `0,5`, `1/3`, `8ms` or `yes` as a number, with 0 for no link;
-    /// nil if it is no entry.
-    static func entryValue(_ text: String) -> Double? {
-        if text == "0" { return 0 }
-        if text == "1" { return 1 }
-        guard text.utf8.count <= maximumEntryLength else { return nil }
-        if let number = Double(text) { return number.isFinite ? number : 0 }
-
-        switch text.lowercased() {
-        case "", "-", "–", "—", ".", "_", "∞", "na", "n/a", "none", "null", "false", "no": return 0
-        case "true", "yes", "x", "✓": return 1
-        default: return quotient(in: text.hasSuffix("ms") ? text.dropLast(2) : text[...])
-        }
-    }
-
-    /// Returns the value of a fraction such as `1/3`, or of one number such as `0,5`; nil for other
-    /// text, or if the value is not finite.
-    private static func quotient(in text: Substring) -> Double? {
-        let parts = text.split(separator: "/")
-        let numbers = parts.compactMap(CellNumber.value)
-        guard numbers.count == parts.count, (1...2).contains(parts.count) else { return nil }
-
-        let quotient = numbers.count == 2 ? numbers[0] / numbers[1] : numbers[0]
-        return quotient.isFinite ? quotient : nil
-    }
-
     // MARK: Evidence
 
     /// True if all entries are 0 or 1.
     var isBinary: Bool {
         values.allSatisfy { row in row.allSatisfy { $0 == 0 || $0 == 1 } }
+    }
+
+    /// True if three or more nodes are numbered in order, and the entries are 0 or 1, with at least
+    /// one link. The header of such a matrix may be `0 0 1 2`, with a number in the corner.
+    private var isPlainlyMatrix: Bool {
+        isBinary && nodeCount > 2 && Self.areIndices(names) && values.joined().contains(1)
     }
 
     /// True if the table has names, or if its first two columns could be the links of an edge list:

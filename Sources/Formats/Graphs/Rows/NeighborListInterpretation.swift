@@ -5,6 +5,7 @@
 ///     0 1 2        the node, and its neighbours
 ///     0 2 1 2      the node, the number of its neighbours (its degree), and the neighbours
 ///     0 1 7 2 9    the node, and a weight after each neighbour
+///     0 1:7 2:9    the same, with each weight attached to its neighbour
 ///     1 2          only the neighbours: the row stands for the node with its number
 ///
 /// The initializers try these layouts and keep the best. `RowFileParser` then uses `evidence` to
@@ -54,7 +55,8 @@ struct NeighborListInterpretation {
             return
         }
 
-        // Numbers that match the lengths of unequal rows are no neighbours.
+        // In '0 2 1 2' and '1 1 2', the second number counts the rest of its row. If the rows
+        // differ in length, that is hardly chance, so the plain layout is tried last.
         let hasDegrees =
             Self.haveUnequalLengths(lists) && !hasWeights && lists.withoutDegrees != nil
         let candidates = hasDegrees ? others + [plain] : [plain] + others
@@ -77,30 +79,40 @@ struct NeighborListInterpretation {
 
     /// Returns the best reading of rows whose first field may be the node, or already a neighbour.
     static func bestReading(of lists: [NeighborList]) -> Self {
+        // 1. Each row begins with its node. Rows that are all pairs, such as '0 1', are then just
+        // an edge list.
         var best = Self(keyed: lists.withAttachedWeights ?? lists)
-        // With one neighbour in every row, the lists are an edge list.
         let areAllPairs = lists.allSatisfy { $0.neighbors.count == 1 }
         if areAllPairs { best.evidence = .none }
         if best.evidence == .conclusive { return best }
 
-        // The rows may have only neighbours, for nodes that are numbered from 0 or from 1.
+        // 2. The rows have only neighbours, for nodes that are numbered from 0 or from 1.
         for firstNumber in [0, 1] {
             guard let numbered = lists.numbered(from: firstNumber) else { break }
             let graph = Self(keyed: numbered).graph
-            let fits = graph.hasListForEveryNode && !graph.hasRepetitions && !graph.hasSelfLoops
-            guard fits else { continue }
+            let evidence = evidence(forRowsWithoutNodes: graph, areAllPairs: areAllPairs)
+            let reading = Self(graph, evidence, firstNumber: firstNumber)
 
-            if areAllPairs {
-                guard graph.isSymmetric && lists.count > 3 else { continue }
-                return Self(graph, .likely, firstNumber: firstNumber)
-            }
-            if graph.isSymmetric { return Self(graph, .conclusive, firstNumber: firstNumber) }
-            if best.evidence == .none { best = Self(graph, .possible, firstNumber: firstNumber) }
+            if evidence >= .likely { return reading }
+            if evidence == .possible && best.evidence == .none { best = reading }
         }
         return best
     }
 
     // MARK: Evidence
+
+    /// Returns the evidence that the rows behind `graph` have only neighbours.
+    private static func evidence(forRowsWithoutNodes graph: NeighborListGraph, areAllPairs: Bool)
+        -> Evidence
+    {
+        let fits = graph.hasListForEveryNode && !graph.hasRepetitions && !graph.hasSelfLoops
+        guard fits else { return .none }
+        guard areAllPairs else { return graph.isSymmetric ? .conclusive : .possible }
+
+        // Pairs look like an edge list, so they must be symmetric lists of at least four nodes:
+        // '1 3', '0 2', '1 3', '0 2' is a ring.
+        return graph.isSymmetric && graph.lists.count > 3 ? .likely : .none
+    }
 
     /// Returns the evidence of lists that are not symmetric, but have plausible nodes. Each rule
     /// looks for something that would be strange in an edge list with weights.
