@@ -76,6 +76,7 @@ struct GradeTable {
 
     /// The lines of the table for people.
     var lines: [String] {
+        // Two students may share a name. A `studentKey` ignores differences in case and spacing.
         let submissionsByName = Dictionary(
             grouping: rows.map(\.submission), by: \.student.studentKey)
         let idCountsByName = submissionsByName.mapValues { Set($0.map(\.id.studentKey)).count }

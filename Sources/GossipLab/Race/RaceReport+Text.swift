@@ -20,7 +20,7 @@ extension RaceReport {
     /// The letters that stand for the contenders, in their order.
     static let contenderLetters = ["A", "B", "C", "D"]
 
-    /// Returns the runs of one side, by ascending seeds.
+    /// Returns the runs of one side, by ascending seeds. A *heat* has both sides' runs of one seed.
     func outcomes(of side: Side) -> [RunOutcome] { heats.map { $0[side] } }
 
     /// The runs of both contenders.

@@ -9,7 +9,7 @@ struct SweepColumn {
     let cells: [String]
     /// True if the column may be left out of a table that is too wide.
     fileprivate(set) var isOptional = false
-    /// The metric by which an axis finds this column; nil if the column is never used for an axis.
+    /// The metric in the cells; nil if the column is never looked up with `shows(_:)`.
     fileprivate var metric: Metric?
 
     var width: Int {
@@ -54,6 +54,8 @@ struct SweepColumns {
     private let names: CombinationNames
     private let evaluation: GoalEvaluation
     private let plusMinus: String
+    /// True if the sweep compares the time until a single node has a value, and its cost in
+    /// duplicates and bytes.
     private let isAboutDeliveries: Bool
 
     /// Creates the columns for `rows`, which are some or all of the combinations in `report`.
@@ -101,6 +103,7 @@ struct SweepColumns {
             columns.append(oneDecimalColumn("", "rounds") { $0.outcomes.mean(of: .rounds) })
         }
 
+        // The residue is the share of the nodes that a value has not reached.
         let isReachWanted = report.hasRounds || evaluation.goals.contains { $0.metric == .residue }
         let reachedShares = rows.compactMap { $0.plainMean(of: .reachedShare) }
         let hasMissedNodes = reachedShares.contains { $0 < 1 }
@@ -120,23 +123,32 @@ struct SweepColumns {
 
     // MARK: Cost and latency
 
-    /// The columns for the chosen axes, y before x, and then the remaining standard columns.
+    /// The columns for the chosen axes, y before x, and then the remaining standard columns. The
+    /// *axes* are the two quantities by which the user compares the rows, as in `--x-axis bytes`.
     private var metricColumns: [SweepColumn] {
         let standard = costAndLatencyColumns + protocolFileColumns
         guard let axes = report.chosenAxes else { return standard }
 
-        // Without clients, an axis that has a standard column leaves that column in its place.
-        let leadingAxes = [axes.y, axes.x].filter { axis in
-            report.hasClients || !standard.contains { $0.shows(axis) }
+        func standardColumn(for axis: Quantity) -> SweepColumn? {
+            standard.first { $0.shows(axis) }
         }
 
-        var columns: [SweepColumn] = []
-        for axis in leadingAxes where !names.shownOptions.contains(axis.metric.name) {
-            var column = standard.first { $0.shows(axis) } ?? quantityColumn(axis)
+        // Without clients, an axis that has a standard column leaves that column in its place.
+        var leadingAxes = [axes.y, axes.x]
+        if !report.hasClients { leadingAxes.removeAll { standardColumn(for: $0) != nil } }
+
+        var leading: [SweepColumn] = []
+        for axis in leadingAxes {
+            let isAmongOptionColumns = names.shownOptions.contains(axis.metric.name)
+            if isAmongOptionColumns { continue }
+
+            var column = standardColumn(for: axis) ?? quantityColumn(axis)
             column.isOptional = false
-            columns.append(column)
+            leading.append(column)
         }
-        return columns + standard.filter { !leadingAxes.contains(where: $0.shows) }
+
+        let remaining = standard.filter { !leadingAxes.contains(where: $0.shows) }
+        return leading + remaining
     }
 
     private var costAndLatencyColumns: [SweepColumn] {

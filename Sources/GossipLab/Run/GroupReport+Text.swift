@@ -30,6 +30,8 @@ extension GroupReport {
     /// The number of flows that are listed if the matrix does not fit.
     private static let listedFlowCount = 3
     private static let trafficCellWidth = 16
+    /// The width of the longest title that is shown in full.
+    private static let maxTitleWidth = 15
 
     var lines: [String] {
         let fitsMatrix = groups.count <= Self.maxMatrixColumns
@@ -46,7 +48,10 @@ extension GroupReport {
     /// prefix keep their endings: `austr…outheast1`.
     private var titles: [String] {
         let names = groups.map(\.name)
-        let beginnings = names.map { $0.displayWidth > 15 ? $0.prefix(14) + "…" : $0 }
+        let beginnings = names.map { name -> String in
+            guard name.displayWidth > Self.maxTitleWidth else { return name }
+            return name.prefix(Self.maxTitleWidth - 1) + "…"
+        }
         let useCounts = Dictionary(beginnings.map { ($0, 1) }, uniquingKeysWith: +)
 
         return zip(names, beginnings).map { name, beginning in

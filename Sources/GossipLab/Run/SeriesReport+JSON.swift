@@ -34,7 +34,8 @@ extension SeriesReport {
     }
 
     /// The means of the built-in metrics, the share of valid runs, the protocol's own real-valued
-    /// metrics, and the coverage, in that order.
+    /// metrics, and the *coverage* (the time, rounds and messages until a share of the nodes had a
+    /// value), in that order.
     private var meansJSON: JSONValue {
         var builtIn = Metric.basicColumns + [.reachedShare]
         if hasRounds { builtIn.append(.rounds) }
