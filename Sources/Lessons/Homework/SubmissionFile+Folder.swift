@@ -43,13 +43,16 @@ extension SubmissionFile {
 
     // MARK: Entries
 
+    /// Adds the rows of one entry. A student without any solution gets a single row that says so.
     private mutating func read(_ entry: String, in root: String, scanner: SolutionScanner) {
         let isFolder = Folder.exists("\(root)/\(entry)")
         let author = Self.author(of: entry, isFolder: isFolder)
         let contents = readFiles(of: entry, in: root, by: author, scanner: scanner)
 
-        // A file without a solution matters only if the student has no other.
+        // Keep all solutions, and the rows of other students that a mail or a table names. The
+        // author's files without a solution matter only if nothing else is left.
         let keptRows = contents.rows.filter { $0.solution != nil || $0.student != author.student }
+        // A file that yields neither rows nor failures, such as the lesson itself, is no student's.
         let isFromStudent = isFolder || !contents.rows.isEmpty || !contents.failures.isEmpty
         if !keptRows.isEmpty {
             submissions += keptRows
@@ -84,7 +87,8 @@ extension SubmissionFile {
             } else if Folder.exists(path) {
                 queue += Self.visibleNames(in: path).map { "\(name)/\($0)" }
             } else if let text = try? TextFile(path: path).text, !text.isBinaryOrRichText {
-                guard !text.containsBytes("```gossip") else {
+                let isLesson = text.containsBytes("```gossip")
+                if isLesson {
                     warnings.append("\(shownName) is a lesson, and is not graded.")
                     continue
                 }
@@ -104,7 +108,12 @@ extension SubmissionFile {
 
     // MARK: Files
 
-    /// Reads one file of the student `author`.
+    /// Reads one file of the student `author`, in the first format that fits:
+    ///
+    /// 1. Saved e-mails, which name their senders.
+    /// 2. A table whose header says which column has the names, above rows such as
+    ///    `Ada,a@x.org,link n0 n6`.
+    /// 3. Any other text, such as `link n0 n6`, as a message from the author.
     private init(_ text: String, by author: Submission, scanner: SolutionScanner) {
         if let mails = Self(mails: text, scanner: scanner) {
             self = mails
