@@ -16,7 +16,7 @@ struct EDNReader {
     var position = 0
     /// The nesting depth at `position`.
     private var depth = 0
-    /// The position of the latest history entry.
+    /// The start of the latest history entry, for errors. The extensions that read entries set it.
     var entryStart = 0
 
     init(_ bytes: [UInt8]) {

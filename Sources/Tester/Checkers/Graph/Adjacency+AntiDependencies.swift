@@ -18,7 +18,7 @@ extension Adjacency {
     }
 
     /// Returns the components for cycles without adjacent anti-dependencies, including the edges of
-    /// `orderingKinds`. O(nodes + edges).
+    /// `orderingKinds`, such as `realtime`. O(nodes + edges).
     ///
     /// They are the components of a graph with two vertices per node. The *restricted* vertex is
     /// reached by an anti-dependency and cannot be left by another. The *plain* vertex is reached

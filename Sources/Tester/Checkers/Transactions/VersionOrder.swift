@@ -4,7 +4,8 @@
 /// transaction, `KeyOrder.sequential` gives an edge from version 1 to version 2. With
 /// `KeyOrder.linearizable`, the later transaction may be that of any client.
 ///
-/// The rules are those of Elle with `:sequential-keys?` and `:linearizable-keys?`.
+/// Before its first write, a key has the version *nil*. The rules are those of Elle, Jepsen's
+/// checker of transactions, with `:sequential-keys?` and `:linearizable-keys?`.
 struct VersionOrder {
     /// Two versions of a key, and the transactions that read or wrote them.
     struct ObservedEdge {

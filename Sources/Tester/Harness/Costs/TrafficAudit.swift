@@ -11,6 +11,10 @@ import Engine
 /// exchanged before. The audit keeps only the messages in flight, so it suits runs of any length.
 /// It runs during the test, because the costliest nodes send more messages than the diagnosis can
 /// keep.
+///
+/// A *kind* is a type of message, such as `gossip` or `gossip_ok`. A *whole set* repeats most of
+/// its sender's values, as anti-entropy does. A *control message*, such as a heartbeat or an
+/// acknowledgement, spreads no values.
 struct TrafficAudit: Sendable {
     /// A sender and a receiver, each a node or a service.
     struct Link: Hashable, Sendable {
@@ -100,8 +104,10 @@ struct TrafficAudit: Sendable {
     private var holders: [Holder]
     /// The messages in flight, by their numbers.
     private var inFlight: [Int: InFlight] = [:]
-    /// The counts in which acknowledgements are still control messages without habits.
+    /// The messages by role. Acknowledgements count as `control` here; `countsByRole` separates
+    /// them.
     private var roleCounts: [MessageRole: Int] = [:]
+    /// The messages by habit. Acknowledgements have no habit.
     private var habitCounts: [Habit: Int] = [:]
 
     init(_ plan: TestPlan) {
@@ -182,10 +188,13 @@ struct TrafficAudit: Sendable {
         var history = links.removeValue(forKey: transfer.link) ?? LinkHistory()
         defer { links[transfer.link] = history }
 
+        // A kind *spreads* values once a message of it has a value that did not come from its
+        // receiver. `classify` needs to know that, and the JSON keys of such messages.
         let listsOnlyReceivedValues = transfer.values.allSatisfy(history.receivedValues.contains)
         if !listsOnlyReceivedValues {
             kinds[kindIndex].spreadingKeys.formUnion(transfer.heading.keys)
         }
+
         if !kinds[kindIndex].isReply {
             history.requestCount += 1
             if transfer.sentAt > endOfOperations { idleRequestCount += 1 }
@@ -220,9 +229,12 @@ struct TrafficAudit: Sendable {
         guard let request else { return }
 
         if let habit = request.habit {
+            // It answers values or an empty batch, as an acknowledgement does.
             kinds[kindIndex].answerCount += 1
             kinds[kindIndex].answerCountsByHabit[habit, default: 0] += 1
         } else {
+            // It answers another control message, as `pong` does `ping`, and counts towards the
+            // cost of that message's kind.
             kinds[request.kindIndex].replyCount += 1
         }
     }

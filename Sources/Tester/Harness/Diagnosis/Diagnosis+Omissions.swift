@@ -6,6 +6,8 @@ import Text
 ///
 /// A *holder* is a node that has got the value. If n0 gets 5 from a client and sends it only to the
 /// hub n2, and n2 never sends anything to n4, then n0 and n2 are holders, and the omission is n2's.
+/// A *relay* is a holder that has passed the value on, as n0 has. The *carriers* of a `ValueFlow`
+/// are the messages that contain any values.
 extension Diagnosis {
     /// Finds a holder of `value` that did not send it to a node that lacks it. Returns a clause
     /// about that holder, and the messages around the arrival of the value.
@@ -91,9 +93,9 @@ extension Diagnosis {
     /// Returns the arrival of a value at the holder where it stopped, by the first rule that
     /// applies:
     ///
-    /// 1. The last holder that owes values to a lacking node, preferring a *relay*: a holder that
-    ///    has passed this value on.
-    /// 2. The last relay, if it told several nodes that are leaves.
+    /// 1. The last holder that should have told a lacking node, preferring a relay.
+    /// 2. The last relay, if it told several nodes, and none of them passed the value on. These are
+    ///    then taken for leaves, which have nobody to tell.
     /// 3. The last holder.
     ///
     /// `sentByNode` has each node's messages with values.
@@ -105,26 +107,35 @@ extension Diagnosis {
         let relays = Set(arrivals.map(\.sender))
         let receiversByNode = sentByNode.mapValues { Set($0.map(\.destination)) }
 
-        // A node whose links are mutual owes values to the nodes that send it theirs, as a hub
-        // does.
-        let atOwingHolders = arrivals.filter { arrival in
-            let holder = arrival.destination
-            func sendsToHolder(_ node: String) -> Bool {
-                receiversByNode[node, default: []].contains(holder)
-            }
-            let hasMutualLink = receiversByNode[holder, default: []].contains(where: sendsToHolder)
-            return hasMutualLink && lackingNodes.contains(where: sendsToHolder)
+        // Rule 1.
+        let atSuspects = arrivals.filter { arrival in
+            shouldHaveTold(anyOf: lackingNodes, holder: arrival.destination, receiversByNode)
         }
-        let atOwingRelay = atOwingHolders.last { relays.contains($0.destination) }
-        if let arrival = atOwingRelay ?? atOwingHolders.last { return arrival }
+        let atSuspectRelay = atSuspects.last { relays.contains($0.destination) }
+        if let arrival = atSuspectRelay ?? atSuspects.last { return arrival }
 
-        // If the last relay told several nodes, and none passed the value on, these are leaves.
+        // Rule 2.
         let lastRelay = last.sender
         let toldNodes = arrivals.filter { $0.sender == lastRelay }.map(\.destination)
         let areLeaves = toldNodes.count > 1 && relays.isDisjoint(with: toldNodes)
         if areLeaves { return arrivals.first { $0.destination == lastRelay } }
 
         return last
+    }
+
+    /// Returns true if one of the `lackingNodes` sends values to `holder`, and `holder` exchanges
+    /// values in both directions with some node. Like a hub, it is then expected to send values
+    /// back to every node that sends it any.
+    ///
+    /// `receiversByNode` has the nodes to which each node has sent values.
+    private func shouldHaveTold(
+        anyOf lackingNodes: Set<String>, holder: String, _ receiversByNode: [String: Set<String>]
+    ) -> Bool {
+        func sendsToHolder(_ node: String) -> Bool {
+            receiversByNode[node, default: []].contains(holder)
+        }
+        let hasMutualLink = receiversByNode[holder, default: []].contains(where: sendsToHolder)
+        return hasMutualLink && lackingNodes.contains(where: sendsToHolder)
     }
 
     /// Describes to whom a holder has `sent` its messages with values.

@@ -18,18 +18,25 @@ extension Diagnosis {
         guard let anomaly = findings.worstForbiddenAnomaly else { return [] }
         guard workload.hasKeys else { return observationsOfIdentifiers() }
 
+        // The workloads with keys are registers, which include transactions, and logs.
         let counterexample =
             workload.kind == .register
             ? observationOfCounterexample(anomaly) : observationOfLog(anomaly)
         var found: [Observation] = []
         if let counterexample { found.append(counterexample) }
-
         if let loss = observationOfLostData() {
-            let shownLines = counterexample?.evidence ?? []
-            let isEvidenceShown = loss.evidence.allSatisfy(shownLines.contains)
-            found.append(isEvidenceShown ? Observation(loss.kind, at: loss.at, loss.text) : loss)
+            found.append(withoutRepeatedEvidence(loss, after: counterexample))
         }
         return found
+    }
+
+    /// Returns `observation`, without its evidence if the `earlier` one shows all of those lines.
+    private func withoutRepeatedEvidence(_ observation: Observation, after earlier: Observation?)
+        -> Observation
+    {
+        let shownLines = earlier?.evidence ?? []
+        guard observation.evidence.allSatisfy(shownLines.contains) else { return observation }
+        return Observation(observation.kind, at: observation.at, observation.text)
     }
 
     // MARK: Registers and transactions
@@ -73,14 +80,15 @@ extension Diagnosis {
     ///
     /// The line has no message ID, so the call is recognized by its node, its time and its numbers.
     private func bestMatch(for line: Evidence, among calls: [CompletedCall]) -> CompletedCall? {
-        let client = line.process % (clientCount ?? nodeNames.count)
-        let node = nodeNames[client % nodeNames.count]
+        let node = node(ofProcess: line.process)
 
-        // The history has the time at which the tester began to read the reply.
+        // The history has the time at which the tester began to read the reply, so the reply's own
+        // time may be a little later.
         let time = Instant(microseconds: line.moment.nanoseconds / 1_000)
         let nearby = calls.filter { call in
-            call.node == node && call.answer.sentAt + .milliseconds(1) >= time
-                && call.answer.sentAt < time + .milliseconds(20)
+            let repliedAt = call.answer.sentAt
+            return call.node == node && repliedAt + .milliseconds(1) >= time
+                && repliedAt < time + .milliseconds(20)
         }
 
         // Prefer the call that lacks the fewest of the operation's numbers, and then the nearest.
@@ -92,6 +100,14 @@ extension Diagnosis {
             return (missing.count, abs(call.answer.sentAt.microseconds - time.microseconds))
         }
         return nearby.min { mismatch(of: $0) < mismatch(of: $1) }
+    }
+
+    /// Returns the node to which a *process*, a client as the history numbers it, sends requests.
+    private func node(ofProcess process: Int) -> String {
+        // After an operation with an unknown outcome, a client goes on under a higher number.
+        let client = process % (clientCount ?? nodeNames.count)
+        // The clients are assigned to the nodes in turn.
+        return nodeNames[client % nodeNames.count]
     }
 
     /// Returns the other requests that may have changed the key of `subject` while `calls` ran:
@@ -106,6 +122,7 @@ extension Diagnosis {
                 return false
             }
             let isInCounterexample = calls.contains { $0.start == other.start }
+            // A `registerError`, a missing key or a failed precondition, rules out a change.
             return !isInCounterexample && other.registerError == nil
         }
 

@@ -44,8 +44,8 @@ extension Diagnosis {
             let isExplainedByLosses = failure.deviation(of: corrected) == 0
 
             // With a retry, the messages would carry more than clients have added.
-            let addedElsewhere = nodeNames.filter { $0 != read.node }.map(failure.total).reduce(
-                0, +)
+            let otherNodes = nodeNames.filter { $0 != read.node }
+            let addedElsewhere = otherNodes.map(failure.total).reduce(0, +)
             let isEachSentOnce = total(of: counterUpdates[read.node] ?? []) == addedElsewhere
             guard isExplainedByLosses, isEachSentOnce else { return nil }
         }
@@ -98,30 +98,41 @@ extension Diagnosis {
     {
         var first: DisplacedSum?
         for read in failure.wrongReads {
-            guard let sums = runningSums(at: read.node, failure, model) else { return nil }
-            let beforeRead = sums.filter { ($0.message.arrivalOrder ?? 0) < read.call.start }
+            guard let displaced = displacedSums(before: read, failure, model) else { return nil }
 
             var corrected = read.value
-            for owner in nodeNames where owner != read.node {
-                let received = beforeRead.filter { $0.owner == owner }
-                let ownerTotal = failure.total(at: owner)
-                if (received.last?.number ?? 0) == ownerTotal { continue }
-
-                // An equal sum from before the last add is not the final one.
-                let lastAddPosition = failure.adds[owner]?.last { $0.delta != 0 }?.start ?? 0
-                let newest = received.last {
-                    $0.number == ownerTotal && $0.message.sendOrder > lastAddPosition
-                }
-                guard let newest, let kept = received.last else { return nil }
-
-                corrected &+= newest.number &- kept.number
-                if first == nil {
-                    first = DisplacedSum(node: read.node, kept: kept, newest: newest)
-                }
-            }
+            for sum in displaced { corrected &+= sum.newest.number &- sum.kept.number }
             guard failure.deviation(of: corrected) == 0 else { return nil }
+
+            if first == nil { first = displaced.first }
         }
         return first
+    }
+
+    /// Returns the stale sums that a node held at `read`, at most one for each owner; nil if an
+    /// owner's final sum had not arrived, or if the numbers are no sums.
+    private func displacedSums(
+        before read: CounterFailure.Read, _ failure: CounterFailure, _ model: CounterModel
+    ) -> [DisplacedSum]? {
+        guard let sums = runningSums(at: read.node, failure, model) else { return nil }
+        let beforeRead = sums.filter { ($0.message.arrivalOrder ?? 0) < read.call.start }
+
+        var displaced: [DisplacedSum] = []
+        for owner in nodeNames where owner != read.node {
+            let received = beforeRead.filter { $0.owner == owner }
+            let finalSum = failure.total(at: owner)
+            let isUpToDate = (received.last?.number ?? 0) == finalSum
+            if isUpToDate { continue }
+
+            // An equal sum from before the last add is not the final one.
+            let lastAddPosition = failure.adds[owner]?.last { $0.delta != 0 }?.start ?? 0
+            let newest = received.last {
+                $0.number == finalSum && $0.message.sendOrder > lastAddPosition
+            }
+            guard let newest, let kept = received.last else { return nil }
+            displaced.append(DisplacedSum(node: read.node, kept: kept, newest: newest))
+        }
+        return displaced
     }
 
     // MARK: Merging by the maximum
@@ -138,7 +149,8 @@ extension Diagnosis {
             failure.areWrongReadsAllTooHigh, let model = fitCounterModel(.maximum)
         else { return nil }
 
-        // The field must not be a sum of positive deltas, whose maximum is right.
+        // The maximum is right for a number that only grows, such as a sum of positive deltas. So
+        // look for a decrease in the sums that came straight from their owners.
         let fromOwners = receivedSums(in: arrivedUpdates(at: node), model).filter {
             $0.owner == $0.message.source
         }
@@ -146,6 +158,8 @@ extension Diagnosis {
         if let decrease = firstDecrease(in: fromOwners) {
             shown = decrease
         } else if model.mergesOwnEntry {
+            // The node also takes the maximum with what others say about its own sum, which undoes
+            // its own negative adds.
             shown = fromOwners.suffix(1)
         } else {
             return nil
@@ -227,6 +241,8 @@ extension Diagnosis {
         let entries = counterUpdates.values.joined().flatMap(\.entries)
         let fields = Set(entries.map(\.field)).sorted().prefix(8)
 
+        // Only the maximum is tried in variants: with and without an initial 0 for each owner, and
+        // with and without merging what others say about the node's own sum.
         let hasVariants = mergeRule == .maximum
         var models: [CounterModel] = []
         for field in fields {

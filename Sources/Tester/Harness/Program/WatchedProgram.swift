@@ -81,7 +81,8 @@ package final class WatchedProgram: Sendable {
         guard let build = recipe?.build else { return }
 
         var before = scan().versions
-        var savedOrGenerated: Set<String> = []
+        // The sources that changed during the previous run, and are not known to be generated.
+        var suspects: Set<String> = []
         var latestFailure: Build.Failure?
         for _ in 0..<Self.maxBuildCount {
             do {
@@ -93,12 +94,15 @@ package final class WatchedProgram: Sendable {
 
             let after = scan().versions
             let changed = changedSources(from: before, to: after)
-            savedOrGenerated = state.withLock { state in
-                state.generated.formUnion(changed.intersection(savedOrGenerated))
+            let changedTwice = changed.intersection(suspects)
+            let generated = state.withLock { state in
+                state.generated.formUnion(changedTwice)
                 state.accept(after)
-                return changed.subtracting(state.generated)
+                return state.generated
             }
-            if savedOrGenerated.isEmpty || !shouldContinue() { break }
+
+            suspects = changed.subtracting(generated)
+            if suspects.isEmpty || !shouldContinue() { break }
             before = after
         }
         if let latestFailure { throw latestFailure }
@@ -113,7 +117,7 @@ package final class WatchedProgram: Sendable {
 
     // MARK: Watching
 
-    /// True if a file has changed, or is about to.
+    /// True if a file has changed, even if it is still being written. Scans if a scan is due.
     package var hasChanged: Bool {
         state.withLock { state in
             if let dueTime = state.nextScan, dueTime <= .now {
@@ -135,8 +139,7 @@ package final class WatchedProgram: Sendable {
             // A file that was moved away and back has also interrupted the caller's work.
             if changedPath == nil && known.hasDetectedChange { changedPath = program }
 
-            // A file that is still being written changes again, or is missing.
-            if let changedPath, latest == previous, recipe != nil || isRunnable(latest) {
+            if let changedPath, isCompletelyWritten(latest, previousScan: previous) {
                 state.withLock { $0.accept(latest) }
                 return changedPath.split(separator: "/").last.map(String.init) ?? changedPath
             }
@@ -151,6 +154,13 @@ package final class WatchedProgram: Sendable {
     private static func firstDifference(between old: Versions, and new: Versions) -> String? {
         let paths = Set(new.keys).union(old.keys)
         return paths.filter { new[$0] != old[$0] }.min()
+    }
+
+    /// Returns false if a file is still being written: it has changed again since the previous
+    /// scan, or the program cannot be run and no build command will make it.
+    private func isCompletelyWritten(_ versions: Versions, previousScan: Versions) -> Bool {
+        guard versions == previousScan else { return false }
+        return recipe != nil || isRunnable(versions)
     }
 
     /// Returns true if the program is executable, and the files among its arguments exist.

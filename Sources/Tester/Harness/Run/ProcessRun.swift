@@ -31,7 +31,8 @@ package final class ProcessRun {
 
     /// A notification from the run: an event or a finding.
     package enum Notification: Sendable {
-        /// An event, with the body of its message between nodes, or its client message.
+        /// An event of the simulation. If it concerns a message between nodes, `text` is the body.
+        /// If it concerns a client's operation, the `ClientMessage` is the request or the reply.
         case event(TimedEvent, text: [UInt8]?, ClientMessage?)
         case mistake(Mistake)
         /// The counterexample of the first anomaly, if no mistake explains it.
@@ -55,6 +56,7 @@ package final class ProcessRun {
     // MARK: Nodes
 
     let machine: any Machine
+    /// The program's file, which may explain why a node does not get ready.
     let programSource: ProgramFileCheck
     /// The folder for the nodes' standard error logs.
     let errorFolder: String
@@ -71,13 +73,14 @@ package final class ProcessRun {
     /// The simulated network; nil until all nodes are ready.
     var simulation: LiveSimulation?
     var messageBodies = MessageBodies()
-    /// The source of message delays; nil unless stress is active.
+    /// The source of message delays; nil unless stress is active. *Stress* disturbs the schedule
+    /// with bursts of requests, held messages and stalled threads, until the recovery period.
     var stressDelays: MessageDelays?
-    /// The time that had been skipped when the recovery period began; nil before, and without
-    /// stress.
+    /// The idle time that the machine's virtual clock had skipped when the recovery period began;
+    /// nil before that, and without stress.
     var skippedUnderStress: TimeSpan?
-    /// The forwarded messages in flight, by number. The numbers are negative, so that they do not
-    /// collide with operation numbers.
+    /// The messages in flight that nodes have *forwarded* in a client's name, by number. The
+    /// numbers are negative, so that they do not collide with operation numbers.
     var forwardsInFlight: [Int: ForwardedMessage] = [:]
     var forwardCount = 0
     /// The latest forwarded message of each client.
@@ -277,8 +280,10 @@ package final class ProcessRun {
         deliverDueMessages()
 
         if case .restart(let node) = command, programs[node.index]?.termination != nil {
-            // The simulated network may not know that the program has exited.
-            simulation?.apply(.strike(.kill(.nodes(.nodes(NodeSet([node]))))))
+            // The simulation restarts only nodes that it has killed, and may not know that this
+            // program has exited.
+            let target = NodeTarget.nodes(NodeGroup.nodes(NodeSet([node])))
+            simulation?.apply(.strike(.kill(target)))
         }
         simulation?.apply(command)
 
