@@ -1,27 +1,34 @@
 package import Engine
 package import JSON
 
-/// The legacy models of stored runs: which earlier behaviour a file needs to give the same run.
+/// The legacy models of stored runs: which earlier behaviour a file needs to give the same run. A
+/// *model* is one such behaviour, and most models are selected by a flag.
 ///
 /// A new file states each flag that matters to its run, whereas an earlier file may *imply* a flag
 /// by lacking it. For example, a memberlist run of release 0.6.0 has no member `legacy-memberlist`,
 /// and is read as if that flag were set.
 extension LegacyModel {
-    /// Returns the models under which the commands of the session in `file` were given.
+    /// Returns the models under which the commands of the session in `file` were given: those that
+    /// its release still had.
     static func models(forCommandsIn file: JSONValue) -> [LegacyModel] {
         let release = ReleaseNumber(of: file)
         return all.filter { release <= $0.lastRelease }
     }
 
-    /// Returns the models that `file` implies for `run`, which was read from it.
+    /// Returns the models that `file` implies for `run`, which was read from it: the file is old
+    /// enough to leave out the model's flag, does so, and the model matters to the run.
     static func implied(by file: JSONValue, for run: PlannedRun) -> [LegacyModel] {
         let release = ReleaseNumber(of: file)
         return all.filter { model in
-            guard let flag = model.flag, release <= model.lastImplyingRelease else { return false }
+            let mayLeaveOutFlag = release <= model.lastImplyingRelease
+            guard let flag = model.flag, mayLeaveOutFlag else { return false }
 
             let statesFlag = file.value(at: "scenario", flag.setting.name) != nil
-            let isImplied = model.isImplied ?? model.affects
-            return !statesFlag && isImplied(run)
+            guard !statesFlag else { return false }
+
+            // A model may have a test of its own for this purpose.
+            if let isImplied = model.isImplied { return isImplied(run) }
+            return model.affects(run)
         }
     }
 
@@ -46,7 +53,8 @@ extension Scenario {
     }
 
     /// Returns the scenario with the models that `file`, from which it was read, implies.
-    /// `commands` are those of the file's session.
+    /// `commands` are those of the file's session. The models change only settings, and not the
+    /// commands of the scenario's script.
     package func adoptingModels(impliedBy file: JSONValue, commands: [LiveCommand] = []) throws
         -> Scenario
     {

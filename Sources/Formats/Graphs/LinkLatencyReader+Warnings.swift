@@ -23,6 +23,7 @@ extension LinkLatencyReader {
         case .places:
             return [nodesWithoutLocation()]
         case .arcs(let arcs):
+            // An arc is one direction of a link for which the file gives a latency.
             return [
                 linksWithoutValue(among: arcs, columnName: latencies.name, in: network),
                 Self.roundTripTakenAsOneWay(latencies),

@@ -53,6 +53,8 @@ enum CommandHints {
         -> String?
     {
         guard let word = words.first else { return nil }
+
+        // The name of a program such as 'consul', or of a course, has advice of its own.
         if MemberlistNames.isMemberlistProgram(word) || BuiltInNames.courseNames.contains(word) {
             return BareWord.advice(for: word)
         }
@@ -100,7 +102,7 @@ enum CommandHints {
         // 'maelstrom test' has the subcommand already.
         if let first = arguments.first, command.hasSuffix(" \(first)") { arguments.removeFirst() }
 
-        // The help knows only built-in names.
+        // The help knows only built-in names, whereas 'topology' also describes a graph's file.
         var command = command
         if command == "PROGRAM help", let subject = arguments.first, BareWord.isTopology(subject) {
             command = "gossip-lab topology"

@@ -13,7 +13,8 @@ extension ParsableCommand {
         }
         guard !subcommandNames.contains(word) else { return }
 
-        // 'gossip-tui heap' is complete, but 'gossip-lab heap' lacks 'run'.
+        // 'gossip-tui heap' is complete, but 'gossip-lab heap' lacks 'run'. There, 'heap' is a bare
+        // word, which stands for '--topology heap'.
         let isOption = word.hasPrefix("-")
         let beginsScenario =
             isOption ? Setting(option: word) != nil : BareWord.option(for: word) != nil
@@ -21,7 +22,7 @@ extension ParsableCommand {
             let command = [programName, "run"] + arguments
             throw InputFailure("the subcommand is missing. Try: \(command.shellCommand)")
         }
-        guard !beginsScenario, !isOption else { return }
+        if beginsScenario || isOption { return }
 
         let mistake = "there is no command '\(word)'"
         let advice = CommandHints.advice(

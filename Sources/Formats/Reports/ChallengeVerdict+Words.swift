@@ -5,7 +5,8 @@ import Text
 /// `not passed: median 545 ms, limit 400; max 848 ms, limit 600`.
 ///
 /// A reason is a *failure*, a condition that the run has missed, or a *gap*, which has kept the run
-/// from checking a condition.
+/// from checking a condition. A verdict with failures may also have a *doubt*: a gap about further
+/// limits, which a busy machine has left undecided.
 extension ChallengeVerdict {
     /// The verdict without its reasons.
     package var label: String {
@@ -42,8 +43,10 @@ extension ChallengeVerdict {
         }
 
         for (index, gap) in gaps.enumerated() {
-            // Most other gaps are the reason why nothing was measured.
-            if gap == .unmeasured && index > 0 { continue }
+            // "No latency was measured" usually follows from an earlier gap, such as "settings were
+            // changed", and then adds nothing.
+            let isMereConsequence = gap == .unmeasured && index > 0
+            if isMereConsequence { continue }
 
             let text = gap.text
             let runCount = runs.count { run in run.gaps.contains { $0.text == text } }

@@ -2,8 +2,8 @@ package import Engine
 
 /// The scenarios with which the dashboard opens, and the broadcast that begins their runs.
 ///
-/// Such a run is *endless*: it has no time limit. It also has *anti-entropy*, the periodic
-/// exchanges between nodes that repair losses.
+/// Such a run is *endless*: it has no time limit. By default, it also has *anti-entropy*, the
+/// periodic exchanges between nodes that repair losses.
 extension Scenario {
     /// The dashboard's base scenario: slow enough to follow, and without a time limit.
     package static var dashboardBase: Scenario {
@@ -24,6 +24,8 @@ extension Scenario {
         scenario.workload.pauseAfterSpread = .milliseconds(250)
         return scenario
     }
+
+    // MARK: Anti-entropy
 
     package var withoutAntiEntropy: Scenario {
         var scenario = self
@@ -50,10 +52,27 @@ extension Scenario {
             || broadcastProtocol.rule.sendsNothing
     }
 
-    /// The broadcast that starts an endless run, so that there is something to see at once. Nil for
-    /// a run with a warm-up, or with a time limit, whose statistics must match `gossip-lab`'s.
+    // MARK: The first broadcast
+
+    /// True if a run begins with a broadcast, so that there is something to see at once. A run with
+    /// a warm-up or a script does not, nor does one with a time limit, whose statistics must match
+    /// `gossip-lab`'s.
+    private var beginsWithBroadcast: Bool {
+        guard workload.timeLimit == nil, workload.warmUp == .zero, script == nil else {
+            return false
+        }
+
+        // Without clients, a protocol file that ignores values gets none, except with the legacy
+        // model of version 0.8.0.
+        let spreadsValues = protocolFile?.declarations?.spreadsValues ?? true
+        let hasUseForValue = hasClients || broadcastProtocol.antiEntropy != nil || spreadsValues
+        return hasUseForValue || hasLegacyCopying
+    }
+
+    /// The broadcast that starts an endless run; nil if the run begins without one. It goes to the
+    /// `defaultOrigin`: the middle node, or a later one if that crashes before its first round.
     package var firstBroadcast: LiveCommand? {
-        broadcastAtMiddleNode == nil ? nil : .broadcast(at: defaultOrigin)
+        beginsWithBroadcast ? .broadcast(at: defaultOrigin) : nil
     }
 
     /// The number of commands that a run gets before those of the user: 1 if it has a
@@ -74,16 +93,9 @@ extension Scenario {
         return isPlainGrid && sendsOneValueAtATime ? .broadcast(at: NodeID(0)) : firstBroadcast
     }
 
-    /// The `firstBroadcast` at the middle node, whatever the faults.
+    /// The `firstBroadcast` of releases up to 0.7.0: at the middle node, even if that is about to
+    /// crash.
     var broadcastAtMiddleNode: LiveCommand? {
-        guard workload.timeLimit == nil, workload.warmUp == .zero, script == nil else { return nil }
-
-        // Without clients, a protocol file that ignores values gets none, except with the legacy
-        // model of version 0.8.0.
-        let spreadsValues = protocolFile?.declarations?.spreadsValues ?? true
-        let hasUseForValue = hasClients || broadcastProtocol.antiEntropy != nil || spreadsValues
-        guard hasUseForValue || hasLegacyCopying else { return nil }
-
-        return .broadcast(at: NodeID(nodeCount / 2))
+        beginsWithBroadcast ? .broadcast(at: NodeID(nodeCount / 2)) : nil
     }
 }

@@ -1,9 +1,16 @@
 import Engine
 
-/// Builds a script, and gives each of its commands one spelling.
+/// Builds a *script*, a list of timed commands such as `kill n3@2 end@9`, and gives each of its
+/// commands one spelling.
 ///
 /// The text identifies a run in reports, so `kill n3 at 2000ms` and `kill n3@2` get the same text.
 /// That text depends neither on the seed nor on the size of the cluster.
+///
+/// The writer keeps each command in three forms:
+///
+///     lines     the text                        kill 30%@2
+///     steps     the command for any run         kill 30 % of the nodes
+///     entries   the commands for this one run   kill n2, n5 and n7
 struct ScriptWriter {
     /// The scenario before the first command.
     let initialScenario: Scenario
@@ -18,14 +25,14 @@ struct ScriptWriter {
     /// text, unless it needs a word such as `origin=n0`.
     private var lines: [String] = []
 
-    /// Begins a script for `scenario`. If that is endless, its first value goes to `origin` or, if
-    /// that is nil, to the usual node.
+    /// Begins a script for `scenario`. A run without a time limit usually opens with a broadcast,
+    /// which goes to `origin` or, if that is nil, to the scenario's `defaultOrigin`.
     init(_ scenario: Scenario, origin: NodeID?) {
         initialScenario = scenario
         currentScenario = scenario
         guard scenario.firstBroadcast != nil else { return }
 
-        // If the usual node depends on the seed, only `origin=` keeps the node for all seeds.
+        // If the default origin depends on the seed, only `origin=` keeps the node for all seeds.
         if let origin, origin != scenario.defaultOrigin || scenario.hasRandomOrigin {
             lines.append("\(SessionLine.originPrefix)\(origin)")
             append(.fixed(.broadcast(at: origin)), at: .start)
@@ -39,7 +46,9 @@ struct ScriptWriter {
     mutating func add(_ command: ScriptCommand, at instant: Instant, typedSettings: [String] = []) {
         let line = line(of: command, typedSettings: typedSettings)
         lines.append("\(line)@\(instant.secondsText)")
-        append(command, at: WatchedRun.Moment(instant: instant, eventCount: .max))
+
+        let afterAllEvents = WatchedRun.Moment(instant: instant, eventCount: .max)
+        append(command, at: afterAllEvents)
     }
 
     /// Returns the script, which stops the run at `end` unless that is nil. An example of its text
@@ -57,6 +66,7 @@ struct ScriptWriter {
         return Script(text, lines: lines, steps: steps, end: end)
     }
 
+    /// Adds `command` to `steps` and `entries`, and applies any change of settings that it makes.
     private mutating func append(_ command: ScriptCommand, at moment: WatchedRun.Moment) {
         steps.append(Script.Step(command, at: moment.instant))
         for resolved in command.resolved(in: currentScenario) {
@@ -65,6 +75,7 @@ struct ScriptWriter {
         }
     }
 
+    /// Returns the text of `command` without its time. A `share` is a percentage of the nodes.
     private func line(of command: ScriptCommand, typedSettings: [String]) -> String {
         switch command {
         case .fixed(let command):

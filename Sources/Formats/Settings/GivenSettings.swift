@@ -33,7 +33,7 @@ package struct GivenSettings: Sendable {
     }
 
     /// Returns the settings as typed by the user or, if `isTyped` is false, as read from a file.
-    /// Only typed settings may start a protocol file.
+    /// Only typed settings may run the code in a protocol file.
     package func markedAsTyped(_ isTyped: Bool) -> GivenSettings {
         var settings = self
         settings.settingsByName[Setting.protocolFile.name]?.isTypedByUser = isTyped

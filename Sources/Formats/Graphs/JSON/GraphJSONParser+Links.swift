@@ -22,20 +22,18 @@ extension GraphJSONParser {
     static let linkIdentityKeys = sourceKeys + targetKeys + ["id", "key", "u", "v"]
 
     /// Reads nodes and the links between them. `nodeNames` are the keys of the nodes, if the nodes
-    /// are the members of an object.
+    /// are the members of an object. `isYUpwards` is true if the y of their positions grows
+    /// upwards.
     mutating func readNodeLinkGraph(
         nodes: [Element], nodeNames: [String]?, links: [Element], isYUpwards: Bool
     ) throws(GraphFileError) {
-        // The ends come first, because they tell which nodes are frames and which key is the id.
+        // The ends come first, because they help to tell the nodes and their ids.
         let ends = try allEnds(of: links)
 
         if let nodeNames {
             try readNodes(nodes, names: nodeNames, isYUpwards: isYUpwards)
         } else {
-            let linkedNames = Set(ends.compactMap(\.nodeNameWithinLimit))
-            let realNodes = removingFrames(from: nodes, linkedNames: linkedNames)
-            let ids = Self.customIDs(of: realNodes, ends: ends, linkedNames: linkedNames)
-            try readNodes(realNodes, names: ids, isYUpwards: isYUpwards)
+            try readNodes(nodes, referredToBy: ends, isYUpwards: isYUpwards)
         }
 
         let endNodes = try resolveEnds(ends)
@@ -50,7 +48,7 @@ extension GraphJSONParser {
         }
     }
 
-    // MARK: Links
+    // MARK: Reading a link
 
     static func isLink(_ element: Element) -> Bool { ends(of: element) != nil }
 
@@ -112,7 +110,10 @@ extension GraphJSONParser {
         return isDirected ?? false
     }
 
-    /// Returns the node at each end, by the first rule that applies:
+    // MARK: Finding the nodes of the ends
+
+    /// Returns the node at each end, by the first rule that applies. A node is *listed* if the
+    /// file's list of nodes has it.
     ///
     /// 1. Every end is the name of a listed node: those nodes.
     /// 2. Every end is the index of a listed node: those nodes.
@@ -125,14 +126,15 @@ extension GraphJSONParser {
         let firstUnlisted = listedCount > 0 ? listedNodes.firstIndex(of: nil) : nil
 
         if let firstUnlisted {
+            // Rule 2.
             let indices = ends.compactMap(\.value.integer)
-            var wrongEnd = ends[firstUnlisted]
-            if indices.count == ends.count {
-                let outOfRange = indices.firstIndex { !(0..<listedCount).contains($0) }
-                guard let outOfRange else { return indices }
-                wrongEnd = ends[outOfRange]
-            }
+            let areAllIntegers = indices.count == ends.count
+            let firstOutOfRange =
+                areAllIntegers ? indices.firstIndex { !(0..<listedCount).contains($0) } : nil
+            if areAllIntegers && firstOutOfRange == nil { return indices }
 
+            // Rule 3.
+            let wrongEnd = ends[firstOutOfRange ?? firstUnlisted]
             let namesNoNode = listedNodes.allSatisfy { $0 == nil }
             if namesNoNode, let name = wrongEnd.nodeName {
                 throw makeError(
@@ -141,6 +143,7 @@ extension GraphJSONParser {
             }
         }
 
+        // Rules 1 and 4.
         var nodes: [Int] = []
         for (end, listed) in zip(ends, listedNodes) {
             let node = if let listed { listed } else { try findOrAddNode(end.nodeName, at: end) }
@@ -148,153 +151,5 @@ extension GraphJSONParser {
         }
         if let firstUnlisted { warnOfUnlistedNodes(after: listedCount, at: ends[firstUnlisted]) }
         return nodes
-    }
-
-    // MARK: Nodes
-
-    /// Returns `nodes` without Cytoscape's frames, and warns if there are any. A frame is drawn
-    /// around other nodes, and has no links: `rack` in `{"data": {"id": "a", "parent": "rack"}}`.
-    private mutating func removingFrames(
-        from nodes: [Element], linkedNames: Set<String>
-    ) -> [Element] {
-        let parentIDs = Set(nodes.compactMap { $0["data"]?["parent"]?.nodeNameWithinLimit })
-        let frameIDs = parentIDs.subtracting(linkedNames)
-        func isFrame(_ node: Element) -> Bool {
-            frameIDs.contains(node["data"]?["id"]?.nodeNameWithinLimit ?? "")
-        }
-
-        guard !frameIDs.isEmpty, let firstFrame = nodes.first(where: isFrame) else { return nodes }
-        let realNodes = nodes.filter { !isFrame($0) }
-        builder.warnings.append(
-            .unlinkedGroups(nodes.count - realNodes.count, line: line(of: firstFrame)))
-        return realNodes
-    }
-
-    /// The number of the first node's keys that `customIDs` tries.
-    private static var maximumIDCandidateCount: Int { 30 }
-    /// The number of characters to which `customIDs` cuts a key.
-    private static var maximumIDKeyLength: Int { 40 }
-
-    /// Returns the ids of the nodes if they are under a key of the program's own, such as `node_id`
-    /// or `mac`; nil if they are not:
-    ///
-    ///     {"nodes": [{"mac": "a"}, {"mac": "b"}], "links": [{"src": "a", "dst": "b"}]}
-    ///
-    /// The key must have a different value for each node. Among such keys, the winner has the most
-    /// values in `linkedNames`, which are the names in `ends`.
-    private static func customIDs(
-        of nodes: [Element], ends: [Element], linkedNames: Set<String>
-    ) -> [String]? {
-        guard let first = nodes.first else { return nil }
-        let hasUsualID = first["id", "key"] != nil || first["data"]?["id"] != nil
-        if hasUsualID { return nil }
-
-        let couldEndsBeIndices = ends.allSatisfy { end in
-            guard let index = end.value.integer else { return false }
-            return nodes.indices.contains(index)
-        }
-        let ownKeys = (first.keys ?? []).prefix(maximumIDCandidateCount)
-            .map { $0.prefix(maximumIDKeyLength).lowercased() }
-
-        var bestIDs: [String]?
-        var bestMatchCount = 0
-        for key in ["name", "label"] + ownKeys {
-            let ids = nodes.compactMap { $0[key]?.nodeNameWithinLimit }
-            let matchCount = ids.count(where: linkedNames.contains)
-            guard Set(ids).count == nodes.count, matchCount > bestMatchCount else { continue }
-
-            // A number such as d3's `group` may match an index by chance.
-            if couldEndsBeIndices {
-                let soundsLikeID =
-                    key.hasSuffix("id") || ["name", "label", "node", "v"].contains(key)
-                guard soundsLikeID, matchCount == linkedNames.count else { continue }
-            }
-            bestIDs = ids
-            bestMatchCount = matchCount
-        }
-        return bestIDs
-    }
-
-    /// Adds nodes with their labels and positions. An entry is a name, such as `"a"`, or an object,
-    /// such as `{"id": "a", "x": 1, "y": 2}`. If there are `names`, they override the entries' own.
-    mutating func readNodes(
-        _ entries: [Element], names: [String]?, isYUpwards: Bool = false
-    ) throws(GraphFileError) {
-        // Without an id, d3 refers to nodes by index, and their titles may repeat.
-        let titles = entries.compactMap { $0["name", "label"]?.nodeNameWithinLimit }
-        let areTitlesUnique = Set(titles).count == entries.count && !titles.contains("")
-
-        func ownName(of entry: Element, at index: Int) -> String? {
-            guard entry.isObject else { return entry.nodeName }
-            let id = entry["id", "key"] ?? entry.fields["id"]
-            if let name = id?.nodeName { return name }
-            return areTitlesUnique ? titles[index] : "\(index)"
-        }
-
-        for (index, entry) in entries.enumerated() {
-            let name = names?[index] ?? ownName(of: entry, at: index)
-            let node = try findOrAddNode(name, at: entry)
-            guard node == index else {
-                throw makeError(
-                    "two nodes are called \((name ?? "").quotedExcerpt): rename one", at: entry)
-            }
-            setNodeAttributes(node, from: entry, isYUpwards: isYUpwards)
-        }
-    }
-
-    /// Sets the label and the position of a node from an entry such as
-    /// `{"label": "Bern", "location": {"latitude": 47, "longitude": 7}}` or `{"pos": [1, 2]}`.
-    mutating func setNodeAttributes(_ node: Int, from entry: Element, isYUpwards: Bool) {
-        guard entry.isObject else { return }
-        let fields = entry.fields
-
-        let labelKeys = ["label", "name", "hostname"]
-        if let label = entry[labelKeys]?.nodeName ?? fields[labelKeys]?.nodeName {
-            builder.setLabel(label, of: node)
-        }
-
-        // A later object overrides the coordinates of an earlier object.
-        var attributes = NodeAttributes()
-        let position = entry["pos", "position"]
-        for object in [fields, entry, entry["location", "coordinates"], position] {
-            for member in object?.scalarMembers ?? [] {
-                attributes.set(member.key, to: member.text)
-            }
-        }
-        if !isYUpwards { attributes.y?.negate() }
-        if let position, position.isArray {
-            attributes.coordinates = position.children.prefix(2).compactMap(\.number)
-        }
-        attributes.applyPosition(node, in: &builder)
-    }
-
-    /// Adds the nodes that a graph only counts, such as node 2 in `{"n": 3, "edges": [[0, 1]]}`.
-    /// Their names are known only if the nodes are numbered from 0 or 1; otherwise it warns.
-    mutating func addUnlinkedNodes(upTo count: Element) throws(GraphFileError) {
-        let namedCount = builder.nodeNames.count
-        guard let total = count.value.integer, total > namedCount else { return }
-
-        let numbers = builder.nodeNames.compactMap { Int($0) }
-        let firstNumber = (numbers.isEmpty || numbers.contains(0)) ? 0 : 1
-        let areNumbered =
-            numbers.count == namedCount
-            && numbers.allSatisfy { $0 >= firstNumber && $0 - firstNumber < total }
-        guard areNumbered else {
-            let problem = "the graph has \(total) nodes, but only \(namedCount) are named"
-            builder.warnings.append(makeError(problem, at: count))
-            return
-        }
-
-        for index in 0..<total { _ = try findOrAddNode("\(firstNumber + index)", at: count) }
-    }
-}
-
-extension JSONElement {
-    /// The object with a node's attributes: a member such as `data`, or else the entry itself.
-    fileprivate var fields: JSONElement {
-        guard let nested = self["data", "attributes", "properties"], nested.isObject else {
-            return self
-        }
-        return nested
     }
 }

@@ -121,10 +121,10 @@ struct GMLParser {
                 node.isGroup = true
                 try readGraph()
             case ("graphics", nil):
-                var point = try readCoordinates(addingTo: NodeAttributes())
+                var drawing = try readCoordinates(addingTo: NodeAttributes())
                 // The y of a drawing grows downwards, except in Gephi.
-                if creator != "gephi" { point.y?.negate() }
-                node.attributes.center = (x: point.x, y: point.y)
+                if creator != "gephi" { drawing.y?.negate() }
+                node.attributes.center = (x: drawing.x, y: drawing.y)
             case ("pos", nil), ("position", nil), ("location", nil):
                 node.attributes = try readCoordinates(addingTo: node.attributes)
             case (_, let text?): node.attributes.set(entry.key, to: text)

@@ -23,6 +23,8 @@ struct ArrowRow {
 
     var nodeCount: Int { nodeWords.count }
 
+    private var lastNodeIndex: Int { arrows.count }
+
     /// The weight, which may be empty, and pairs such as `[delay=5]` or `{'delay': 5}`.
     var attributes: [NeighborList.Attribute] {
         let weight = weightWords.drop { $0 == ":" }.joined()
@@ -37,7 +39,7 @@ struct ArrowRow {
         var name = words.joined(separator: " ")
 
         // A comma or a colon may stand before the weight.
-        let isBeforeWeight = index == arrows.count && !weightWords.isEmpty
+        let isBeforeWeight = index == lastNodeIndex && !weightWords.isEmpty
         if isBeforeWeight && (name.hasSuffix(",") || name.hasSuffix(":")) { name.removeLast() }
 
         let isList = name.hasSuffix(":") || (words.count > 1 && name.contains(","))
@@ -58,9 +60,9 @@ struct ArrowRow {
                 return
             } else if field.hasSuffix(";") {
                 isAfterSemicolon = true
-                if field != ";" { nodeWords[arrows.count].append(String(field.dropLast())) }
+                if field != ";" { nodeWords[lastNodeIndex].append(String(field.dropLast())) }
             } else {
-                nodeWords[arrows.count].append(field)
+                nodeWords[lastNodeIndex].append(field)
             }
         }
     }
@@ -71,10 +73,10 @@ struct ArrowRow {
         let firstWords = nodeWords[0]
         if firstWords.count > 1 && firstWords[1].looksLikeNumber { return }
 
-        let lastWords = nodeWords[arrows.count]
+        let lastWords = nodeWords[lastNodeIndex]
         let start = lastWords.dropFirst().firstIndex { $0.looksLikeNumber || $0 == ":" }
         guard let start else { return }
-        nodeWords[arrows.count] = Array(lastWords[..<start])
+        nodeWords[lastNodeIndex] = Array(lastWords[..<start])
         weightWords = lastWords[start...]
     }
 

@@ -28,9 +28,11 @@ struct KeyedLists {
     /// True for lines such as `a: b`. No edge list looks like this.
     var hasColonAfterNodes: Bool { sign == ":" }
 
-    /// True if the lines cannot be single links with an arrow.
+    /// True if the lines cannot be single links with an arrow: the sign is no arrow, as in `a: b`,
+    /// or an arrow leads to a list, as in `a -> b, c`.
     var hasListNotation: Bool {
-        EdgeListParser.arrows[sign] == nil || (hasCommasOrBrackets && !hasChainedArrows)
+        let isSignAnArrow = EdgeListParser.arrows[sign] != nil
+        return !isSignAnArrow || (hasCommasOrBrackets && !hasChainedArrows)
     }
 
     var direction: NeighborListGraph.Direction {
@@ -50,10 +52,7 @@ struct KeyedLists {
         let haveSameSign = entries.allSatisfy { $0.sign == first.sign || $0.items.isEmpty }
         guard haveSameSign, EdgeListParser.arrows[first.sign] != .backward else { return nil }
         sign = first.sign
-        hasCommasOrBrackets = entries.contains { entry in
-            entry.items.first?.kind == .openingBracket
-                || entry.items.dropLast().contains { $0.kind == .comma && $0.depth == 0 }
-        }
+        hasCommasOrBrackets = entries.contains(where: Self.showsSeveralItems)
 
         let keys = Set(entries.compactMap(\.key))
         for entry in entries {
@@ -63,15 +62,17 @@ struct KeyedLists {
                 NeighborList(node: entry.key ?? "", neighbors: neighbors, line: entry.line))
         }
 
-        shortenKeys(keys)
-        // A single tuple, as in `0: (1, 2)`, is two neighbours, and not one with its weight.
-        if let weighted = lists.withAttachedWeights, !entries.allSatisfy(Self.isEmptyOrOneTuple) {
-            lists = weighted
-        }
-        splitGroups()
+        Self.matchNeighbors(in: &lists, toKeys: keys, of: entries)
     }
 
-    /// Removes the titles at the start of `entries`, and returns those that have words as items.
+    /// Returns true for `a [b c]` and `a: b, c`. A comma at the end of the line does not count.
+    private static func showsSeveralItems(_ entry: KeyedEntry) -> Bool {
+        entry.items.first?.kind == .openingBracket
+            || entry.items.dropLast().contains { $0.kind == .comma && $0.depth == 0 }
+    }
+
+    /// Removes titles such as `Adjacency list:` and `nodes: 5` from the start of `entries`. Returns
+    /// a row for each title that has words after its sign, such as that `5`.
     private static func removeTitles(from entries: inout [KeyedEntry]) -> [TableRow] {
         var titles: [TableRow] = []
         while entries.count > 1, titles.count < RowFileParser.maximumTitleRowCount,
@@ -88,11 +89,6 @@ struct KeyedLists {
     private static func isPlaceholder(_ name: String) -> Bool {
         name.utf8.count <= maximumPlaceholderLength
             && NeighborList.noNeighborPlaceholders.contains(name)
-    }
-
-    private static func isEmptyOrOneTuple(_ entry: KeyedEntry) -> Bool {
-        let items = entry.items.filter { $0.kind != .comma }
-        return items.isEmpty || (items.count == 1 && items[0].text.hasPrefix("("))
     }
 
     // MARK: Neighbours
@@ -123,6 +119,7 @@ struct KeyedLists {
             }
             rest = rest[words.endIndex...]
 
+            // The phrase is one neighbour, as `New York` is, or else each of its words is one.
             let names = Self.names(in: words)
             let phrase = names.joined(separator: " ")
             let mayBeOneName = allowsSpacesInNames && names.count <= Self.maximumWordsInName
@@ -157,6 +154,7 @@ struct KeyedLists {
     private mutating func readAttributes(
         after name: Token, from rest: inout ArraySlice<Token>
     ) -> [NeighborList.Attribute] {
+        // The neighbour is the key of a dictionary if `:`, `=` or `=>` follows.
         let isKey = rest.first?.isMemberSign ?? false
         if isKey {
             hasNestedKeys = true
@@ -170,80 +168,5 @@ struct KeyedLists {
         }
         guard isKey, let weight = rest.popFirst() else { return [] }
         return [("weight", weight.text)]
-    }
-
-    // MARK: Matching keys and neighbours
-
-    /// Shortens keys such as `Node 0` or `Neighbours of A` if the lists have only `0` or `A`.
-    private mutating func shortenKeys(_ keys: Set<String>) {
-        guard keys.count > 1, !Self.hasNeighbor(among: keys, in: lists) else { return }
-
-        let shortKeys = Self.withoutCommonEnds(lists.map(\.node))
-        let shortKeySet = Set(shortKeys)
-        let areNeighbors =
-            Self.hasNeighbor(among: shortKeySet, in: lists)
-            || Self.hasNeighbor(among: shortKeySet, in: lists.withAttachedWeights ?? [])
-        guard areNeighbors else { return }
-
-        for index in lists.indices { lists[index].node = shortKeys[index] }
-    }
-
-    private static func hasNeighbor(among names: Set<String>, in lists: [NeighborList]) -> Bool {
-        lists.contains { list in
-            list.neighbors.contains {
-                $0.name.utf8.count <= GraphBuilder.maximumNameLength && names.contains($0.name)
-            }
-        }
-    }
-
-    /// Returns the keys without the start and the end that all of them share.
-    private static func withoutCommonEnds(_ keys: [String]) -> [String] {
-        let scalars = keys.map { Array($0.unicodeScalars) }
-        let prefixLength = commonPrefixLength(of: scalars)
-        let remainders = scalars.map { Array($0.dropFirst(prefixLength)) }
-        let suffixLength = commonPrefixLength(of: remainders.map { $0.reversed() })
-        return remainders.map { String(String.UnicodeScalarView($0.dropLast(suffixLength))) }
-    }
-
-    /// Returns the length of the start that all `texts` share. It ends before any digit, and before
-    /// the last character of any text.
-    private static func commonPrefixLength(of texts: [[Unicode.Scalar]]) -> Int {
-        let lengths = texts.map { text in
-            let shared = zip(text.dropLast(), texts[0]).prefix { own, other in
-                own == other && !("0"..."9").contains(own)
-            }
-            return shared.count
-        }
-        return lengths.min() ?? 0
-    }
-
-    /// Splits the tuples and phrases that are several nodes.
-    private mutating func splitGroups() {
-        let keys = Set(lists.map(\.node))
-        let areKeysTuples = lists.first?.node.tupleComponents != nil
-        for index in lists.indices {
-            lists[index].neighbors = lists[index].neighbors.flatMap { neighbor in
-                let members = Self.members(
-                    of: neighbor.name, keys: keys, splitsTuples: !areKeysTuples)
-                return members?.map { NeighborList.Neighbor($0) } ?? [neighbor]
-            }
-        }
-    }
-
-    /// Returns the nodes in a group such as `(b, c)` or `b c`; nil if `name` is one node.
-    private static func members(
-        of name: String, keys: Set<String>, splitsTuples: Bool
-    ) -> [String]? {
-        let maximumLength = GraphBuilder.maximumNameLength + "()".utf8.count
-        guard name.utf8.count <= maximumLength, name.utf8.contains(where: " (".utf8.contains),
-            !keys.contains(name)
-        else { return nil }
-
-        if splitsTuples, let tuple = name.tupleComponents, tuple.prefix.isEmpty {
-            return tuple.parts
-        }
-        let words = name.split(separator: " ").map(String.init)
-        let areNodes = words.allSatisfy { keys.contains($0) || $0.looksLikeNumber }
-        return areNodes ? words : nil
     }
 }

@@ -16,7 +16,7 @@ struct NeighborListGraph {
         /// connected. networkx writes undirected graphs in this way, and a directed reading would
         /// leave nodes unreachable.
         case inferredFromConnectivity
-        /// Both ways if all links are on one side of the diagonal.
+        /// Both ways if all links are on one side of the adjacency matrix's diagonal.
         case bothWaysIfTriangular
     }
 

@@ -1,0 +1,106 @@
+/// Corrects the names in neighbour lists, so that a node has the same name as a neighbour and as a
+/// *key*, the owner of a list. For example, the key in `Node 0: 1, 2` is the neighbour `0` in
+/// `Node 1: 0`.
+extension KeyedLists {
+    /// Corrects `lists`, which were read from `entries`, in three steps:
+    ///
+    /// 1. Keys lose the words that neighbours lack: `Node 0` becomes `0`.
+    /// 2. Neighbours lose the weights that are attached to their names: `b(3)` becomes `b`.
+    /// 3. A neighbour that is several nodes is split: `(1, 2)` becomes `1` and `2`.
+    static func matchNeighbors(
+        in lists: inout [NeighborList], toKeys keys: Set<String>, of entries: [KeyedEntry]
+    ) {
+        shortenKeys(keys, in: &lists)
+
+        // A single tuple, as in `0: (1, 2)`, is two neighbours, and not one with its weight.
+        if let weighted = lists.withAttachedWeights, !entries.allSatisfy(isEmptyOrOneTuple) {
+            lists = weighted
+        }
+
+        splitGroups(in: &lists)
+    }
+
+    private static func isEmptyOrOneTuple(_ entry: KeyedEntry) -> Bool {
+        let items = entry.items.filter { $0.kind != .comma }
+        return items.isEmpty || (items.count == 1 && items[0].text.hasPrefix("("))
+    }
+
+    // MARK: Keys
+
+    /// Shortens keys such as `Node 0` or `Neighbours of A` if the lists have only `0` or `A`.
+    private static func shortenKeys(_ keys: Set<String>, in lists: inout [NeighborList]) {
+        guard keys.count > 1, !hasNeighbor(among: keys, in: lists) else { return }
+
+        let shortKeys = withoutCommonEnds(lists.map(\.node))
+        let shortKeySet = Set(shortKeys)
+        let areNeighbors =
+            hasNeighbor(among: shortKeySet, in: lists)
+            || hasNeighbor(among: shortKeySet, in: lists.withAttachedWeights ?? [])
+        guard areNeighbors else { return }
+
+        for index in lists.indices { lists[index].node = shortKeys[index] }
+    }
+
+    private static func hasNeighbor(among names: Set<String>, in lists: [NeighborList]) -> Bool {
+        lists.contains { list in
+            list.neighbors.contains {
+                $0.name.utf8.count <= GraphBuilder.maximumNameLength && names.contains($0.name)
+            }
+        }
+    }
+
+    /// Returns the keys without the start and the end that all of them share.
+    private static func withoutCommonEnds(_ keys: [String]) -> [String] {
+        let scalars = keys.map { Array($0.unicodeScalars) }
+        let prefixLength = commonPrefixLength(of: scalars)
+        let remainders = scalars.map { Array($0.dropFirst(prefixLength)) }
+        let suffixLength = commonPrefixLength(of: remainders.map { $0.reversed() })
+        return remainders.map { String(String.UnicodeScalarView($0.dropLast(suffixLength))) }
+    }
+
+    /// Returns the length of the start that all `texts` share. It ends before any digit, and before
+    /// the last character of any text.
+    private static func commonPrefixLength(of texts: [[Unicode.Scalar]]) -> Int {
+        let lengths = texts.map { text in
+            let shared = zip(text.dropLast(), texts[0]).prefix { own, other in
+                own == other && !("0"..."9").contains(own)
+            }
+            return shared.count
+        }
+        return lengths.min() ?? 0
+    }
+
+    // MARK: Groups
+
+    /// Splits the tuples and phrases that are several nodes, as in `0: (1, 2)`. A tuple stays whole
+    /// if the keys are tuples too, as in `(0, 0): (0, 1), (1, 0)`.
+    private static func splitGroups(in lists: inout [NeighborList]) {
+        let keys = Set(lists.map(\.node))
+        let areKeysTuples = lists.first?.node.tupleComponents != nil
+        for index in lists.indices {
+            lists[index].neighbors = lists[index].neighbors.flatMap { neighbor in
+                let members = Self.members(
+                    of: neighbor.name, keys: keys, splitsTuples: !areKeysTuples)
+                return members?.map { NeighborList.Neighbor($0) } ?? [neighbor]
+            }
+        }
+    }
+
+    /// Returns the nodes in a group such as `(b, c)` or `b c`; nil if `name` is one node.
+    private static func members(
+        of name: String, keys: Set<String>, splitsTuples: Bool
+    ) -> [String]? {
+        let maximumLength = GraphBuilder.maximumNameLength + "()".utf8.count
+        guard name.utf8.count <= maximumLength else { return nil }
+
+        let hasSpaceOrParenthesis = name.utf8.contains(where: " (".utf8.contains)
+        guard hasSpaceOrParenthesis, !keys.contains(name) else { return nil }
+
+        if splitsTuples, let tuple = name.tupleComponents, tuple.prefix.isEmpty {
+            return tuple.parts
+        }
+        let words = name.split(separator: " ").map(String.init)
+        let areNodes = words.allSatisfy { keys.contains($0) || $0.looksLikeNumber }
+        return areNodes ? words : nil
+    }
+}
