@@ -2,9 +2,15 @@ import Lessons
 import Text
 
 /// Taking apart one line of a list: `1. Ada - link n0 n6` has the name `Ada` and a solution.
+///
+/// A solution is a list of *moves*, such as `link n0 n6`. They are part of a *command*, as in
+/// `shortcut --solution 'link n0 n6'`, or else they are *bare*. A *label* is the text before a
+/// colon, such as `Ada` in `Ada: link n0 n6`.
 extension SolutionScanner {
     /// The length of the start of a line that is searched for names and labels before bare moves.
     private static let maxLengthBeforeMoves = 200
+    /// The number of characters that are examined to decide whether a move begins with them.
+    private static var examinedMoveLength: Int { 100 }
 
     // MARK: Solutions
 
@@ -19,26 +25,31 @@ extension SolutionScanner {
     /// `Ada link n0 n6` and `Ada: final: link n0 n6`.
     func bareMoves(inLine line: String) -> Match? {
         // The last label counts, because it may name the puzzle.
-        var label = ""
-        var moves = line
-        while let labeled = LabeledText(moves),
-            line.utf8.count - moves.utf8.count < Self.maxLengthBeforeMoves
-        {
-            label = labeled.label
-            moves = labeled.text
-        }
+        let (label, textAfterLabel) = Self.splitAtLastLabel(line)
+        let moves = label.isEmpty ? movesAfterOptionalName(in: line) : textAfterLabel
+        guard let moves else { return nil }
 
-        if label.isEmpty {
-            guard let unlabeledMoves = movesAfterOptionalName(in: line) else { return nil }
-            moves = unlabeledMoves
-        }
-
-        // A sentence may have a word such as "link", too.
+        // A sentence may have a word such as "link", too. So moves need a digit, as in `n6`, or
+        // some puzzle must accept them.
         guard moves.contains(where: \.isNumber) || isAttempt(moves) else { return nil }
         guard let solution = bareSolution(in: moves, below: label) else { return nil }
 
         let startOfMoves = line.firstRange(of: moves)?.lowerBound ?? line.startIndex
         return Match(textBefore: String(line[..<startOfMoves]), solution: solution, textAfter: "")
+    }
+
+    /// Returns `final` and `link n0 n6` for `Ada: final: link n0 n6`. The label is empty if the
+    /// line has none.
+    private static func splitAtLastLabel(_ line: String) -> (label: String, text: String) {
+        var label = ""
+        var rest = line
+        while let labeled = LabeledText(rest),
+            line.utf8.count - rest.utf8.count < maxLengthBeforeMoves
+        {
+            label = labeled.label
+            rest = labeled.text
+        }
+        return (label, rest)
     }
 
     /// Returns the text from the first move to the end of its cell: `link n0 n6` for
@@ -54,16 +65,20 @@ extension SolutionScanner {
         return line[start...].prefix { $0 != "|" && $0 != "\t" }.trimmed
     }
 
+    /// Returns true at the `l` of `Ada link n0 n6`, and at the `1` of `1. link n0 n6`.
     private func isStartOfMove(_ index: String.Index, in line: String) -> Bool {
         if let previous = line[..<index].last {
             let beginsWord = previous.isWhitespace || ",;|".contains(previous)
             guard beginsWord else { return false }
         }
 
-        let rest = String(line[index...].prefix(100))
+        let rest = String(line[index...].prefix(Self.examinedMoveLength))
         guard beginsWithMove(rest) else { return false }
+        if index == line.startIndex { return true }
+
         // Within the line, a number is part of the name: "Group 1. link n0 n6".
-        return index == line.startIndex || rest.withoutListMarker == rest
+        let beginsWithListMarker = rest.withoutListMarker != rest
+        return !beginsWithListMarker
     }
 
     // MARK: Names and labels

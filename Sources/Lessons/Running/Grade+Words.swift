@@ -13,17 +13,18 @@ extension Grade.Finding {
         }
 
         let limit = condition.limit(in: readings)
-        let bound = condition.relation.words + quantity.valuePhrase(for: limit, distinctFrom: value)
+        let requirement =
+            condition.relation.words + quantity.valuePhrase(for: limit, distinctFrom: value)
         if isNeverReached {
             let fact = "A value never reaches some nodes."
-            return isMet ? fact : "\(fact) The time must be \(bound)."
+            return isMet ? fact : "\(fact) The time must be \(requirement)."
         }
 
         let measured = quantity.valuePhrase(for: value, distinctFrom: limit)
         let fact = "The \(quantity.noun) is \(measured)"
-        guard isMet else { return "\(fact), but must be \(bound)." }
+        guard isMet else { return "\(fact), but must be \(requirement)." }
         if condition.relation == .equal { return "\(fact), as required." }
-        return "\(fact), and must be \(bound)."
+        return "\(fact), and must be \(requirement)."
     }
 
     /// The measured side in few words: `added links: 3`.
@@ -66,6 +67,7 @@ extension Quantity {
     ///     mean hops             mean number of hops
     ///     bytes per broadcast   traffic per broadcast
     package var noun: String {
+        // A single metric is its own only operand, unlike `max / median`.
         let isExpression = operands != [self]
         if isExpression { return "value of \(title)" }
         if metric.unit == .bytes { return title.replacing("bytes", with: "traffic") }

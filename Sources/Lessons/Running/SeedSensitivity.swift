@@ -92,12 +92,18 @@ package struct SeedSensitivity: Sendable {
     ///     a text
     package var mistakes: [LessonError] {
         claims.filter { dependsOnSeed($0) && !$0.isLimitedToShownRun }.map { claim in
-            let (subject, advice) =
+            let subject =
                 switch claim.kind {
-                case .run: ("the chapter runs", "'in this run' in a text")
-                case .answer: ("the marked answer holds", "'in this run' in the question")
-                case .solution: ("the solution meets the goal", "'in these runs' in a text")
-                case .check, .number: ("'\(claim.text)' holds", "'in this run' in a text")
+                case .run: "the chapter runs"
+                case .answer: "the marked answer holds"
+                case .solution: "the solution meets the goal"
+                case .check, .number: "'\(claim.text)' holds"
+                }
+            let advice =
+                switch claim.kind {
+                case .answer: "'in this run' in the question"
+                case .solution: "'in these runs' in a text"
+                case .run, .check, .number: "'in this run' in a text"
                 }
             let seeds = "\(claim.passingSeedCount) of \(seedCount.withNoun("seed"))"
             return LessonError(
