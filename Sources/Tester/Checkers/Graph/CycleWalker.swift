@@ -1,8 +1,20 @@
-/// A breadth-first search for the shortest cycle of a form through a given edge.
+/// A breadth-first search for the shortest cycle through a given edge, in the dependency graph of
+/// transactions.
 ///
-/// The search starts at the edge's target, and ends when it returns to the edge's source. Some
-/// forms restrict the sequence of anti-dependencies (`readWrite` edges), so it visits *states*: a
-/// node together with a summary of the anti-dependencies on the path to it.
+/// The search starts at the edge's target, and ends when it returns to the edge's source. The cycle
+/// must have a given *form*, one of Adya's and Elle's anomalies. Forms differ in their
+/// *anti-dependencies* (`readWrite` edges):
+///
+///     G0, G1c         none
+///     G-single        only the given edge
+///     G-nonadjacent   several, no two of them adjacent
+///     G2              the given edge and the next, and perhaps more
+///
+/// So the search visits *states*: a node together with a summary of the anti-dependencies on the
+/// path to it.
+///
+/// A dependency may pass through auxiliary nodes, which are no transactions. Its further edges have
+/// the kind `continuation`, and do not add to the length of the cycle.
 struct CycleWalker {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge
@@ -40,7 +52,7 @@ struct CycleWalker {
 
     /// Returns the shortest cycle of `form` that starts with `first` and has fewer than `limit`
     /// transactions; nil if there is none, if the shortest way back repeats a transaction, or if
-    /// the budget runs out.
+    /// the budget runs out. The way back has only edges of `kinds`.
     mutating func findShortestCycle(
         _ form: Cycle.Form, from first: Edge, kinds: Kinds, shorterThan limit: Int
     ) -> Cycle? {
@@ -52,6 +64,7 @@ struct CycleWalker {
         var length = 1
         while !layer.isEmpty, length < limit {
             var nextLayer: [State] = []
+            // The layer may grow during this loop, so `for` would miss states.
             var index = 0
             while index < layer.count {
                 let state = layer[index]
@@ -137,12 +150,17 @@ extension Cycle.Form {
     fileprivate func flags(_ flags: PathFlags, after kind: DependencyGraph.Kinds) -> PathFlags? {
         switch self {
         case .g0, .g1c, .gSingle:
+            // The search's `kinds` already leave out the edges that these forms forbid.
             return []
 
         case .gNonadjacent:
             if kind == .continuation { return flags }
+
+            // An edge that is no anti-dependency clears `endsWithAntiDependency`.
             guard kind == .readWrite else { return flags.intersection(.hasSecondAntiDependency) }
-            if flags.contains(.endsWithAntiDependency) { return nil }
+
+            let wouldBeAdjacent = flags.contains(.endsWithAntiDependency)
+            if wouldBeAdjacent { return nil }
             return PathFlags.endsWithAntiDependency.union(.hasSecondAntiDependency)
 
         case .g2:

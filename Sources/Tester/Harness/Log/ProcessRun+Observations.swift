@@ -4,14 +4,16 @@ import Workloads
 /// Gathers the observations for the report at the end of a run, while the nodes are still alive.
 ///
 /// An *observation* is a fact that names no cause, such as `the final reads lack values: 3 of 10 at
-/// n0, 2 at n1, 2 at n2`. A *stall* is a node that has stopped answering some type of request.
+/// n0, 2 at n1, 2 at n2`. A *stall* is a node that has stopped answering some type of request. A
+/// *stopped sender* has stopped sending some type of message, although clients kept it busy.
 extension ProcessRun {
     /// Returns the observations that explain the result in `record`, in report order. A passing run
     /// has none, except about endless retransmissions.
     func observe(_ diagnosis: Diagnosis, in record: TestRecord) -> [Observation] {
         let stalls = isPastSetup ? diagnosis.stalls(among: runningNodes) : []
         var symptoms = diagnosis.observations(of: stalls)
-        // Values cannot reach a node that has exited, whatever the other nodes do.
+        // A run is judged only if it reached its end and no node exited. Otherwise missing values
+        // prove nothing: they cannot reach a node that has exited, whatever the other nodes do.
         if record.isJudged {
             symptoms += diagnosis.observationsOfMissingValues()
             if let refusals = diagnosis.observationOfRefusals() { symptoms.append(refusals) }
@@ -39,17 +41,8 @@ extension ProcessRun {
     private func observeFailure(
         _ diagnosis: Diagnosis, stalls: [Diagnosis.Stall], isPartial: Bool
     ) -> [Observation] {
-        let silentNodes = stalls.filter { $0.lastMessage != nil }.map(\.node)
-        let otherNodes = runningNodes.filter { !silentNodes.contains($0) }
-        let stoppedSenders = diagnosis.stoppedSenders(among: otherNodes)
-
-        let stuckIndices: [Int]
-        if isPastSetup {
-            let stuckNames = stalls.map(\.node) + stoppedSenders.map(\.node)
-            stuckIndices = stuckNames.compactMap(plan.nodeNames.firstIndex)
-        } else {
-            stuckIndices = Array(monitor.timeoutCounts.keys)
-        }
+        let stoppedSenders = diagnosis.stoppedSenders(among: nodesThatStillSend(despite: stalls))
+        let stuckIndices = indicesOfStuckNodes(stalls: stalls, stoppedSenders: stoppedSenders)
 
         let stuckOrExitedIndices = stuckIndices + monitor.exitsByNode.keys
         var found = stderrObservations(ofNodesAt: stuckOrExitedIndices, isFailure: true)
@@ -70,6 +63,23 @@ extension ProcessRun {
         return found
     }
 
+    /// Returns the running nodes, except those whose stall already says that they send nothing.
+    private func nodesThatStillSend(despite stalls: [Diagnosis.Stall]) -> [String] {
+        // A stall has a `lastMessage` only if its node has been silent since then.
+        let silentNodes = stalls.filter { $0.lastMessage != nil }.map(\.node)
+        return runningNodes.filter { !silentNodes.contains($0) }
+    }
+
+    /// Returns the nodes that have stalled or stopped sending. During the setup, it returns those
+    /// that have let a request time out.
+    private func indicesOfStuckNodes(
+        stalls: [Diagnosis.Stall], stoppedSenders: [Diagnosis.StoppedSender]
+    ) -> [Int] {
+        guard isPastSetup else { return Array(monitor.timeoutCounts.keys) }
+        let names = stalls.map(\.node) + stoppedSenders.map(\.node)
+        return names.compactMap(plan.nodeNames.firstIndex)
+    }
+
     /// Returns the observations on endless retransmissions and, after a message storm or a missed
     /// limit, on the number of messages.
     private func observeTraffic(_ diagnosis: Diagnosis, in record: TestRecord) -> [Observation] {
@@ -80,9 +90,8 @@ extension ProcessRun {
             found.append(retransmission)
         }
 
-        let areCostsRelevant =
-            monitor.hasMessageStorm
-            || (record.exitStatus == 0 && !record.judgement.exceededLimits.isEmpty)
+        let isValidButOverLimit = record.exitStatus == 0 && !record.judgement.exceededLimits.isEmpty
+        let areCostsRelevant = monitor.hasMessageStorm || isValidButOverLimit
         if areCostsRelevant, let costs = diagnosis.observationOfCosts() { found.append(costs) }
         return found
     }

@@ -4,6 +4,9 @@ import Engine
 ///
 /// An *audit* gives each message a role, which the report shows as in `160 messages per value: 24
 /// useful, 24 sent back, …`. For that, it must know in which fields the messages carry values.
+///
+/// The fields are right if they *explain the reads*: the values that nodes show to clients were
+/// seen on their way there. A value that a node shows without that is *hidden*.
 extension TestRun {
     /// Returns where the messages went; nil if there are none, or if the run has no values.
     func trafficFindings(_ diagnosis: Diagnosis) -> TrafficFindings? {
@@ -12,6 +15,8 @@ extension TestRun {
 
         var findings = TrafficFindings(hasHiddenValues: !messageReader.hiddenValues.isEmpty)
         var audit = messageReader.audit
+
+        // If the known fields do not explain the reads, try those that the diagnosis has inferred.
         if !messageReader.explainsShownValues {
             // After Ctrl-C, there is no time to search all messages for values.
             guard !record.isPartial else { return nil }
@@ -50,14 +55,17 @@ extension TestRun {
         return reader.explainsShownValues ? reader.audit : nil
     }
 
-    /// Returns the advisor for the run's challenge or, without one, for the last that it has
-    /// missed; nil unless the design of valid nodes is to blame.
+    /// Returns the advisor for the limits of the run's challenge or, without one, of the last
+    /// challenge that it has missed. Returns nil unless the nodes are correct, and miss a limit
+    /// because of their design.
     private func advisor(for audit: TrafficAudit) -> CostAdvisor? {
         let judgement = record.judgement
         guard let cause = judgement.cause, cause.kind.isMissedLimit,
             let limits = judgement.decisiveResults.last?.limits
         else { return nil }
 
+        // If the nodes waited for CPUs and values already take at most two hops, the machine is to
+        // blame for high latencies.
         let isOnlySlow = judgement.exceededLimits.allSatisfy(\.metric.isTime)
         let hasPathsAsShortAsAStar = audit.deliveries.maxHops <= 2
         let isDueToMachine = record.isCPUStarved && isOnlySlow && hasPathsAsShortAsAStar

@@ -60,12 +60,14 @@ final class LocalMachine: Machine {
         // Writing to an exited program then fails with EPIPE instead of killing this process.
         _ = signal(SIGPIPE, SIG_IGN)
         reaper = try ProcessReaper(name: name)
+        // Raise the limit of open files, since each program needs two pipes.
         program_allow_many_streams()
         self.isLowPriority = isLowPriority
 
         systemObstacle = usesVirtualTime ? VirtualClock.systemObstacle : nil
         virtualClock = usesVirtualTime && systemObstacle == nil ? VirtualClock() : nil
-        // Pacing must be enabled before the programs start.
+        // A clock can be slowed down only if it got a speed before the programs started. The speed
+        // nil still skips all idle time.
         if isPaced { virtualClock?.setSpeed(thousandths: nil) }
 
         processes = Array(repeating: nil, count: count)
@@ -93,6 +95,10 @@ final class LocalMachine: Machine {
 
     func setStalling(_ isOn: Bool) { virtualClock?.setStalling(isOn) }
 
+    /// Lets the programs run although virtual time may be held back. This must precede any input or
+    /// signal to them.
+    private func letProgramsReact() { virtualClock?.release() }
+
     // MARK: Inspection
 
     func takeLongestCPUWait() -> TimeSpan {
@@ -108,6 +114,8 @@ final class LocalMachine: Machine {
         threads(of: nodeIndex).map(\.cpuWait).max() ?? .zero
     }
 
+    /// Counts only threads that are *starved*: they are runnable, and have waited over three times
+    /// as long as they have run.
     func starvedCPUWait(of nodeIndex: Int) -> TimeSpan {
         let starved = threads(of: nodeIndex).filter { thread in
             thread.isRunnable
@@ -127,7 +135,7 @@ final class LocalMachine: Machine {
         // Skipping time would let time-outs expire while the programs print their stacks.
         let realTimeSpeed = 1_000
         virtualClock?.setSpeed(thousandths: realTimeSpeed)
-        virtualClock?.release()
+        letProgramsReact()
         return StackRequest.perform(requests, on: self, within: stackDumpTimeout)
     }
 
@@ -135,7 +143,7 @@ final class LocalMachine: Machine {
 
     func start(_ command: [String], at nodeIndex: Int, errorPath: String) throws(ProgramFailure) {
         processes[nodeIndex] = nil
-        virtualClock?.release()
+        letProgramsReact()
         let errors = try Self.openErrors(at: errorPath)
         defer { try? errors.close() }
 
@@ -164,7 +172,7 @@ final class LocalMachine: Machine {
 
     func send(_ signal: ProgramSignal, to nodeIndex: Int) {
         guard let process = processes[nodeIndex] else { return }
-        virtualClock?.release()
+        letProgramsReact()
         switch signal {
         case .kill: process.signalGroup(SIGKILL)
         case .pause: process.signalGroup(SIGSTOP)
@@ -179,7 +187,8 @@ final class LocalMachine: Machine {
 
         // The program's children may still be running.
         process.signalGroup(SIGKILL)
-        reaper.setGroup(0, at: nodeIndex)
+        let noGroup: pid_t = 0
+        reaper.setGroup(noGroup, at: nodeIndex)
         return Termination(status: status)
     }
 
@@ -217,6 +226,7 @@ final class LocalMachine: Machine {
         }
     }
 
+    /// Returns the number of bytes read: 0 at the end of the output, nil if there is nothing yet.
     func read(from nodeIndex: Int, into buffer: inout [UInt8]) -> Int? {
         guard let process = processes[nodeIndex] else { return 0 }
         return try? FileDescriptor(rawValue: process.output).read(into: &buffer)
@@ -227,9 +237,10 @@ final class LocalMachine: Machine {
         return stream_has_unread_bytes(process.input)
     }
 
+    /// Returns the number of bytes that the pipe took; nil if the program has closed its input.
     func write(_ line: [UInt8], from start: Int, to nodeIndex: Int) -> Int? {
         guard let process = processes[nodeIndex] else { return nil }
-        virtualClock?.release()
+        letProgramsReact()
         do {
             return try FileDescriptor(rawValue: process.input).write(line, from: start)
         } catch {

@@ -48,7 +48,7 @@ extension ProcessRun {
     ///
     /// The advice is the first of these that applies:
     ///
-    /// 1. During the start, the program's file has a flaw.
+    /// 1. During the start, the program's file has a flaw, such as being empty.
     /// 2. During the start, the program missed a file whose path may be relative.
     /// 3. Its last error says that it does not know the type of a reply.
     /// 4. A node must not end.

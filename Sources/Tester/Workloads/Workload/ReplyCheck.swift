@@ -15,7 +15,7 @@ package enum ReplyCheck: Sendable {
 }
 
 extension MaelstromWorkload {
-    /// Checks the reply to a request of this type as Maelstrom does: it must have exactly the
+    /// Checks the reply to a request of `type` as Maelstrom does: it must have exactly the
     /// fields of its type.
     package func check(_ reply: JSONObject, to type: String) -> ReplyCheck {
         if reply["type"] == "error" {
@@ -106,7 +106,8 @@ private struct ReplySchema {
                 + "do not send the request's fields back.")
     }
 
-    /// Returns a remark if a key's list in a poll begins without integer offsets; otherwise nil.
+    /// Returns a remark if a key's list in the reply to Kafka's `poll` begins without integer
+    /// offsets; otherwise nil.
     ///
     ///     {"7": [["0", 3]]}     the first offset is not a whole number
     ///     {"7": [3, 8]}         the first message is not in a pair
