@@ -17,7 +17,8 @@ extension Explanation {
         let carrier: Carrier
         let start: ValueJourney.Learning
         let end: ValueJourney.Learning
-        /// The link's mean latency if the message arrived when its receiver resumed; else nil.
+        /// The link's mean latency, if the message arrived only when its paused receiver resumed.
+        /// Any longer flight then counts as the pause. Nil for other messages.
         var latencyBeforePause: TimeSpan?
 
         var senderLearnedAt: Instant { start.at }

@@ -14,6 +14,8 @@ import Text
 ///     valid runs                     3         3         0                   -
 ///
 /// With more than two contenders, there is only a table of metrics, with the mean of each.
+///
+/// A *heat* is the runs of both contenders with one seed.
 extension RaceReport {
     /// The width of the first column in the tables of two contenders.
     fileprivate static var titleWidth: Int { 22 }
@@ -66,7 +68,7 @@ extension RaceReport {
 
     /// The metrics that get a row. A latency's argument is its quantile, so 1 is the maximum.
     var tableMetrics: [Metric] {
-        let recorded = heats.flatMap { [$0.a, $0.b] }.protocolMetrics.filter { $0.unit == .real }
+        let recorded = heats.flatMap { [$0.a, $0.b] }.protocolMetrics.filter(Self.isRecorded)
         guard a.scenario.hasClients else { return [.messages, .bytes] + recorded }
 
         var metrics = [Metric.messagesPerOperation, .messagesPerBroadcast, .bytesPerOperation]
@@ -81,10 +83,14 @@ extension RaceReport {
         let bothEndAtConvergence = a.scenario.endsAtConvergence && b.scenario.endsAtConvergence
         if bothEndAtConvergence, comparison(by: .rounds).a.mean != nil { metrics.append(.rounds) }
 
-        let hasInvalidRuns = verdict.complete.count < 2
+        let validSides = verdict.complete
+        let hasInvalidRuns = validSides.count < 2
         if hasInvalidRuns { metrics += [.reachedShare, .lost, .incomplete] }
         return metrics + recorded
     }
+
+    /// Returns true for a number that a user's protocol records, which its unit shows.
+    private static func isRecorded(_ metric: Metric) -> Bool { metric.unit == .real }
 
     /// Returns the number of valid runs; a dash if all `outcomes` ended early.
     private static func validCell(of outcomes: [RunOutcome]) -> String {
@@ -107,7 +113,7 @@ extension RaceReport {
         let headings = [columnName(of: .a), columnName(of: .b), "A - B", "± 95 %", "A/B"]
         var lines = [Self.row(meansText ?? "", headings, better: "better")]
         for metric in tableMetrics {
-            lines.append(metric.unit == .real ? row(ofRecorded: metric) : row(of: metric))
+            lines.append(Self.isRecorded(metric) ? row(ofRecorded: metric) : row(of: metric))
         }
         lines.append(validRunsRow)
         return lines

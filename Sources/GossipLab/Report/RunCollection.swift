@@ -39,7 +39,8 @@ struct RunCollection {
     /// The index in `combinations` for each scenario with seed 0. Scenarios whose scripts differ
     /// only in their words share an index.
     private var combinationIndices: [Scenario: Int] = [:]
-    /// The index in `namedSweeps` for each `SweepOutline.runSetKey`.
+    /// The index in `namedSweeps` for each `runSetKey`, which is equal for sweeps with the same
+    /// runs.
     private var sweepIndices: [String: Int] = [:]
     /// The presets and the challenges that were named, by the indices of their combinations.
     private var presets: [Int: String] = [:]
@@ -100,7 +101,7 @@ struct RunCollection {
         scannedFiles[fileIndex].combinationIndices.insert(combinationIndex)
         if let challenge = run.challenge { challenges[combinationIndex] = challenge }
 
-        // Only a line that names its sweep has a job.
+        // Only a line that names its sweep has a job, which is the run's place in that sweep.
         guard let job = run.job else { return }
         if let preset = job.preset { presets[combinationIndex] = preset }
         let sweepIndex = register(sweep: job.outline)
