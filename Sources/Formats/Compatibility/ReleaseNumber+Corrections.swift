@@ -5,6 +5,16 @@ import Engine
 /// Unlike a `LegacyModel`, the earlier behaviour cannot be selected, so a replay can only warn:
 ///
 ///     the protocol was corrected after version 0.11.0, so details may differ
+///
+/// These releases have corrected the following runs:
+///
+///     0.12   protocol   durable nodes with version vectors; retries of single values
+///            --do       a script that depends on the seed, in a series of runs
+///     0.13   protocol   a switch to Plumtree during the run
+///            --do       faults that last beyond the script's last command
+///     0.14   protocol   a hub that repairs with version vectors
+///
+/// A *script* is the commands of `--do`. `self` is the release that stored the run.
 extension ReleaseNumber {
     /// Returns a notice if `run` may have other events today, because of a correction after this
     /// release; otherwise nil.
@@ -21,34 +31,40 @@ extension ReleaseNumber {
         return hasOutdatedScript ? "the effect of '--do' was \(ending)" : nil
     }
 
-    /// Returns true if a later release has corrected the cost of the protocol of `stage`.
-    private func hasOutdatedProtocol(in stage: Scenario) -> Bool {
-        let spreading = stage.broadcastProtocol
+    /// Returns true if a later release has corrected the protocol of `scenario`, which is the run's
+    /// scenario at its start or after a change of protocol.
+    private func hasOutdatedProtocol(in scenario: Scenario) -> Bool {
+        let spreading = scenario.broadcastProtocol
 
         // These runs differ if the hub makes large repairs, or if replies are lost or late.
-        let budgetsRepairs = spreading.rule == .hub && spreading.antiEntropy?.usesVectors == true
-        if budgetsRepairs { return self < ReleaseNumber(0, 14) }
+        let isHubWithVectors = spreading.rule == .hub && spreading.antiEntropy?.usesVectors == true
+        if isHubWithVectors { return self < ReleaseNumber(0, 14) }
 
         // These differ if a durable node restarts more than once, or if `acked-flood` gets a new
         // value while a retry is due.
-        let keepsSequenceNumbers = spreading.keepsVersionVectors && stage.hasDurableNodes
+        let hasDurableVectors = spreading.keepsVersionVectors && scenario.hasDurableNodes
         let retriesOnTimer = spreading.singleRetryInterval != nil
-        return (keepsSequenceNumbers || retriesOnTimer) && self < ReleaseNumber(0, 12)
+        return (hasDurableVectors || retriesOnTimer) && self < ReleaseNumber(0, 12)
     }
 }
 
 extension PlannedRun {
-    /// True if Plumtree may get the values that another protocol still has in flight.
+    /// True if the run switches from another protocol to Plumtree, which may then get the values
+    /// that are still in flight.
     fileprivate var switchesToPlumtree: Bool {
         let isPlumtree = scenariosPerProtocol.map {
             $0.broadcastProtocol.rule.name == DisseminationRule.plumtree().name
         }
-        let otherThenPlumtree = [false, true]
-        return isPlumtree.contains(otherThenPlumtree)
+        return zip(isPlumtree, isPlumtree.dropFirst()).contains { before, after in
+            !before && after
+        }
     }
 
-    /// True if the first seed of a series decided something that the script's text does not show:
-    /// the node of the first value, or whether two edits of a random topology cancel each other.
+    /// True if the script leaves a choice to the seed, which the first seed of a series made for
+    /// all its runs before release 0.12. The seed decides:
+    ///
+    /// - the node that gets the first value, if random nodes crash at the start;
+    /// - whether an edit of a random topology and the opposite edit cancel each other.
     fileprivate var hasScriptDecidedByFirstSeed: Bool {
         let commands = scenario.script?.steps.map(\.command) ?? []
         return commands.contains { command in

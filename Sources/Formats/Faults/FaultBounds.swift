@@ -15,7 +15,7 @@ struct FaultBounds {
     /// The names of the nodes in errors.
     var nodeNames = NodeNames()
     /// True if one end of the links is a percentage, as in `cut 4%|n3`. The seed chooses its nodes,
-    /// so it is no mistake if they are none, or the same as the other end.
+    /// so it is no mistake if that end is empty, or equal to the other end.
     var hasShare = false
 
     /// Throws a `ValidationError` with advice if the `change` that `line` makes at once is outside

@@ -53,6 +53,7 @@ struct ContenderReader {
             scenario = try base.applying(sharedWords + ["--gossip-mode", word])
         case .builtInProtocol:
             name = word
+            // Either option can name a built-in protocol.
             ownOptions = ["--dissemination", "--protocol"]
             scenario = try base.applying(commonWords + ["--dissemination", word])
         case .protocolFile:
@@ -168,7 +169,8 @@ private enum WordKind {
         }
     }
 
-    /// Returns true if `word` has several arguments of `run`, and is not one name with blanks.
+    /// Returns true for arguments of `run`, such as `--fanout 3` or `tree4 acked-flood`, but not
+    /// for one name with blanks, such as the file `my net.dot`.
     private static func holdsArguments(_ word: String) -> Bool {
         if word.hasPrefix("--") || word.hasPrefix(" ") { return true }
 

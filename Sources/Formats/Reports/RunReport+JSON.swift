@@ -11,7 +11,7 @@ import Text
 /// use the names of Maelstrom, the test bench of Gossip Glomers. `propagation` says how far and how
 /// fast the values have spread.
 extension RunReport {
-    /// The member that tells a run that its script has ended from one that was interrupted.
+    /// The key that marks a run that was ended by its script, as opposed to an interrupted run.
     package static let earlyEndKey = "ended-early"
 
     /// The report as JSON. Latencies are in milliseconds, and unmeasured metrics are null.

@@ -60,16 +60,21 @@ package struct SessionOptions: ParsableArguments {
         return options
     }
 
-    /// Returns the warnings about `options`. In a session, a command may yet give any option an
-    /// effect.
+    /// Returns the warnings about `options`. A session is warned only of ambiguities, because a
+    /// command may yet give an effect to an option that has none at the start.
     package func warnings(about options: ScenarioOptions, in scenario: Scenario) -> [String] {
         areGiven
             ? options.given.ambiguityWarnings(in: [scenario])
             : options.given.warnings(in: [scenario])
     }
 
-    /// Returns the session to run instead if the repeated run does not end with the digest of
-    /// `session`; nil if it does. Throws a `ValidationError` unless the version may be the cause.
+    /// Checks a replay of `session` by its digest, the hash of a run's events, and returns the
+    /// session to run in its place, if any:
+    ///
+    /// 1. The digests are equal, none was saved, or the engines' digests are not comparable: nil.
+    /// 2. The version that saved the session may have run it differently: an approximation, with
+    ///    the same commands at the same times.
+    /// 3. Otherwise, the file is not to be trusted: throws a `ValidationError`.
     package func fallbackSession(for session: Session, replayDigest digest: UInt64?) throws
         -> Session?
     {
@@ -89,19 +94,21 @@ package struct SessionOptions: ParsableArguments {
     /// Returns the session of `--scenario` or `--do`, with the `options` of its scenario; nil if
     /// neither is given.
     ///
-    /// Throws a `ValidationError` that says what is wrong. That includes the number of a message
-    /// that the run does not have in flight, unless `checksMessages` is false.
+    /// Throws a `ValidationError` that says what is wrong. With `checksMessages`, it is also wrong
+    /// if a command of `--do` names a message that is not in flight.
     package func session(
         with options: ScenarioOptions, checksMessages: Bool = true
     ) throws -> Session? {
         if let scenario { return try storedSession(at: scenario, with: options) }
         guard hasCommands else { return nil }
 
-        // The lines that earlier releases printed have no bare words.
+        // The command line may be one that an earlier release printed to repeat a run. Those lines
+        // have no bare words.
+        let mayBePrinted = !options.hasBareWords
         return try options.given.session(
             commandText: commands.joined(separator: " "),
             in: options.scenario(base: .dashboardBase),
-            mayBePrinted: !options.hasBareWords, checksMessages: checksMessages)
+            mayBePrinted: mayBePrinted, checksMessages: checksMessages)
     }
 
     /// Reads the session at `path`. Throws a `ValidationError` if other options would change it.
@@ -119,9 +126,10 @@ package struct SessionOptions: ParsableArguments {
 
 extension GivenSettings {
     /// Returns the session with the `commands` of `--do` in `scenario`, which these settings
-    /// describe. `mayBePrinted` is true if an earlier release may have printed both.
+    /// describe. Throws a `ValidationError`.
     ///
-    /// Throws a `ValidationError`.
+    /// With `mayBePrinted`, a command line that looks as if an earlier release had printed it is
+    /// simulated with the models of that release.
     func session(
         commandText commands: String, in scenario: Scenario, mayBePrinted: Bool = false,
         checksMessages: Bool = true

@@ -58,34 +58,35 @@ extension Overlay {
 
     /// Returns the topology that `text` describes, reading a file if it names one.
     ///
-    /// If `text` could be a name or a file, the first of these wins:
-    ///
-    /// 1. A name without edits, such as `grid`, unless it is a custom tree, such as `tree10`.
-    /// 2. An inline graph.
-    /// 3. Standard input (`-`), or a file whose name is the whole text.
-    /// 4. A name with or without edits, unless it is a custom tree and a file has that name.
-    /// 5. A file with edits.
+    /// A text may be both a name and a file. A plain name such as `grid` wins over the file, but a
+    /// *custom tree* does not: a tree that is not in the menu, such as `tree10`.
     ///
     /// Throws a `GraphFileError` for a mistake in the file, and otherwise a `ValidationError`.
     static func read(_ text: String, format: GraphFormat? = nil) throws -> Overlay {
+        // 1. A name without edits: `grid`.
         if let overlay = named(text), !overlay.isCustomTree { return overlay }
 
         // A leading `%` marks percent-encoded text: `%6Dy%20net.dot` is `my net.dot`.
         let text = text.hasPrefix("%") ? text.percentDecoded : text
+
+        // 2. An inline graph: `graph:path:3:0-1/1-2`.
         if text.hasPrefix(InlineGraph.prefix) { return try parse(text) }
+
+        // 3. Standard input, or a file whose name is the whole text: `net.dot`.
         if text == "-" || FileScope.current.contains(text) {
             return try readFile(text, format: format)
         }
 
+        // 4. Any other name, with or without edits: `tree10` or `grid+n0-n24`.
         let textBeforeEdits = String(text.prefix { !beginsEdit($0) })
         let namesCustomTree = named(textBeforeEdits)?.isCustomTree ?? false
         let isShadowedByFile = namesCustomTree && FileScope.current.contains(textBeforeEdits)
         if isFilelessTopology(text) && !isShadowedByFile { return try parse(text) }
 
+        // 5. A file with edits: `net.dot+n0-n3`.
         return try readEditedFile(text, format: format)
     }
 
-    /// True for a tree outside the menu. A file with its name takes precedence over it.
     private var isCustomTree: Bool { isTree && !Self.all.contains(self) }
 
     /// Returns the topology that `text` describes without a file, such as `grid=25~n7`.
@@ -155,110 +156,5 @@ extension Overlay {
         return ValidationError(
             "it must be one of \(names.joined(separator: ", ")), or a file with a graph"
                 + String(leadingName(in: text)).didYouMeanSuffix(among: names))
-    }
-
-    // MARK: Edits
-
-    private static var maxEditedNodeCount: Int { NodeRangeText.maxNodeIndex + 1 }
-
-    private static func beginsEdit(_ character: Character) -> Bool {
-        character == "+" || character == "~"
-    }
-
-    /// Returns this unedited topology with the edits in `text`, such as `+n0-n24` or `=25+node`.
-    private func withEdits(in text: Substring) throws -> Overlay {
-        let sizeText = text.prefix { !Self.beginsEdit($0) }
-        // Each match is one edit: `+node` and `~n7` in `+node~n7`.
-        let matches = text[sizeText.endIndex...].matches(of: #/[+~][^+~]*/#)
-        let edits = try matches.map { try TopologyEdit(word: $0.output) }
-
-        // To add or remove nodes, a topology that can have any size must be given one.
-        let needsSize = requiredNodeCount == nil && edits.contains(where: \.changesNodes)
-        if needsSize && sizeText.isEmpty {
-            throw ValidationError(
-                "give the number of nodes before the edits, as in \(name)=25\(text)")
-        }
-        if !needsSize && !sizeText.isEmpty {
-            throw ValidationError(
-                "'\(sizeText)' is only for added or removed nodes: use '--node-count'")
-        }
-
-        // Without a size, the edits may name any node of the largest possible cluster.
-        let largest = min(nodeCounts.upperBound, Self.maxEditedNodeCount)
-        var nodeCount = largest
-        if needsSize {
-            let digits = String(sizeText.dropFirst())
-            nodeCount = try OptionText.wholeNumber(digits, in: nodeCounts.lowerBound...largest)
-        }
-
-        try Self.checkNodes(of: edits, startingWith: nodeCount)
-        return edits.isEmpty ? self : appending(edits, nodeCount: nodeCount)
-    }
-
-    /// Throws unless each edit names nodes that exist at its turn, and a valid number of nodes
-    /// remains.
-    private static func checkNodes(of edits: [TopologyEdit], startingWith nodeCount: Int) throws {
-        // The other nodes keep their numbers when a node is removed.
-        var countWithRemoved = nodeCount
-        var removed: Set<Int> = []
-        for edit in edits {
-            for node in edit.editNumbers where node >= countWithRemoved || removed.contains(node) {
-                throw ValidationError("'\(edit)' names n\(node), which is not in the graph")
-            }
-            if edit == .addNode { countWithRemoved += 1 }
-            if case .removeNode(let node) = edit { removed.insert(node) }
-        }
-
-        let remainingCount = countWithRemoved - removed.count
-        guard (1...maxEditedNodeCount).contains(remainingCount) else {
-            throw ValidationError("the edits must leave 1 to \(maxEditedNodeCount) nodes")
-        }
-    }
-}
-
-extension TopologyEdit {
-    /// The number of characters of a bad edit that its error quotes.
-    private static var excerptLength: Int { 40 }
-
-    /// Creates the edit from its `description`: `+node`, `~n7`, `+n0-n24`, or `~n0>n1` for a
-    /// one-way link.
-    fileprivate init(word: Substring) throws {
-        if word == "+node" {
-            self = .addNode
-            return
-        }
-
-        let isAdded = word.first == "+"
-        let isOneWay = word.contains(">")
-        let nodes = word.dropFirst().split(separator: isOneWay ? ">" : "-").map(Self.nodeNumber)
-        if nodes.count == 1, let node = nodes[0], word == "~n\(node)" {
-            self = .removeNode(node)
-            return
-        }
-
-        // A link from a node to itself may be removed, but not added.
-        guard nodes.count == 2, let one = nodes[0], let other = nodes[1], one != other || !isAdded
-        else {
-            throw ValidationError(
-                "'\(word.prefix(Self.excerptLength))' is not an edit: +n0-n24 links two nodes, "
-                    + "~n0-n1 removes a link, +node adds a node, and ~n7 removes one")
-        }
-        self.init(adding: isAdded, one, other, isOneWay: isOneWay)
-    }
-
-    /// Parses a node such as `n24`.
-    private static func nodeNumber(in word: Substring) -> Int? {
-        word.first == "n" ? Int(digits: word.dropFirst()) : nil
-    }
-
-    /// Creates the edit of a link, with the ends of an undirected link in ascending order.
-    init(adding isAdded: Bool, _ one: Int, _ other: Int, isOneWay: Bool) {
-        let source = isOneWay ? one : min(one, other)
-        let target = isOneWay ? other : max(one, other)
-        if isAdded {
-            self = .link(source, target, isOneWay: isOneWay)
-        } else {
-            self = .unlink(source, target, isOneWay: isOneWay)
-        }
     }
 }

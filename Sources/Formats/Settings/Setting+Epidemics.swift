@@ -3,9 +3,18 @@ import Text
 
 /// The settings of epidemic protocols: gossip in rounds, and among neighbours. For example,
 /// `--protocol rumor --rumor-counter 4 --gossip-peers neighbors --until-converged`.
+///
+/// Each `Setting` lists the option's name, its group in the menu, its help, and the format of its
+/// value. Of the labelled arguments:
+///
+/// - `steps` are the values that the menu offers.
+/// - `isLive: false` means that a change restarts the run.
+/// - `inactivity` says why the setting has no effect in a scenario. `ifAbsent` says so for the
+///   scenarios in which `get` returns nil.
+/// - `neutral` is a value that is accepted even where the setting has no effect.
 extension Setting {
-    /// The settings that every protocol has, but that logs and traces name only if they are on, so
-    /// that the other runs read as in earlier versions.
+    /// The default values that logs and traces leave out, although every protocol has these
+    /// settings. A run that does not use them thus reads as in earlier versions.
     static let defaultsOmittedFromLogs: [String: SettingValue] = [
         "gossip-peers": .text("all"), "strict-rounds": .flag(false),
         "batch-clock": .text("periodic"),
@@ -94,7 +103,7 @@ extension Setting {
             return Inactivity(reason: "not until converged", advice: "needs '--until-converged'.")
         })
 
-    /// Returns the rule called `text`, in any case and with any hyphens; nil if there is none.
+    /// Returns the protocol called `text`, in any case and with any hyphens; nil for none.
     ///
     /// The `gossip` of course assignments is a rumour that a node gives up after ten tries.
     static func rule(called text: String) -> DisseminationRule? {

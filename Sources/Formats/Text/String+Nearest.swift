@@ -27,6 +27,8 @@ extension String {
 
     /// Returns the number of edits that change this text into `other`: adding, removing or
     /// replacing a character, or swapping two neighbours (optimal string alignment). O(n m).
+    ///
+    /// For a text more than twice as long as `other`, the result is only an upper bound.
     func editDistance(to other: String) -> Int {
         let source = Array(self)
         let target = Array(other)

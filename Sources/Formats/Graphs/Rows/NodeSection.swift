@@ -10,9 +10,11 @@
 /// Here, the first row declares three nodes and two links. Without such counts, the nodes must be
 /// single names, be numbered consecutively, or stand between the headings `Nodes` and `Edges`.
 struct NodeSection {
+    /// The strength of the evidence that the rows are nodes, and not links.
     enum Evidence {
         /// The rows look like nodes, but may be links.
         case possible
+        /// The number of nodes is given, or the rows are like `0 Paris`.
         case likely
         /// The numbers of nodes and links are given, or the rows are single names.
         case conclusive
@@ -46,17 +48,19 @@ struct NodeSection {
         return NodeSection(nodes + links, nodeCount: nodes.count, linkCount: links.count)
     }
 
-    /// Returns the section below counts such as `3 2`, which may also take two rows, or be missing.
-    /// A row of numbers may be a node instead, so fewer rows of counts are tried next.
+    /// Returns the section below a header with the counts of nodes and links: the row `3 2`, the
+    /// two rows `3` and `2`, or no row. A row of numbers may be a node instead, so the longest
+    /// possible header is tried first, and then the shorter ones.
     private static func belowAnyCounts(in rows: [TableRow]) -> NodeSection? {
         let countRows = rows.prefix(2).prefix { $0.declaredCounts != nil }
-        for start in (0...countRows.count).reversed() {
-            let counts = countRows.prefix(start).flatMap { $0.declaredCounts ?? [] }
+        for headerLength in (0...countRows.count).reversed() {
+            let counts = countRows.prefix(headerLength).flatMap { $0.declaredCounts ?? [] }
             // Two rows of counts must have one number each.
-            if start == 2 && counts.count != 2 { continue }
+            if headerLength == 2 && counts.count != 2 { continue }
 
             let section = NodeSection(
-                rows[start...], nodeCount: counts.first, linkCount: counts.dropFirst().first)
+                rows[headerLength...], nodeCount: counts.first,
+                linkCount: counts.dropFirst().first)
             if let section { return section }
         }
         return nil
@@ -83,7 +87,7 @@ struct NodeSection {
             : Array(rows.prefix(nodeCount))
         var links = rows.dropFirst(isOneRow ? 1 : nodeCount)
 
-        // The number of links may also stand between the nodes and the links.
+        // The number of links may also stand between the nodes and the links: `2`, `a b`, `b c`.
         let hasCountAboveLinks = links.first?.fields == ["\(links.count - 1)"]
         if hasCountAboveLinks { links.removeFirst() }
         guard !links.isEmpty, nodes.allSatisfy({ Self.fitsName($0[0]) }) else { return nil }
@@ -96,23 +100,35 @@ struct NodeSection {
         else { return nil }
 
         let isLinkCountRight = hasCountAboveLinks || declaredLinkCount == links.count
-        if isLinkCountRight || nodes.allSatisfy({ $0.fields.count == 1 }) {
-            evidence = .conclusive
-        } else if nodes.contains(where: { isNode($0[1]) }) {
-            // A row that begins with two nodes is a link.
-            return nil
-        } else if isNodeCountDeclared || nodes.allSatisfy(Self.isAnnotatedNumber) {
-            evidence = .likely
-        } else if nodes.allSatisfy({ $0.fields.count > 2 }) {
-            evidence = .possible
-        } else {
-            return nil
-        }
+        let evidence = Self.evidence(
+            for: nodes, isNodeCountDeclared: isNodeCountDeclared,
+            isLinkCountRight: isLinkCountRight, isNode: isNode)
+        guard let evidence else { return nil }
+
+        self.evidence = evidence
         nodeRows = nodes
         remainingRows = Array(links)
     }
 
-    /// Returns the number of first rows that are single names, or are numbered consecutively.
+    /// Returns the evidence that `rows` are nodes; nil if they are better read as links.
+    private static func evidence(
+        for rows: [TableRow], isNodeCountDeclared: Bool, isLinkCountRight: Bool,
+        isNode: (String) -> Bool
+    ) -> Evidence? {
+        // The counts add up, or the rows are single names: `a`.
+        if isLinkCountRight || rows.allSatisfy({ $0.fields.count == 1 }) { return .conclusive }
+
+        // A row that begins with two nodes is a link: `0 1`.
+        if rows.contains(where: { isNode($0[1]) }) { return nil }
+
+        if isNodeCountDeclared || rows.allSatisfy(isAnnotatedNumber) { return .likely }
+
+        // `0 310 720` is a node with its position, or a link with a weight.
+        return rows.allSatisfy { $0.fields.count > 2 } ? .possible : nil
+    }
+
+    /// Returns the number of first rows that are single names (`a`, `b`), or are numbered
+    /// consecutively (`1 Paris`, `2 Rome`).
     private static func lengthOfList(in rows: ArraySlice<TableRow>) -> Int {
         let singleNameCount = rows.prefix { $0.fields.count == 1 }.count
         if singleNameCount > 0 { return singleNameCount }
