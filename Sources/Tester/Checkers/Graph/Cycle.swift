@@ -1,5 +1,14 @@
 /// A dependency cycle: each transaction precedes the next, and the last precedes the first.
 ///
+/// A transaction precedes another by a *data dependency*, or by an *ordering edge* (see
+/// `OrderingLevel`). The data dependencies are:
+///
+///     writeWrite   the second overwrote what the first wrote
+///     writeRead    the second read what the first wrote
+///     readWrite    the second overwrote what the first read: an *anti-dependency*
+///
+/// In the graph, an edge may pass through an auxiliary node. Its rest is then a `continuation`.
+///
 /// No serial order of the transactions can satisfy such a cycle. Its `form` and `ordering` name the
 /// anomaly. For example, if A completed before B began, but B missed A's write, the cycle has a
 /// real-time edge and one anti-dependency: `G-single-item-realtime`.
@@ -36,8 +45,9 @@ struct Cycle {
             }
         }
 
-        /// Returns Maelstrom's name, such as `PL-1-cycle-exists`, for a cycle that has parallel
-        /// edges of other kinds, which make it look like a less severe form.
+        /// Returns the name for a cycle that Maelstrom detects but cannot show in this form, such
+        /// as `PL-1-cycle-exists`. That happens if two transactions are joined by edges of several
+        /// kinds, and the edge that Maelstrom prefers makes the cycle look less severe.
         func cycleExistsName(_ ordering: OrderingLevel) -> String {
             let level =
                 switch self {
@@ -100,7 +110,7 @@ struct Cycle {
     struct Step {
         let transaction: Int32
         let kind: DependencyGraph.Kinds
-        /// The version that was written or read; -1 for an ordering edge.
+        /// The key and value that were written or read, as a number; -1 for an ordering edge.
         var version: Int32
     }
 

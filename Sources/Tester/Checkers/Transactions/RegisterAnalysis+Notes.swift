@@ -2,6 +2,8 @@ import Text
 
 /// Mistakes with registers that Maelstrom lets pass, such as a read of a value that nobody wrote.
 /// They become notes, and leave the verdict as Maelstrom would give it.
+///
+/// A *version* is one value of one key, such as key 1 with the value 7.
 extension RegisterAnalysis {
     // MARK: Garbage reads
 
@@ -44,7 +46,7 @@ extension RegisterAnalysis {
             }
             for left in seen {
                 for right in seen where left < right {
-                    guard showInterleaving(left, right, readBy: reader) else { continue }
+                    guard areInterleaved(left, right, readBy: reader) else { continue }
                     addInterleavingNote(left, right, readBy: reader)
                     return
                 }
@@ -54,7 +56,7 @@ extension RegisterAnalysis {
 
     /// Returns true if two versions have different writers, each of which had also written to the
     /// other version's key before `reader` began.
-    private func showInterleaving(_ left: Int32, _ right: Int32, readBy reader: Int32) -> Bool {
+    private func areInterleaved(_ left: Int32, _ right: Int32, readBy reader: Int32) -> Bool {
         guard let leftWriter = successfulWriter(of: left),
             let rightWriter = successfulWriter(of: right), leftWriter != rightWriter
         else { return false }

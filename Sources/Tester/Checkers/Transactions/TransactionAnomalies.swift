@@ -2,7 +2,8 @@
 ///
 /// `ListAnalysis` or `RegisterAnalysis` fills this value. Some anomalies need no cycle detection,
 /// such as `a failed transaction's write was read: key 1, value 3`, and are added here by their
-/// names in Elle. The others are cycles in `graph`, which `TransactionChecker` searches afterwards.
+/// names in Elle, Maelstrom's checker of transactions. The others are cycles in `graph`, which
+/// `TransactionChecker` searches afterwards. A *version* is one value of one key.
 ///
 /// Only the first instance of each type is described, and further instances are counted. The
 /// summaries are therefore autoclosures.

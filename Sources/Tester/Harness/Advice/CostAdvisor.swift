@@ -107,8 +107,10 @@ extension CostAdvisor {
 
     var hopLatency: TimeSpan { plan.scenario.network.latency.mean }
 
-    /// The paths of this run. A stable latency ends with the last read that misses a value, which
-    /// is at one of the farther nodes.
+    /// The path lengths of this run.
+    ///
+    /// A value's stable latency ends with the last read that misses it, which is at one of the
+    /// farther nodes. So the median is estimated halfway between the mean and the longest path.
     var pathLengths: PathLengths {
         let deliveries = audit.deliveries
         let meanHops = Double(deliveries.totalHops) / Double(max(1, deliveries.count))
@@ -125,9 +127,13 @@ extension CostAdvisor {
 
     /// Returns true if values that wait for a timer before each hop would keep the latency limits.
     func isFastEnough(along paths: PathLengths, every interval: TimeSpan) -> Bool {
-        // The first wait is half an interval on average, or more with a timer for each neighbour.
-        // At later nodes, all values may just miss the timer.
-        let medianWait = max(0.75, paths.medianHops - 0.5) * interval.inSeconds
+        // The first wait is half an interval on average. At each later node, all values may just
+        // miss the timer, and wait a whole interval: 1.5 intervals in all for 2 hops.
+        let intervalsWaited = paths.medianHops - 0.5
+        // With a timer for each neighbour, the first wait is more than half an interval.
+        let leastIntervalsWaited = 0.75
+        let medianWait = max(leastIntervalsWaited, intervalsWaited) * interval.inSeconds
+
         let median = paths.medianHops * hopLatency.inSeconds + medianWait
         let maximum = paths.maxHops * (hopLatency + interval).inSeconds
 
@@ -149,9 +155,10 @@ extension CostAdvisor {
 
 extension [Int] {
     /// True if these counts of messages on links could all come from timers with one interval:
-    /// none is 0, and they differ by at most one message more than a fifth of the highest.
+    /// none is 0, and all are close to the highest. With a highest count of 50, 39 is close enough.
     var areUniform: Bool {
         guard let least = self.min(), let most = self.max(), least > 0 else { return false }
-        return most - least <= 1 + most / 5
+        let tolerance = 1 + most / 5
+        return most - least <= tolerance
     }
 }

@@ -52,7 +52,8 @@ enum MessageRole: String, CaseIterable, Sendable {
     }
 }
 
-/// The behaviour that has caused a message, whatever its outcome is.
+/// The behaviour of a node that has caused a message. The role says what came of the message: a
+/// node that is `pushing` may send both `useful` and `sentBack` messages.
 enum Habit: Sendable {
     /// Sending single values or batches of them.
     case pushing

@@ -78,7 +78,8 @@ extension Diagnosis {
             sendsByOffset[first.offset]?.message == first.message
         else { return nil }
 
-        // Only acknowledged messages are required to appear.
+        // The lower offset is the one that was skipped, or shown too early. Its send must have been
+        // acknowledged before the poll, because only such messages are required to appear.
         guard let earlierSend = sendsByOffset[min(requested, first.offset)],
             earlierSend.call.end < poll.call.start
         else { return nil }
@@ -257,7 +258,7 @@ extension Diagnosis {
             advice: "Take the offset and store the message in one step, such as under one lock.")
     }
 
-    // MARK: The record
+    // MARK: The sends and polls of the run
 
     /// Each send that repeated an offset of its key (`second`), with the latest send before it that
     /// got this offset (`first`).

@@ -78,21 +78,22 @@ extension Diagnosis {
         }
 
         var example: (read: KeyOperation, element: JSONValue)?
-        var startsOfMisplaced: Set<Int> = []
+        // Each transaction is identified by its start.
+        var misplacedTransactions: Set<Int> = []
         for read in keyOperations.reads {
             let appends = read.value.arrayOrEmpty.compactMap { appendsByKeyAndValue[read.key]?[$0] }
             for (left, right) in zip(appends, appends.dropFirst()) {
                 let isNewestFirst = right.end < left.start
                 if isNewestFirst {
                     example = example ?? (read, left.value)
-                    startsOfMisplaced.insert(left.start)
+                    misplacedTransactions.insert(left.start)
                 }
 
                 let isOldestFirst = left.end < right.start
                 if isOldestFirst { return nil }
             }
         }
-        guard startsOfMisplaced.count >= 3, let (read, element) = example else { return nil }
+        guard misplacedTransactions.count >= 3, let (read, element) = example else { return nil }
 
         return read.call.mistake(
             .changedValue,
@@ -109,8 +110,9 @@ extension Diagnosis {
     /// - Evidence: every read that has a value returns the latest value of all keys together.
     /// - Ruled out: if the outcome of any change is unknown. This cheap test comes first.
     func findRegisterSharedByKeys() -> Mistake? {
-        guard keyOperations.indeterminateChanges.isEmpty, workload.replyFieldsByType["cas"] != nil
-        else { return nil }
+        guard keyOperations.indeterminateChanges.isEmpty else { return nil }
+        let workloadHasCAS = workload.replyFieldsByType["cas"] != nil
+        guard workloadHasCAS else { return nil }
 
         let allChanges = keyOperations.changes.values.joined().sorted { $0.start < $1.start }
         let changesByKey = Dictionary(grouping: allChanges, by: \.key)
@@ -220,6 +222,9 @@ extension Diagnosis {
     // MARK: The value that a key certainly had
 
     /// Returns the change that determined a key's value during a call; nil unless that is certain.
+    /// Above all, the last two changes and the call must not overlap:
+    ///
+    ///     ├─ previous ─┤   ├─ last ─┤   ├─ call ─┤
     func unambiguousLastChange(of key: JSONValue, for call: CompletedCall) -> KeyOperation? {
         // The call's own changes, which have its start, do not count.
         let latestTwo = keyOperations.changes(of: key, before: call.end).reversed().lazy
@@ -233,7 +238,7 @@ extension Diagnosis {
 
         // A change with an unknown outcome, or one that overlapped, may have taken effect later.
         if keyOperations.hasIndeterminateChange(of: key, before: call.end) { return nil }
-        if latestTwo.dropFirst().contains(where: { $0.end > last.start }) { return nil }
+        if let previous = latestTwo.dropFirst().first, previous.end > last.start { return nil }
 
         // A node that was killed may have lost the value.
         let wasAnyNodeKilled = nodeNames.contains {
@@ -244,15 +249,22 @@ extension Diagnosis {
 }
 
 extension KeyOperation {
-    /// Returns true if this read has the value of one of the latest `changes`, which are sorted by
-    /// their starts.
+    /// Returns true if this read has the value of a change that may have been the latest. `changes`
+    /// are sorted by their starts. Here, the read may return B or C, but B has overwritten A:
+    ///
+    ///     ├─ A ─┤   ├─ B ─┤   ├─── read ───┤
+    ///                              ├─── C ───┤
     fileprivate func returnsLatestValue(of changes: [KeyOperation]) -> Bool {
-        let recent = changes.between(-1, and: end, by: \.start).suffix(100)
+        let beforeFirstPosition = -1
+        let maxCandidateCount = 100
+        let begunBeforeReply = changes.between(beforeFirstPosition, and: end, by: \.start)
+        let candidates = begunBeforeReply.suffix(maxCandidateCount)
 
-        // The last change that was complete before the read has overwritten every change that
+        // The last change that was complete before the read (B) has overwritten every change that
         // ended before it began.
-        let overwrittenUntil = recent.last { $0.end < start }?.start ?? -1
-        return recent.contains { $0.end > overwrittenUntil && $0.value == value }
+        let lastCompleted = candidates.last { $0.end < start }
+        let overwrittenUntil = lastCompleted?.start ?? beforeFirstPosition
+        return candidates.contains { $0.end > overwrittenUntil && $0.value == value }
     }
 }
 

@@ -12,14 +12,16 @@ import Workloads
 extension TestRecord {
     // MARK: Verdicts
 
-    /// Returns the verdicts in the run's own challenge, and in those whose limits are meant for it.
+    /// Returns the verdict in the run's own challenge. A run with the setup for which limits are
+    /// defined also gets a verdict in each challenge that has limits for its workload.
     func challengeResults(isValid: Bool?, _ findings: Findings) -> [ChallengeResult] {
-        let areLimitsMeant =
+        // That setup is the cluster and the load of 3d and 3e, without any disturbance.
+        let hasSetupOfLimits =
             ChallengeLimits.areMeant(for: plan.scenario) && !plan.scenario.hasFaults
             && !plan.isStressed
         let challenges = Challenge.all.filter { challenge in
             if challenge.name == plan.challengeName { return true }
-            return areLimitsMeant && challenge.limits != nil
+            return hasSetupOfLimits && challenge.limits != nil
                 && challenge.workload.name == plan.workload.name
         }
         let metrics = isJudged ? limitedMetrics(with: findings) : [:]
@@ -29,8 +31,12 @@ extension TestRecord {
                 plan.scenario, measurements.disturbances, isValid: isValid,
                 measuring: { metrics[$0] })
             evidence.lateness = lateness
-            if areLimitsMeant { evidence.longestPathTime = longestPathTime }
+            if hasSetupOfLimits { evidence.longestPathTime = longestPathTime }
+
+            // A `defect` is a proof that the nodes are broken, so even a valid run fails with it.
             if isValid ?? false, defect != nil { evidence.failures.append(.defect) }
+
+            // A gap is a difference from the challenge's test, which keeps a run from passing.
             evidence.gaps += plan.options(differingFrom: challenge).map { .option($0) }
 
             let verdict = challenge.rules.verdict(on: evidence)
@@ -124,8 +130,9 @@ extension TestRecord {
 
     // MARK: A busy machine
 
-    /// The sentences that qualify a failure, if the machine lost at least a second and a tenth
-    /// of the run; nil also if no delay can cause that failure.
+    /// A warning that a busy machine may have caused the run's failure. It is given if the machine
+    /// lost at least a second and a tenth of the run, unless an anomaly is proven, which no delay
+    /// can cause.
     var busyMachineWarning: String? {
         guard isJudged, let lateness else { return nil }
 
@@ -145,8 +152,8 @@ extension TestRecord {
 }
 
 extension TestPlan {
-    /// Returns the names of the tester's own options that make the run another or an easier test
-    /// than `challenge`.
+    /// Returns the names of the options, such as `availability`, with which the run is a different
+    /// or an easier test than `challenge`. The options of the scenario are not compared here.
     fileprivate func options(differingFrom challenge: Challenge) -> [String] {
         var names: [String] = []
         if workload.name != challenge.workload.name { names.append("workload") }
@@ -162,7 +169,8 @@ extension TestPlan {
         return names
     }
 
-    /// Returns true if the run checks the challenge's model or a stronger one, or if it has none.
+    /// Returns true if the challenge requires no consistency model, or if the run checks the
+    /// required model or a stronger one.
     private func checksConsistencyModel(of challenge: Challenge) -> Bool {
         guard let required = challenge.consistencyModel.flatMap(ConsistencyModel.init(named:))
         else { return true }

@@ -15,6 +15,7 @@ package import Workloads
 package struct TestRecord: Sendable {
     /// The plan of the run. Options that an old log lacks have their default values.
     package let plan: TestPlan
+    /// Turns the events into the clients' operations, and checks their history.
     private var judge: Judge
     /// The verdict after the last event; nil before it.
     private var finalVerdict: Verdict?
@@ -73,8 +74,9 @@ package struct TestRecord: Sendable {
 
         switch entry.event {
         case .entered(let phase): self.phase = phase
-        case .sent(let message) where message.source.index < receiversByNode.count:
-            receiversByNode[message.source.index].insert(message.destination)
+        case .sent(let sent) where sent.source.index < receiversByNode.count:
+            // A sender with a higher index is a service.
+            receiversByNode[sent.source.index].insert(sent.destination)
         case .nodes(let nodes, let change) where change == .killed || change == .paused:
             for node in nodes { outageCounts[change, default: [:]][node, default: 0] += 1 }
         default: break
@@ -168,11 +170,14 @@ package struct TestRecord: Sendable {
 
     package var hasCutLinks: Bool { measurements.disturbances.hasCutLinks }
 
-    /// True if the run's challenge requires partitions, and no random partition has separated nodes
-    /// for long and until the clients stopped.
+    /// True if the run's challenge requires partitions, and the run has had none that counts. A
+    /// partition counts if:
     ///
-    /// Long means the usual recovery period, within which even slow batches must be sent. After an
-    /// earlier end, the next request could prompt the repair that a node otherwise lacks.
+    /// - It is random, not scheduled.
+    /// - It lasts as long as the default recovery period, within which even slow batches must be
+    ///   sent, or for half of the time limit if that is shorter.
+    /// - It lasts until the clients stop. After an earlier end, the next request could prompt the
+    ///   repair that a node otherwise lacks.
     package var lacksPartitions: Bool {
         guard plan.requiresPartitions else { return false }
 
@@ -234,7 +239,8 @@ package struct TestRecord: Sendable {
         let candidates = mistakesToReport
         if let decisive = candidates.first(where: \.kind.isDecisive) { return decisive }
 
-        // Any mistake may explain the verdict, unless a replicated workload has a wrong result.
+        // If nodes that share data give a wrong result, only a decisive mistake counts as its
+        // cause. For other failures, the worst mistake does.
         let findings = verdict.findings
         let hasWrongResult = findings.validity == .invalid || findings.worstForbiddenAnomaly != nil
         if hasWrongResult && plan.workload.needsReplication { return nil }

@@ -8,12 +8,14 @@ import Workloads
 
 /// One test of real nodes: runs them, records what happens, and stores it.
 ///
-///     processRun ── notifications ──┬─▶ record    the verdict, the mistakes, the measurements
-///                                   ├─▶ store     the log and the history on disk
-///                                   └─▶ monitor   the first anomaly, before the run ends
+///     processRun ── notifications ─┬─▶ record           the verdict, mistakes and measurements
+///                                  ├─▶ store            the log and the history on disk
+///                                  └─▶ anomalyMonitor   the first anomaly, before the run ends
 ///
 /// The caller repeats `runTurn` while `state` is active, and then calls `endAndWriteResults`. Both
 /// return the new notifications, such as events and mistakes, for the caller to show.
+///
+/// In *virtual time*, the nodes are traced, so that the time in which all are idle can be skipped.
 package final class TestRun {
     let processRun: ProcessRun
     package let store: RunStore
@@ -25,7 +27,7 @@ package final class TestRun {
     private var diagram: MessageDiagram
     private(set) var messageReader: MessageReader
     /// The monitor that detects the first anomaly; nil if no caller needs it.
-    private var monitor: AnomalyMonitor?
+    private var anomalyMonitor: AnomalyMonitor?
     /// The time at which the run was stopped because it could no longer be valid; nil otherwise.
     package private(set) var provenInvalidAt: Instant?
     /// The longest time that a node waited for a CPU in virtual time.
@@ -60,7 +62,7 @@ package final class TestRun {
         record = TestRecord(plan)
         diagram = MessageDiagram(plan)
         messageReader = MessageReader(plan)
-        monitor = plan.failsFast ? AnomalyMonitor(record.plan) : nil
+        anomalyMonitor = plan.failsFast ? AnomalyMonitor(record.plan) : nil
 
         store.linkAsLatest()
         store.append(plan.json)
@@ -84,22 +86,26 @@ package final class TestRun {
     /// The time since the first operation.
     package var now: Instant { processRun.now }
 
-    /// Enables a notification of the first anomaly, unless that anomaly ends the run. Checks are at
-    /// least `checkInterval` apart. Must be called before the first turn.
+    /// Makes `runTurn` report the first anomaly as soon as it is found, with checks at least
+    /// `checkInterval` apart. Must be called before the first turn. A plan that `failsFast` stops
+    /// the run instead.
     ///
-    /// With `reportsCause`, the anomaly's cause is reported instead. That suits a screen, which can
-    /// withdraw it later.
+    /// With `reportsCause`, the report is the anomaly's cause, if one is found. The rest of the run
+    /// may refute that cause, so this suits a screen, which can withdraw it.
     package func reportFirstAnomaly(checkInterval: TimeSpan, reportsCause: Bool = false) {
         namesCausesEarly = reportsCause
-        if monitor == nil { monitor = AnomalyMonitor(record.plan, checkInterval: checkInterval) }
+        if anomalyMonitor == nil {
+            anomalyMonitor = AnomalyMonitor(record.plan, checkInterval: checkInterval)
+        }
     }
 
     /// Runs one turn of the event loop, and returns its notifications.
     package func runTurn(atMost limit: TimeSpan = .milliseconds(50)) -> [ProcessRun.Notification] {
         processRun.runTurn(atMost: limit)
         var news = takeUpdates()
-        monitor?.observe(news, at: now)
+        anomalyMonitor?.observe(news, at: now)
 
+        // If a node has exited after the tracer refused it an operation, the test will be repeated.
         if state == .running && failedDueToTracing { news += stopAsInvalid() }
         news += reactToAnomaly()
 
@@ -112,7 +118,7 @@ package final class TestRun {
 
     /// Stops the run or explains the first anomaly, if the monitor has found a reason to.
     private func reactToAnomaly() -> [ProcessRun.Notification] {
-        guard let monitor else { return [] }
+        guard let monitor = anomalyMonitor else { return [] }
 
         if record.plan.failsFast {
             guard state == .running, monitor.isProvenInvalid else { return [] }
@@ -120,7 +126,7 @@ package final class TestRun {
         }
 
         guard let anomaly = monitor.firstAnomaly else { return [] }
-        self.monitor = nil
+        anomalyMonitor = nil
         return explain(anomaly)
     }
 
@@ -133,8 +139,8 @@ package final class TestRun {
         store.flush()
     }
 
-    /// Aborts the run and returns true if its folder cannot be written. Nodes write their standard
-    /// error there, so their failures then prove nothing.
+    /// Aborts the run and returns true if a small file cannot be written to its folder. Nodes write
+    /// their standard error there, so their failures then prove nothing.
     private func discardIfDiskIsFull() -> Bool {
         store.checkDiskSpace()
         guard let obstacle = store.failureMessage else { return false }
@@ -239,7 +245,8 @@ package final class TestRun {
         record.skippedTime = processRun.machine.skippedTime
         longestCPUWait = processRun.machine.takeLongestCPUWait()
 
-        // If the nodes do not get ready even untraced, tracing was not the problem.
+        // A plan has a `reasonForRealTime` if tracing was given up. If the nodes do not complete
+        // their setup in real time either, tracing was not the problem, so that reason is dropped.
         let isSetupComplete = processRun.clientTracker.pendingSetupCalls.isEmpty
         let reasonForRealTime = isSetupComplete ? record.plan.reasonForRealTime : nil
         record.virtualTimeObstacle = reasonForRealTime ?? processRun.machine.virtualTimeObstacle
@@ -250,8 +257,8 @@ package final class TestRun {
         news += diagnose()
         processRun.killAllPrograms()
 
-        // A full disk is not a node's fault, so no node is blamed unless a small file can still be
-        // written. A valid run keeps its verdict, with a note that its log is incomplete.
+        // A full disk is not a node's fault, so check the disk before any node is blamed. A valid
+        // run keeps its verdict, with a note that its log is incomplete.
         let areNodesBlamed = !record.mistakes.isEmpty || record.hasEndedInFailure
         if areNodesBlamed, discardIfDiskIsFull() { news.removeAll(where: \.blamesNode) }
 

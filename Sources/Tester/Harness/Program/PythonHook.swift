@@ -5,9 +5,7 @@ import Platform
 ///
 /// `faulthandler` is not enough: it does not know about tasks, so a stuck asyncio node shows only
 /// an idle event loop. Python imports the module at its start as `sitecustomize`, from a ZIP
-/// archive in memory that `PYTHONPATH` names. The module takes the archive off `sys.path` again,
-/// and imports the `sitecustomize` that it hides. Python does not load it with the options `-E`,
-/// `-I` or `-S`.
+/// archive in memory that `PYTHONPATH` names. The options `-E`, `-I` and `-S` prevent that.
 enum PythonHook {
     /// The environment variable that loads the module, such as `PYTHONPATH=/proc/4711/fd/5`; nil on
     /// systems without in-memory files.
@@ -25,7 +23,23 @@ enum PythonHook {
     /// Returns the line with which a process ends its stacks.
     static func endMarker(of process: pid_t) -> String { "End of Python process \(process)." }
 
-    /// The module's source. It avoids import statements, which tools would take for Swift imports.
+    /// The module's source. It calls `__import__`, because tools would take an import statement for
+    /// a Swift import.
+    ///
+    /// `print_stacks` is the signal handler. It writes to standard error:
+    ///
+    /// 1. The stack of each thread. The handler itself runs on the main thread, whose stack
+    ///    therefore begins at the `interrupted` frame, and whose ID is that of the process.
+    /// 2. The stack of each unfinished task, which is the chain of coroutines that it awaits. The
+    ///    tasks are found among the objects of the garbage collector.
+    /// 3. The `endMarker(of:)`.
+    ///
+    /// The lines below that function run at the import:
+    ///
+    /// 1. They install the handler. Outside the main thread, that raises a `ValueError`.
+    /// 2. They take the archive off `sys.path`, and this module out of `sys.modules`, so that they
+    ///    can import any other `sitecustomize`, which this module would hide.
+    /// 3. If there is no other, they put this module back into `sys.modules`.
     private static let source = #"""
         _signal, os, sys = map(__import__, ["_signal", "os", "sys"])
 

@@ -31,16 +31,19 @@ extension RunTimeline {
         }
         let record = reader.record
 
-        // If reads are the only requests, they are what the nodes have failed at.
-        let hidesReads =
-            record.plan.workload.canRepeatFinalReads
-            && steps.contains(where: isRequestOtherThanRead)
+        // Early reads of a set or a counter are hidden. But if reads are the only requests, they
+        // are what the nodes have failed at.
+        let isSetOrCounter = record.plan.workload.canRepeatFinalReads
+        let hidesReads = isSetOrCounter && steps.contains(where: isRequestOtherThanRead)
 
-        let lostValue = record.verdict.findings.firstLost.flatMap { $0 >= 0 ? ValueID($0) : nil }
+        // If a value was lost, the timeline is about that value, and omits forwarded requests.
+        var lostValue: ValueID?
+        if let lost = record.verdict.findings.firstLost, lost >= 0 { lostValue = ValueID(lost) }
+        let extraEntries = lostValue == nil ? forwards + exits : exits
+
         let timeline = RunTimeline(
             hidesReads ? withoutEarlyReads(steps) : steps, about: lostValue,
-            names: (record.plan.nodeNames, Services.addresses),
-            extraEntries: lostValue == nil ? forwards + exits : exits,
+            names: (record.plan.nodeNames, Services.addresses), extraEntries: extraEntries,
             mistake: record.likelyCause.map { ($0.node, $0.at) })
         return (record, timeline)
     }
@@ -50,12 +53,17 @@ extension RunTimeline {
         return operation.action != .read
     }
 
+    private enum OpenRequest {
+        case earlyRead
+        case other
+    }
+
     /// Returns the steps without *early* reads, which begin before the recovery period, and without
     /// the messages of nodes that are serving only such reads.
     private static func withoutEarlyReads(_ steps: [Step]) -> [Step] {
         var isBeforeRecovery = true
-        /// The open requests of each node, by the operation's number; true for early reads.
-        var openRequests: [NodeID: [Int: Bool]] = [:]
+        // The open requests of each node, by the operation's number.
+        var openRequests: [NodeID: [Int: OpenRequest]] = [:]
         var shown: [Step] = []
 
         for step in steps {
@@ -65,18 +73,17 @@ extension RunTimeline {
                 isBeforeRecovery = false
             case .invoked(let operation):
                 let isEarlyRead = isBeforeRecovery && operation.action == .read
-                openRequests[operation.node, default: [:]][operation.number] = isEarlyRead
+                openRequests[operation.node, default: [:]][operation.number] =
+                    isEarlyRead ? .earlyRead : .other
                 isHidden = isEarlyRead
             case .completed(let operation), .failed(let operation, _), .timedOut(let operation):
-                let wasEarlyRead = openRequests[operation.node]?.removeValue(
-                    forKey: operation.number)
-                isHidden = wasEarlyRead ?? false
+                let request = openRequests[operation.node]?.removeValue(forKey: operation.number)
+                isHidden = request == .earlyRead
             case .sent(let message):
                 // If the sender has had no requests, like a service, the receiver decides.
                 let requests =
                     openRequests[message.source] ?? openRequests[message.destination] ?? [:]
-                let servesOnlyEarlyReads = !requests.isEmpty && requests.values.allSatisfy(\.self)
-                isHidden = servesOnlyEarlyReads
+                isHidden = !requests.isEmpty && requests.values.allSatisfy { $0 == .earlyRead }
             default: break
             }
             if !isHidden { shown.append(step) }

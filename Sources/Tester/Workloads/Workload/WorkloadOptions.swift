@@ -11,7 +11,7 @@ package enum WorkloadOption: String, Sendable {
     case maxWritesPerKey = "max-writes-per-key"
     case keyOrder, initialValue, anyInitialValue
 
-    /// The options of `maelstrom test`. The others are rules that only `judge` has.
+    /// The options of `maelstrom test`. The others are only for the command `gossip-lab judge`.
     package static let testOptions = [
         consistencyModels, keyCount, maxTransactionLength, maxWritesPerKey,
     ]
