@@ -43,7 +43,9 @@ struct MissingRuns {
 
         let storedCount = collection.runKeys.count
         let plannedCount = sweeps.reduce(0) { $0 + $1.outline.runCount }
-        isComplete = partialSweeps.isEmpty && plannedCount >= storedCount
+        // Runs beyond the plans belong to no sweep, so nothing says how many of them to expect.
+        let hasUnplannedRuns = storedCount > plannedCount
+        isComplete = partialSweeps.isEmpty && !hasUnplannedRuns
         hasOneSweep = sweeps.count == 1 && sweeps[0].storedCount == storedCount
     }
 
@@ -139,8 +141,10 @@ struct MissingRuns {
         return lines
     }
 
-    /// Returns the file for the missing runs of `sweep`, such as `shard-missing.ndjson`. If that
-    /// file may get or have runs of another sweep, the name includes a hash of `sweep`.
+    /// Returns the file for the missing runs of `sweep`, such as `shard-missing.ndjson`.
+    ///
+    /// Two sweeps must not share that file. So its name includes a hash of `sweep` if another sweep
+    /// lacks runs too, or if the file exists and is not known to have runs of `sweep`.
     private func outputPath(for sweep: StoredSweep) -> String {
         let start = (paths.isPiped ? "" : paths.stem) + "missing"
         let plainPath = "\(start).ndjson"
@@ -164,13 +168,15 @@ struct MissingRuns {
 
         let verb = shards.count == 1 ? "is" : "are"
         let pronoun = shards.count == 1 ? "it" : "them"
-        let runAgain = mayHaveFixedPercentage(sweep) ? "" : "run \(pronoun) again, or "
+        let runAgain = hasNodesOfFirstSeed(sweep) ? "" : "run \(pronoun) again, or "
         return "\(numbers) of \(totalCount) \(verb) incomplete: \(runAgain)use this command"
     }
 
-    /// Returns true if `--do` has a percentage, but the stored runs name their nodes, as up to
-    /// version 0.11.0. A shard without stored runs would then begin another sweep.
-    private func mayHaveFixedPercentage(_ sweep: StoredSweep) -> Bool {
+    /// Returns true if `--do` has a percentage of the nodes, but the stored runs name fixed nodes.
+    ///
+    /// Up to version 0.11.0, the first seed chose these nodes for all runs; today each seed chooses
+    /// its own. So running a shard again, without its stored runs, would begin another sweep.
+    private func hasNodesOfFirstSeed(_ sweep: StoredSweep) -> Bool {
         let hasPercentage = sweep.outline.doArguments.contains { $0.contains("%") }
         guard hasPercentage else { return false }
 

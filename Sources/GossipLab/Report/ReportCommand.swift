@@ -87,6 +87,7 @@ struct ReportCommand: ParsableCommand {
         get throws {
             let progress = ProgressLine()
             defer { progress.clear() }
+            // There is nothing to finish, so Ctrl-C may end the program at once.
             progress.stopCatchingInterrupts()
 
             var texts: [String] = []
@@ -199,6 +200,7 @@ struct ReportCommand: ParsableCommand {
                 throw InputFailure("no stored run has '\(quantity.text)': \(advice).")
             }
 
+            // A goal may judge an invalid run by a variant of the quantity.
             let unmeasuredCount = collection.outcomes.count { outcome in
                 !outcome.hasMeasured(outcome.quantityForGoal(quantity))
             }

@@ -30,6 +30,7 @@ extension TestCommand {
         }
 
         // Point `latest` at the interesting run, not at the run that happened to start last.
+        // Without a failure, that is a valid run with an objection, such as an exceeded limit.
         let outcomes = series.outcomes
         let failures = outcomes.quickestFirst.filter { $0.failure != nil }
         let firstNotPassed = outcomes.quickestFirst.first { $0.objection != nil }
@@ -40,6 +41,7 @@ extension TestCommand {
         let report = TestSeriesReport(
             outcomes: outcomes, requestedCount: requestedCount ?? outcomes.count, load: series.load,
             arguments: Array(CommandLine.arguments.dropFirst()), plan: series.plan)
+        // Under `--must-pass`, a JSON report is withheld until the final verdict is added to it.
         let pendingReport = try writeOrWithhold(report.text, report.json)
         return TestResult(
             exitStatus: Self.exitStatus(after: outcomes), failures: failures, outcomes: outcomes,
