@@ -7,7 +7,9 @@
 /// is also written as a rule right below a text, so here only the lesson's title and the starts of
 /// its chapters become headings. That depends on later blocks, so it is decided at the file's end.
 struct UnderlinedParagraphs {
+    /// The level of `===` and of `#`.
     private static var titleLevel: Int { 1 }
+    /// The level of `---` and of `##`.
     private static var chapterLevel: Int { 2 }
 
     /// The level of each underline, by the index of its paragraph among the blocks.
@@ -18,12 +20,15 @@ struct UnderlinedParagraphs {
     /// Turns underlined paragraphs into headings, and returns a remark on each that stays.
     ///
     /// - `===` makes the title, unless there is a title already, or an underline began a chapter.
-    /// - `---` begins a chapter if a scenario follows, which is the code block that a chapter runs,
-    ///   unless the chapter above still lacks its code block.
+    /// - `---` begins a chapter if a *scenario* follows: the code block that a chapter runs. But if
+    ///   the chapter above still lacks its scenario, the code block belongs to that chapter.
     func makeHeadings(in blocks: inout [MarkdownBlock]) -> [LessonError] {
         guard !levels.isEmpty else { return [] }
 
-        let hasMarkedChapters = blocks.contains { $0.headingLevel == Self.chapterLevel }
+        // In a file that has chapters with `##`, only code in the language `gossip` shows that an
+        // underline begins another chapter. In other files, any code block does.
+        let needsGossipCode = blocks.contains { $0.headingLevel == Self.chapterLevel }
+
         let preface = blocks.prefix { $0.headingLevel != Self.chapterLevel }
         var isPastTitle = preface.contains { $0.headingLevel == Self.titleLevel }
         var chapterLacksCode = false
@@ -31,14 +36,11 @@ struct UnderlinedParagraphs {
 
         for index in blocks.indices {
             if let level = levels[index] {
-                let isHeading =
-                    if level == Self.titleLevel {
-                        !isPastTitle
-                    } else {
-                        !chapterLacksCode
-                            && hasScenario(after: index, in: blocks, mustBeNamed: hasMarkedChapters)
-                    }
-                if isHeading {
+                let isTitle = level == Self.titleLevel && !isPastTitle
+                let beginsChapter =
+                    level != Self.titleLevel && !chapterLacksCode
+                    && hasScenario(after: index, in: blocks, needsGossipCode: needsGossipCode)
+                if isTitle || beginsChapter {
                     blocks[index].kind = .heading(level: level)
                     isPastTitle = true
                 } else {
@@ -55,9 +57,8 @@ struct UnderlinedParagraphs {
         return remarks
     }
 
-    /// Returns true if a code block follows `index` before another chapter can begin. If
-    /// `mustBeNamed`, only a block in the language `gossip` counts.
-    private func hasScenario(after index: Int, in blocks: [MarkdownBlock], mustBeNamed: Bool)
+    /// Returns true if a code block follows `index` before another chapter can begin.
+    private func hasScenario(after index: Int, in blocks: [MarkdownBlock], needsGossipCode: Bool)
         -> Bool
     {
         for next in index + 1..<blocks.count {
@@ -65,7 +66,7 @@ struct UnderlinedParagraphs {
             if block.headingLevel == Self.chapterLevel || levels[next] == Self.chapterLevel {
                 break
             }
-            if mustBeNamed ? block.isScenario : block.isCode { return true }
+            if needsGossipCode ? block.isScenario : block.isCode { return true }
         }
         return false
     }
