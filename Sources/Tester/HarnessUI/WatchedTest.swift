@@ -16,6 +16,10 @@ import Workloads
 ///
 /// A live test runs on the thread of a `BackgroundTest`. `takeUpdates()` polls its `status`, and
 /// appends the new events to `recording`. A recorded test fills both once, from its log.
+///
+/// *Paced* nodes follow the playback speed. This needs *tracing* (`ptrace`), by which the tester
+/// controls their clocks. If a traced run fails in a way that tracing may have caused, a *rerun* in
+/// real time replaces it. `RealRun` documents the members that are not private.
 struct WatchedTest: RealRun {
     /// A run that can be changed and repeated.
     private struct Live: Sendable {
@@ -116,6 +120,7 @@ struct WatchedTest: RealRun {
 
     // MARK: The state of the run
 
+    /// The folder with the run's results; nil before there is one.
     var store: String? { status.runFolder }
 
     var hasStopped: Bool { status.hasPausedAtMistake }
@@ -124,6 +129,7 @@ struct WatchedTest: RealRun {
 
     /// The reason why the nodes need real time; nil if their speed can be chosen.
     private var realTimeReason: String? {
+        // A run that began paced may lose its tracing on the way.
         if plan.isPaced { return status.realTimeReason }
         if let tracingProblem = plan.reasonForRealTime { return tracingProblem }
         return isRerun ? "the machine was busy" : "--real-time asks for it"
@@ -271,15 +277,20 @@ struct WatchedTest: RealRun {
 
         facts.isPaced = isPaced
         facts.isStarting = isRunning && recording.end == .zero
-        // Until the nodes are ready, tracing is only a suspect.
+
+        // The reason for a rerun may blame tracing. That is only a suspicion until the untraced
+        // nodes are ready, so it is not shown while they start.
         let isRerunStarting = isRerun && facts.isStarting
         facts.realTimeReason = isRunning && !isRerunStarting ? realTimeReason : nil
+
         // Without a folder, the run could not start, and its failure is already the verdict.
         facts.flaw = store == nil ? nil : status.failure
 
         if let node, let store {
+            // Without `errorRows`, the screen wants a brief excerpt of the node's standard error.
+            let briefRowCount = 3
             facts.errors = NodeLogs.errorOrLastLines(
-                errorRows ?? 3, of: plan.nodeNames[node.index], in: store,
+                errorRows ?? briefRowCount, of: plan.nodeNames[node.index], in: store,
                 prefersError: errorRows == nil)
         }
         if hasProgramChanged { facts.changedProgram = programName }
@@ -300,8 +311,8 @@ struct WatchedTest: RealRun {
         }
     }
 
-    /// Returns the advice in one line, or the command that prints a recommendation. A pane may cut
-    /// a text at any clause, and a part of a recommendation can make a node lose values.
+    /// Returns the advice in one line. For a missed limit, it returns the command that prints the
+    /// advice instead: a pane may cut the text, and following only a part can lose values.
     private func advice(on mistake: Mistake) -> String {
         guard mistake.kind.isMissedLimit, !mistake.advice.isEmpty else { return mistake.adviceLine }
         return "Run 'gossip-lab report \(store ?? "FILE")' to read the advice."

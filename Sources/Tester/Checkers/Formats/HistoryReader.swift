@@ -42,7 +42,8 @@ package struct HistoryReader {
 
     /// The maximum length of an entry in bytes.
     private static let maxEntryLength = 1 << 30
-    /// The number of bytes after a value that may belong to it, such as `#_`.
+    /// The number of bytes after a value that may change how the text is read, such as `#_`, with
+    /// which EDN discards the next value.
     private static let lookahead = 3
 
     private var stage = Stage.start
@@ -136,7 +137,8 @@ package struct HistoryReader {
                 return Step(nextStage: .table, entry: try reader.nextLoggedEntry(at: pairer.count))
             }
             guard pairer.count > 0 else {
-                // No line was an entry, so the error is about the file as a whole.
+                // No line was an entry, so the error is about the file as a whole. Locating it at
+                // the start of the file keeps `readText` from moving it to the current text.
                 let error = HistoryError(EDNReader.expectedEntryMessage, at: 0, in: [])
                 throw error.locatedInFile(textOrigin: .startOfFile)
             }
@@ -146,7 +148,10 @@ package struct HistoryReader {
             if let entry = try reader.nextEntry(at: pairer.count) {
                 return Step(nextStage: stage, entry: entry)
             }
+
+            // No entry follows, so the reader is at the end of the text or at a closing bracket.
             guard let list else {
+                // Without a list, only the end is right. The next step reports a bracket.
                 return Step(nextStage: .end(mistake: "unmatched closing bracket"))
             }
             guard try reader.skipClosingBracket(matching: list.openingBracket) else {

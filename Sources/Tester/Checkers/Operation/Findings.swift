@@ -14,7 +14,8 @@ package struct Findings: Sendable {
     package var reason: String
     /// Notes on mistakes that do not change the verdict.
     package var notes: [String]
-    /// The first of these mistakes that the history proves, as a clause; nil if there is none.
+    /// The first mistake in `notes` that the history proves, as a clause such as `all reads
+    /// returned null`; nil if there is none.
     package var defect: String?
     /// A short description of the failure that does not depend on its extent, such as
     /// `lost values`; nil if there is no failure, or if the types of `anomalies` describe it.

@@ -1,32 +1,38 @@
 /// Shrinks a history that is not linearizable to the few operations that prove it.
 ///
 /// For example, of a long history with a stale read, only `write 2` and a later `read 1` remain.
-/// The other operations of that period are not deleted, but made open: they may take effect or
-/// not. The proof therefore holds whatever they did.
+/// The other operations of that period are not deleted, but made *open* by removing their
+/// completion: they may take effect or not. The proof therefore holds whatever they did.
 extension Linearization {
-    /// Returns a short proof that `operations` are not linearizable at index `last`, on a register
-    /// that starts with one of `initialValues`. The proof is the indices of a few operations, and
-    /// the history index from which they are impossible, whatever the register held there.
+    /// Returns a short proof that no order explains `operations[failed]`, on a register that starts
+    /// with one of `initialValues`.
+    ///
+    /// - Returns: The indices into `operations` of the few that form the proof, and the position in
+    ///   the history from which they are impossible, whatever the register held there.
     static func proof(
-        of operations: [RegisterOperation], from initialValues: Set<Int32>, at last: Int
+        of operations: [RegisterOperation], from initialValues: Set<Int32>, at failed: Int
     ) -> (operations: [Int], start: Int) {
-        var search = ProofSearch(operations, from: initialValues, failingAt: last)
+        var search = ProofSearch(operations, from: initialValues, failingAt: failed)
 
         // 1. Cut off the beginning of the history.
         let start = search.latestStart()
 
-        // Writes are more informative than reads, so reads are dropped first.
-        let indices = search.candidates(from: start)
+        // 2. Collect the rest. Reads come first, so that they are dropped first: writes are more
+        // informative.
+        let candidates = search.candidates(from: start)
             .sorted { operations[$0].isRead && !operations[$1].isRead }
-        let window = search.window(of: indices, from: start)
+        let window = search.window(of: candidates, from: start)
 
-        // 2. Drop as many of the remaining operations as possible.
+        // If the search cannot confirm that the window is impossible, name only the failure.
         search.renewBudget()
-        guard search.isImpossible(window, from: start) else { return ([last], search.historyStart) }
-        let shrunk = search.shrinking(window, from: start)
+        guard search.isImpossible(window, from: start) else {
+            return ([failed], search.historyStart)
+        }
 
-        let needed = indices.indices.filter { !shrunk[$0].isOpen }
-        return (needed.map { indices[$0] }, start)
+        // 3. Make as many operations open as possible. The others are the proof.
+        let shrunk = search.shrinking(window, from: start)
+        let neededPositions = shrunk.indices.filter { !shrunk[$0].isOpen }
+        return (neededPositions.map { candidates[$0] }, start)
     }
 }
 
@@ -52,12 +58,12 @@ private struct ProofSearch {
     private let end: Int
     private var budget = ProofSearch.budgetPerPhase
 
-    init(_ operations: [RegisterOperation], from initialValues: Set<Int32>, failingAt last: Int) {
+    init(_ operations: [RegisterOperation], from initialValues: Set<Int32>, failingAt failed: Int) {
         self.operations = operations
         self.initialValues = initialValues
         allValues = Set(operations.flatMap(\.values)).union(initialValues)
         historyStart = operations.map(\.invocationIndex).min() ?? 0
-        end = operations[last].completionIndex ?? .max
+        end = operations[failed].completionIndex ?? .max
     }
 
     mutating func renewBudget() { budget = Self.budgetPerPhase }

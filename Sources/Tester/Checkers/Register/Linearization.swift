@@ -41,6 +41,8 @@ struct Linearization {
         /// operation that needs the value may follow; otherwise the open operation was pointless.
         var isValueUnused = false
 
+        /// Returns true if `action` may take effect next. Only a cas can follow an unused value: a
+        /// write would overwrite it, and the reads that match it have been applied already.
         func allows(_ action: RegisterOperation.Action) -> Bool {
             if case .cas = action { true } else { !isValueUnused }
         }
@@ -90,13 +92,14 @@ struct Linearization {
     private mutating func run() -> Outcome {
         for event in Self.events(of: operations) {
             if event.isCompletion {
-                if complete(event.operation) { continue }
-                return budget > 0
-                    ? .impossible(at: event.operation)
-                    : .unknown("more than a million states are possible")
-            }
-            guard invoke(event.operation) else {
-                return .unknown("more than \(Self.maxConcurrency) operations are concurrent")
+                guard complete(event.operation) else {
+                    if budget <= 0 { return .unknown("more than a million states are possible") }
+                    return .impossible(at: event.operation)
+                }
+            } else {
+                guard invoke(event.operation) else {
+                    return .unknown("more than \(Self.maxConcurrency) operations are concurrent")
+                }
             }
         }
         return .possible
@@ -232,6 +235,9 @@ struct Linearization {
     /// Returns the states after one more operation, pending or open, has taken effect.
     private func successors(of state: State) -> [State] {
         var successors: [State] = []
+
+        // Each pending operation that has not taken effect yet. `state(after:)` is the register's
+        // value after an operation, or nil if the operation cannot take effect on this value.
         for (slot, index) in pendingBySlot.enumerated() {
             guard let index, !state.appliedPending.contains(slot) else { continue }
             guard state.allows(operations[index].action),
@@ -245,6 +251,7 @@ struct Linearization {
             successors.append(applyingReads(to: successor))
         }
 
+        // Of each group of equal open operations, the next one, if it changes the value.
         for action in openActions where state.allows(action) {
             let firstUnapplied = openSlots[action]?.first { !state.appliedOpen.contains($0) }
             guard let slot = firstUnapplied,

@@ -4,8 +4,9 @@ import Maelstrom
 
 /// Rewrites the events of a run as they would be if it had known the fields of the values.
 ///
-/// For example, a log lists no values for `{"seen": 3}`, so its receiver seems to learn 3 only when
-/// a client reads it. With the field `gossip.seen`, it learns 3 when that message arrives.
+/// For example, a log lists no values for `{"type":"gossip","seen":3}`, so its receiver seems to
+/// learn 3 only when a client reads it. With the field `gossip.seen`, it learns 3 when that message
+/// arrives.
 struct FieldDecoder: Sendable {
     /// A message with its decoded values. The network may have duplicated it.
     private struct InFlight: Sendable {

@@ -7,7 +7,8 @@ import Workloads
 ///
 /// The report, `explain` and the dashboard all read a run through this type, so that they agree. A
 /// run in progress knows only the values under the plan's `valueKeys`. A finished run may also know
-/// the fields that `ValueFlow` has inferred.
+/// the fields that `ValueFlow` has inferred, such as `gossip.seen`; a `FieldDecoder` then rewrites
+/// the events with the values in those fields.
 ///
 /// A value is *hidden* if a node shows it although no client or message seemed to give it to that
 /// node, for example because messages carry it under an unknown key.
@@ -31,13 +32,15 @@ package struct MessageReader: Sendable {
     init(_ plan: TestPlan, fields: [String] = []) {
         audit = TrafficAudit(plan)
         nodeNames = plan.nodeNames
-        valueKeys = plan.workload.valueKeys.isEmpty ? [] : plan.valueKeys
+        // The plan may have keys from `--value-keys`, even if the workload has no values.
+        let spreadsValues = !plan.workload.valueKeys.isEmpty
+        valueKeys = spreadsValues ? plan.valueKeys : []
         decoder = fields.isEmpty ? nil : FieldDecoder(fields, nodeNames: plan.nodeNames)
         givenValues = Array(repeating: ValueSet(), count: plan.addresses.count)
     }
 
-    /// True if the messages hide their values. A single value does not count, because some JSON
-    /// libraries omit the number 0.
+    /// True if the messages hide their values. One hidden value is not enough: some JSON libraries
+    /// omit the number 0, which hides just that value.
     var areValuesOpaque: Bool { hiddenValues.count > 1 }
 
     /// True if the messages have values, and these explain what the nodes have shown.
@@ -50,7 +53,8 @@ package struct MessageReader: Sendable {
         areValuesOpaque || hiddenValues.contains(value)
     }
 
-    /// Reads the next notification, and returns those that take its place.
+    /// Reads the next notification, and returns it with its outcome. The `decoder`, if there is
+    /// one, may drop it, or add a notification for each value that a node learns.
     @discardableResult
     package mutating func read(_ news: ProcessRun.Notification) -> [Reading] {
         guard !valueKeys.isEmpty else { return [(news, nil)] }
@@ -100,6 +104,7 @@ package struct MessageReader: Sendable {
         case .learned(let node, let value, from: .some):
             _ = givenValues[node.index].insert(value)
         case .learned(let node, let value, from: nil):
+            // No message brought the value, so it is hidden unless the node was given it earlier.
             if !givenValues[node.index].contains(value) { _ = hiddenValues.insert(value) }
             audit.recordLocalValue(value, to: node, at: entry.instant)
         case .nodes(let nodes, .killed):

@@ -6,8 +6,11 @@ import Maelstrom
 ///
 /// For a client's `add 2`, such a node reads the stored count 3, and stores 5 with a `write` or a
 /// `cas` (compare-and-set). The number that the client adds is the *delta*, and the add is *open*
-/// until the node replies. Three rules explain a stored total that is wrong, and the last explains
-/// wrong final reads of a total that is right.
+/// until the node replies. A `StoreAccess` is one request to the service with its reply, and its
+/// `difference` is the number that it tries to add to the count, here 2.
+///
+/// Three rules explain a stored total that is wrong, and the last explains wrong final reads of a
+/// total that is right.
 extension Diagnosis {
     // MARK: Lost updates
 
@@ -23,8 +26,8 @@ extension Diagnosis {
     ///
     /// - Symptom: the stored total is wrong, in a way that a lost add explains.
     /// - Evidence: a write was not based on a read of the count that it replaced.
-    /// - Ruled out: unless every change in the run writes a count that was read plus the delta of
-    ///   an open add.
+    /// - Ruled out: if any change in the run writes something other than a count that was read plus
+    ///   the delta of an open add.
     func findLostUpdate() -> Mistake? {
         guard let counter = miscountedStore, counter.mayHaveLostAdds else { return nil }
 
@@ -37,9 +40,11 @@ extension Diagnosis {
             let isInitialization = write.attemptedValue == 0 && write.difference == 0
             if isInitialization { continue }
 
+            // Even after an example is found, one write that fits no read rules the mistake out.
             let bases = possibleBases(of: write, among: readsByNode[write.node] ?? [], counter)
             guard let read = bases.last else { return nil }
 
+            // Keep the first write for which no possible base returned the count that it replaced.
             let replacedCount = write.latestCount
             if example == nil, let previous,
                 !bases.contains(where: { $0.countInReply == replacedCount })
@@ -204,6 +209,9 @@ extension Diagnosis {
 
     /// Returns the results that a node might have returned if no read had been stale. If it read a
     /// key several times, it may have used any of those reads.
+    ///
+    /// For example, a node returned 50 after two reads of one key, which were 5 and 0 behind the
+    /// key's latest count. The results are 55 and 50.
     private func resultsWithLatestCounts(insteadOf result: Int, from readsPerKey: [[StoreAccess]])
         -> Set<Int>
     {
@@ -258,6 +266,9 @@ private struct MiscountedStore {
 }
 
 /// A comparison of the accepted `cas` requests with the adds of clients, for each node and delta.
+///
+/// For example, n0 got three adds of 2, and acknowledged two. Then two or three changes by 2 are
+/// right. Four changes are a *surplus* of 1, and one change is a surplus of -1.
 private struct CASTally {
     private var surplusByNodeAndDelta: [String: [Int: Int]] = [:]
 

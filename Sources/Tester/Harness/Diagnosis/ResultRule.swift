@@ -3,9 +3,9 @@ import Checkers
 /// The rules that name the cause of a wrong sum, identifier, offset, register or transaction, in
 /// the order in which they are tried.
 ///
-/// Each case stands for a method of `Diagnosis`: `.lostUpdate` for `findLostUpdate()`. A rule is
-/// silent unless the whole run has no counterexample. `ResultRuleTests` has a node with the bug and
-/// a near miss for each.
+/// Each case stands for a method of `Diagnosis`: `.lostUpdate` for `findLostUpdate()`. A single
+/// counterexample anywhere in the run silences a rule. `ResultRuleTests` has a node with the bug
+/// and a near miss for each.
 enum ResultRule: CaseIterable {
     case sameIdentifiers, restartedIdentifiers, roundedIdentifiers, timeIdentifiers
     case lostDeltas, reorderedSums, doubleCounting, maxMerge

@@ -23,7 +23,8 @@ struct EventLoopDelays {
 
     /// The delay that a turn may have on an idle machine.
     private static let tolerance = TimeSpan.milliseconds(5)
-    /// The number of periods that stand for a run. It is prime, to avoid the rhythm of the delays.
+    /// The number of periods that `lowerQuartileSuspension` samples. It is prime, so that the
+    /// samples do not fall in step with regular delays.
     private static let sampleCount: Int64 = 997
 
     /// The delays in order.

@@ -3,139 +3,23 @@ import Engine
 import Maelstrom
 import Workloads
 
-/// Message routing: from the nodes' output to the simulated network, and on to the receivers.
+/// The way of a message through the simulated network: `send` hands it over, and when the network
+/// says that it is due, `deliverDueMessages` lets it `arrive` at its receiver. The same loop
+/// delivers the clients' requests, and the faults of nodes.
 ///
-/// A node prints a line such as `{"src":"n0","dest":"n1","body":{"type":"gossip"}}`. Its `src` and
-/// `dest` decide on its way:
-///
-///     src                 dest                way
-///     node or service     node or service     `send`: the simulated network, and later `arrive`
-///     client              node or service     `forward`: without latency
-///     any                 client              `handleReply`: at once
-///
-/// The tester itself provides the *services*, such as the key-value store `lin-kv`. Their IDs
-/// follow those of the nodes.
+/// A receiver is a node or a *service*, such as the key-value store `lin-kv`, which the tester
+/// itself provides. The IDs of services follow those of the nodes.
 extension ProcessRun {
     /// Returns the position of a service among the services; nil if `id` is that of a node.
     func serviceIndex(of id: NodeID) -> Int? { isNode(id) ? nil : id.index - plan.nodeNames.count }
 
     private func isNode(_ id: NodeID) -> Bool { id.index < plan.nodeNames.count }
 
-    // MARK: Output of nodes
-
-    /// Handles all whole lines that the node at `nodeIndex` has printed.
-    func receiveLines(from nodeIndex: Int) {
-        while let program = programs[nodeIndex], program.isOutputRead,
-            let (line, outline) = program.nextLine()
-        {
-            monitor.recentLineCounts[nodeIndex, default: NodeMonitor.Lines(since: machine.time)]
-                .count += 1
-
-            switch line {
-            case .whole(let bytes): receiveLine(bytes, outline: outline, from: nodeIndex)
-            case .tooLong(let count): rejectLine(from: nodeIndex, byteCount: count)
-            }
-
-            // If the node were not flushing its buffer, the next line would already have begun.
-            if program.unfinishedLength == 0 { withdraw(.unfinishedLine, of: nodeIndex) }
-        }
-    }
-
-    private func receiveLine(_ line: ArraySlice<UInt8>, outline: [UInt8]?, from nodeIndex: Int) {
-        if receiveLongReadReply(line, from: nodeIndex) { return }
-
-        do throws(PrintedLineError) {
-            route(try message(in: line, outline), from: nodeIndex, line)
-        } catch {
-            reject(nodeIndex, error, line)
-        }
-    }
-
-    /// The maximum length of a reply that is parsed in full. All values sent so far fit into half
-    /// of it, and typically 25 times over, because Maelstrom accepts duplicates.
-    var maxReplyLength: Int {
-        let bytesPerOperation = 16
-        return PrintedLines.outlineThresholdBytes + bytesPerOperation * operationCount
-    }
-
-    /// Returns the message in a line, or only its outline if it is too long for a client.
-    private func message(
-        in line: ArraySlice<UInt8>, _ outline: [UInt8]?
-    ) throws(PrintedLineError) -> PrintedMessage {
-        if let outline, line.count > maxReplyLength,
-            let message = try? PrintedMessage(parsing: outline[...]),
-            idsByAddress[message.destination] == nil
-        {
-            return message
-        }
-        return try PrintedMessage(parsing: line)
-    }
-
-    private func route(_ message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>) {
-        // Trailing text is reported later, when an empty line may have shown its cause.
-        if message.hasTrailingText && monitor.mergedLines[nodeIndex] == nil {
-            monitor.mergedLines[nodeIndex] = Array(line)[...]
-        }
-        guard checkSender(of: message, from: nodeIndex, line) else { return }
-
-        guard let destination = idsByAddress[message.destination] else {
-            let reply = NodeReply(
-                body: message.body, source: message.source, client: message.destination,
-                nodeIndex: nodeIndex, line: line)
-            handleReply(reply)
-            return
-        }
-        if let source = idsByAddress[message.source] {
-            send(message.body, from: source, to: destination)
-        } else {
-            forward(message, from: nodeIndex, to: destination)
-        }
-    }
-
-    /// Returns true if a message's `src` names a node, a service or a client that is not retired,
-    /// and otherwise rejects the line. Like Maelstrom, this does not require the sender's own name.
-    private func checkSender(
-        of message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>
-    ) -> Bool {
-        let isOwnName = message.source == plan.nodeNames[nodeIndex]
-        if isOwnName || clientTracker.isActiveClient(message.source) { return true }
-
-        let isSentBeforeInit = awaitsInitialization(nodeIndex) && message.body["type"] != "init_ok"
-        let advice =
-            isSentBeforeInit
-            ? Self.initializationAdvice
-            : "'src' must be the node's own name, which 'init' gives as 'node_id'."
-        let source = JSONValue.string(message.source).summary
-
-        // A node may forward another node's message, but must reply to clients under its own name.
-        let isFromNodeOrService = idsByAddress[message.source] != nil
-        if isFromNodeOrService {
-            let isToClient = idsByAddress[message.destination] == nil
-            if isToClient {
-                let remark = ReplyMistake("signed a message as \(source)", advice: advice)
-                report(.unknownSender, nodeIndex, remark, line)
-            }
-            return true
-        }
-
-        if clientTracker.isKnownClient(message.source) {
-            reject(
-                nodeIndex, .lateReply,
-                "signed a message as the client \(source), which had given up", line,
-                advice: "Clients wait \(clientTimeoutText) for a reply. Pass requests on sooner.")
-        } else {
-            reject(
-                nodeIndex, .unknownSender, "signed a message as \(source), which does not exist",
-                line, advice: advice)
-        }
-        return false
-    }
-
     // MARK: Between nodes
 
     /// Hands a message to the simulated network, which gets only its values. The body waits in
     /// `messageBodies`, under the number that the network gives it.
-    private func send(_ body: JSONObject, from source: NodeID, to destination: NodeID) {
+    func send(_ body: JSONObject, from source: NodeID, to destination: NodeID) {
         let text = body.bytes
         var values: [ValueID] = []
         collectValues(in: .object(body), into: &values)
@@ -201,7 +85,8 @@ extension ProcessRun {
     /// Begins or ends the bursts of requests, held messages and stalled threads.
     func setStress(_ isOn: Bool) {
         let wasOn = stressDelays != nil
-        if wasOn, simulation?.phase == .recovering { skippedUnderStress = machine.skippedTime }
+        let endsAtRecovery = wasOn && simulation?.phase == .recovering
+        if endsAtRecovery { skippedUnderStress = machine.skippedTime }
 
         simulation?.hasBursts = isOn
         stressDelays =
@@ -216,7 +101,8 @@ extension ProcessRun {
         guard simulation != nil else { return }
         let now = now
 
-        // A reply that is printed but not yet read is not late, so time-outs stop at `readUntil`.
+        // A reply that is printed but not yet read is not late, so time-outs stop at `readUntil`,
+        // the time up to which all output has been read.
         while let deadline = clientTracker.nextDeadline, deadline <= min(now, readUntil) {
             deliver(until: deadline)
             timeOutRequests(dueBy: deadline)
@@ -229,6 +115,8 @@ extension ProcessRun {
     private func deliver(until now: Instant) {
         while let inputs = simulation?.advance(to: now) {
             let events = simulation?.takeTrace() ?? []
+
+            // An operation that needs no request ends at once, after its invocation is recorded.
             let immediateEnds = events.compactMap { beginOperation($0) }
 
             // Recording a delivery frees its body, so copy the bodies first.

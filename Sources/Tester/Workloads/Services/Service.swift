@@ -38,7 +38,8 @@ package struct Services: Sendable {
 
     /// Executes a request to the service at `index` in `addresses`.
     ///
-    /// Returns the body of the reply. An unsupported request gets a remark and no reply.
+    /// Returns the body of the reply. An unsupported request gets no reply; `remark` then describes
+    /// the node's mistake for the report.
     package mutating func reply(
         to request: JSONObject, at index: Int, from client: String
     ) -> (body: JSONObject?, remark: ReplyMistake?) {

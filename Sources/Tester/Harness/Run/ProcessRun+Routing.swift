@@ -1,0 +1,132 @@
+import Checkers
+import Engine
+import Maelstrom
+import Workloads
+
+/// Routing: parses the lines that the nodes print, checks their senders, and passes them on.
+///
+/// A node prints a line such as `{"src":"n0","dest":"n1","body":{"type":"gossip"}}`. Its `src` and
+/// `dest` decide on its way:
+///
+///     src                 dest                way
+///     node or service     node or service     `send`: the simulated network, and later `arrive`
+///     client              node or service     `forward`: without latency
+///     any                 client              `handleReply`: at once
+///
+/// The tester itself provides the *services*, such as the key-value store `lin-kv`. Nodes and
+/// services are in `idsByAddress`, and any other address is taken for a client's.
+///
+/// A very long line comes with an *outline*: the same message without the nested contents of its
+/// body. It shows the receiver without megabytes being parsed.
+extension ProcessRun {
+    /// Handles all whole lines that the node at `nodeIndex` has printed.
+    func receiveLines(from nodeIndex: Int) {
+        while let program = programs[nodeIndex], program.isOutputRead,
+            let (line, outline) = program.nextLine()
+        {
+            monitor.recentLineCounts[nodeIndex, default: NodeMonitor.Lines(since: machine.time)]
+                .count += 1
+
+            switch line {
+            case .whole(let bytes): receiveLine(bytes, outline: outline, from: nodeIndex)
+            case .tooLong(let count): rejectLine(from: nodeIndex, byteCount: count)
+            }
+
+            // Take back the report of an unfinished line, unless the next line has already begun,
+            // as it would have if the node were not flushing its buffer.
+            if program.unfinishedLength == 0 { withdraw(.unfinishedLine, of: nodeIndex) }
+        }
+    }
+
+    private func receiveLine(_ line: ArraySlice<UInt8>, outline: [UInt8]?, from nodeIndex: Int) {
+        if receiveLongReadReply(line, from: nodeIndex) { return }
+
+        do throws(PrintedLineError) {
+            route(try message(in: line, outline), from: nodeIndex, line)
+        } catch {
+            reject(nodeIndex, error, line)
+        }
+    }
+
+    /// The maximum length of a reply that is parsed in full. It is generous, because Maelstrom
+    /// accepts lists that repeat values: all values so far fit twice, and typically 25 times.
+    var maxReplyLength: Int {
+        let bytesPerOperation = 16
+        return PrintedLines.outlineThresholdBytes + bytesPerOperation * operationCount
+    }
+
+    /// Returns the message in a line, or only its outline if it is a reply to a client that is
+    /// longer than `maxReplyLength`.
+    private func message(
+        in line: ArraySlice<UInt8>, _ outline: [UInt8]?
+    ) throws(PrintedLineError) -> PrintedMessage {
+        if let outline, line.count > maxReplyLength,
+            let message = try? PrintedMessage(parsing: outline[...]),
+            idsByAddress[message.destination] == nil
+        {
+            return message
+        }
+        return try PrintedMessage(parsing: line)
+    }
+
+    private func route(_ message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>) {
+        // Text after the message, as in `{…}{…}`, is reported later, when an empty line may have
+        // shown its cause. Keep a copy of the first such line.
+        if message.hasTrailingText && monitor.mergedLines[nodeIndex] == nil {
+            monitor.mergedLines[nodeIndex] = Array(line)[...]
+        }
+        guard checkSender(of: message, from: nodeIndex, line) else { return }
+
+        guard let destination = idsByAddress[message.destination] else {
+            let reply = NodeReply(
+                body: message.body, source: message.source, client: message.destination,
+                nodeIndex: nodeIndex, line: line)
+            handleReply(reply)
+            return
+        }
+        if let source = idsByAddress[message.source] {
+            send(message.body, from: source, to: destination)
+        } else {
+            forward(message, from: nodeIndex, to: destination)
+        }
+    }
+
+    /// Returns true if a message's `src` names a node, a service or a client that is not retired,
+    /// and otherwise rejects the line. Like Maelstrom, this does not require the sender's own name.
+    private func checkSender(
+        of message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>
+    ) -> Bool {
+        let isOwnName = message.source == plan.nodeNames[nodeIndex]
+        if isOwnName || clientTracker.isActiveClient(message.source) { return true }
+
+        let isSentBeforeInit = awaitsInitialization(nodeIndex) && message.body["type"] != "init_ok"
+        let advice =
+            isSentBeforeInit
+            ? Self.initializationAdvice
+            : "'src' must be the node's own name, which 'init' gives as 'node_id'."
+        let source = JSONValue.string(message.source).summary
+
+        // A node may forward another node's message, but must reply to clients under its own name.
+        let isFromNodeOrService = idsByAddress[message.source] != nil
+        if isFromNodeOrService {
+            let isToClient = idsByAddress[message.destination] == nil
+            if isToClient {
+                let remark = ReplyMistake("signed a message as \(source)", advice: advice)
+                report(.unknownSender, nodeIndex, remark, line)
+            }
+            return true
+        }
+
+        if clientTracker.isKnownClient(message.source) {
+            reject(
+                nodeIndex, .lateReply,
+                "signed a message as the client \(source), which had given up", line,
+                advice: "Clients wait \(clientTimeoutText) for a reply. Pass requests on sooner.")
+        } else {
+            reject(
+                nodeIndex, .unknownSender, "signed a message as \(source), which does not exist",
+                line, advice: advice)
+        }
+        return false
+    }
+}
