@@ -18,7 +18,7 @@ extension AdviceReport {
 
         let hasGivenSettings = !question.givenValues.isEmpty
         var subject = hasGivenSettings ? "these settings" : "the defaults"
-        // With `--tcp`, the question leaves most programs out.
+        // A single program is always named, because the others were left out, as with `--tcp`.
         let holdsForAllPrograms = unchanged.count == programAdvice.count && programAdvice.count > 1
         if !holdsForAllPrograms {
             let names = unchanged.map(\.program.name).joined(separator: ", ")
@@ -26,8 +26,9 @@ extension AdviceReport {
         }
 
         let trials = [shownTrial] + unchanged.compactMap(\.recommendedTrial)
-        let lowestShare = trials.compactMap(\.runsMeetingGoals).min {
-            $0.metCount * $1.runCount < $1.metCount * $0.runCount
+        let lowestShare = trials.compactMap(\.runsMeetingGoals).min { left, right in
+            // This compares the fractions `metCount / runCount` without dividing.
+            left.metCount * right.runCount < right.metCount * left.runCount
         }
         let runs = lowestShare.map { " in \($0.metCount) of \($0.runCount) runs" } ?? ""
         return ["Keep \(subject): they suffice\(runs).", ""]
@@ -65,6 +66,8 @@ extension AdviceReport {
         if let trial = result.recommendedTrial ?? result.baselineTrial {
             measured = " (\(quantityText(search.goals[0].quantity, of: trial)))"
         }
+
+        // Settings that meet the goals without any configuration are the program's defaults.
         if result.recommendedTrial != nil { return "keep the defaults\(measured)" }
 
         guard result.isSimulated else {
@@ -78,6 +81,8 @@ extension AdviceReport {
             : "does not meet \(goalWords)\(measured), and has no settings for that"
         if result.defaultsSuffice { return "\(failure) with your settings, but its defaults do" }
 
+        // Name the settings that are best for memberlist itself, but that the program's users
+        // cannot change.
         let bestSettings = advice.bestTrial?.settings ?? []
         let changeable = bestSettings.filter { question.changeableSettingNames.contains($0.name) }
         let unexposed = result.unexposedSettings(from: changeable)

@@ -90,15 +90,18 @@ struct AdviseCommand: ParsableCommand {
                 + "'run' instead.", valueName: "scenario options"))
     var arguments: [String] = []
 
-    /// The question; nil before validation. It is kept because a pipe can be read only once.
+    /// The question; nil before validation. It is kept for `run`, because the options may name a
+    /// file that is a pipe, which can be read only once.
     private var question: AdviceQuestion?
     private var warnings: [String] = []
 
+    /// The properties that the argument parser decodes: all but `question` and `warnings`.
     private enum CodingKeys: String, CodingKey {
         case goalLists, under, cost, seeds, format, arguments
     }
 
     mutating func validate() throws {
+        // Turn memberlist's names of settings into ours.
         let translated = try TranslatedArguments(
             arguments,
             isAboutFailureDetection: goals.contains(where: \.isAboutFailureDetection))

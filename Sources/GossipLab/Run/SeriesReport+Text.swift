@@ -26,10 +26,10 @@ extension SeriesReport {
 
         // A command stays in one line, so that it can be copied.
         lines += commandsForFailure(of: request).map(\.line)
-        let result = request.challenge?.result(of: evidence)
-        if let test = Fact(testCommandCompleting: result, of: scenario, preset: request.preset) {
-            lines.append(test.line)
-        }
+        let challengeResult = request.challenge?.result(of: evidence)
+        let testCommand = Fact(
+            testCommandCompleting: challengeResult, of: scenario, preset: request.preset)
+        if let testCommand { lines.append(testCommand.line) }
 
         // The measurements.
         if let membership { lines += membership.lines + [""] }

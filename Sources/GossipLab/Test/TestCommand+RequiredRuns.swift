@@ -9,7 +9,7 @@ import Maelstrom
 /// without.
 ///
 /// A *gap* is a reason why a run is not judged in its challenge, such as faults that the
-/// challenge's limits are not meant for. An added run that does not fail gets one line:
+/// challenge's limits are not meant for. Each added run gets one line:
 ///
 ///     partitions   a second run, with seed 7: passed
 extension TestCommand {
@@ -23,10 +23,13 @@ extension TestCommand {
         var whole = initial
         if initial.exitStatus == 0 { whole = try addRequiredRuns(to: initial, &addedRuns) }
 
-        // A text report has been written already.
+        // Only a JSON report waits for the final verdict. A text report has been written already.
         guard let report = initial.pendingReport else { return whole }
-        try format.write("", report.appendingMember("must-pass", whole.json(addedRuns: addedRuns)))
+        let finalReport = report.appendingMember("must-pass", whole.json(addedRuns: addedRuns))
+        let unusedText = ""
+        try format.write(unusedText, finalReport)
 
+        // Only a test without failures gets the hint that its challenge left partitions untested.
         let results = whole.exitStatus == 0 ? initial.outcomes.compactMap(\.challengeResult) : []
         for line in try plan.linesOnUntestedPartitions(after: results) {
             StandardError.writeLine(line)
@@ -71,8 +74,11 @@ extension TestCommand {
         return judged
     }
 
-    /// Runs `plan`. Unless it fails, it gets one line that ends with `verdict`, and `store/latest`
-    /// stays. JSON output remains one document.
+    /// Runs `plan`, and prints a line that ends with the kind of failure, or else with `verdict`.
+    /// With JSON output, the line goes to standard error, so that the output remains one document.
+    ///
+    /// If the run passes, `store/latest` points to the previous run again. If it fails, text output
+    /// continues with its full report.
     private func addRun(
         _ plan: TestPlan, titled title: String, to addedRuns: inout [AddedRun],
         verdict: (TestPool.Outcome) -> String
@@ -138,6 +144,7 @@ extension TestCommand.TestResult {
 
         // A run with partitions need only be valid: no limit is meant for it.
         let isJudged = outcome.faultFamilies.isEmpty
+        // An outcome that has passed has no `failureKind`, so it adds no reason as a failure.
         let result = Self(
             exitStatus: outcome.exitStatus, failures: [outcome], outcomes: isJudged ? [outcome] : []
         )

@@ -114,8 +114,8 @@ struct TestCommand: ParsableCommand {
         /// The JSON report, if it waits for the runs that `--must-pass` adds.
         var pendingReport: JSONValue?
 
-        /// The reasons why the challenge is not judged, even with a run with partitions. They are
-        /// those of the first run that has any.
+        /// The reasons why the challenge is not judged, from the first run that has any. Missing
+        /// partitions do not count, because `--must-pass` adds a run with them.
         var challengeGaps: [ChallengeVerdict.Gap] {
             for outcome in outcomes {
                 let gaps = outcome.reasonsNotJudged.filter { $0 != .noPartitions }

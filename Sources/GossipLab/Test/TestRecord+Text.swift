@@ -79,15 +79,18 @@ private struct ResultText {
         judgement.reason.contains(mistake.finding)
     }
 
-    /// Returns true if the mistake is a hypothesis that the headline does not need.
-    private func isInferred(_ mistake: Mistake) -> Bool {
-        mistake.kind.isHypothesis && !(isValid && isInReason(mistake))
+    /// Returns true if the mistake is printed after the observations, as the `hypothesis`. A
+    /// hypothesis stays in the headline only if the run is valid and its reason states it.
+    private func isPostponed(_ mistake: Mistake) -> Bool {
+        guard mistake.kind.isHypothesis else { return false }
+        let staysInHeadline = isValid && isInReason(mistake)
+        return !staysInHeadline
     }
 
     /// The verdict and its reason. The rest depends on the main mistake:
     ///
     /// - If there is none, the evidence of the main observation and the checker's result follow.
-    /// - If it is inferred, nothing follows: it is printed later, after the observations.
+    /// - If it is postponed, nothing follows: it is printed later, after the observations.
     /// - Otherwise, the lines that prove it, the advice and the checker's result follow.
     private var headline: [String] {
         let verdictLines = Fact(judgement.verdictWord, judgement.reason).lines()
@@ -97,8 +100,8 @@ private struct ResultText {
             return verdictLines + indented(mainObservation?.evidence ?? []) + resultLines
         }
 
-        if isInferred(mistake) {
-            // The reason names the hypothesis, so the checker's finding takes its place.
+        if isPostponed(mistake) {
+            // The reason would state the hypothesis too early, so show the checker's finding.
             if !isValid, let finding = judgement.checkerFinding {
                 return Fact(judgement.verdictWord, finding).lines()
             }
@@ -144,7 +147,7 @@ private struct ResultText {
 
     /// The inferred cause, with its evidence and advice.
     private var hypothesis: [String] {
-        guard let mistake = mainMistake, isInferred(mistake) else { return [] }
+        guard let mistake = mainMistake, isPostponed(mistake) else { return [] }
         guard mistake.kind.isMissedLimit else {
             return Fact("cause", mistake.sentence).lines() + details(of: mistake)
         }
@@ -198,7 +201,7 @@ private struct ResultText {
         return verdict.findings.notes.map { Fact("note", namingNodes(in: $0)) }
     }
 
-    /// Returns `note` with the name of the node added to each phrase such as `process 3`, because
+    /// Returns `note` with each phrase such as `process 7` extended to `process 7 at n2`, because
     /// history checkers know only processes.
     private func namingNodes(in note: String) -> String {
         note.replacing(/process (\d+)/) { match in
