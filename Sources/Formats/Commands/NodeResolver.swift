@@ -99,11 +99,13 @@ package struct NodeResolver: Sendable {
 
     /// Returns the ends of a link. A hyphen that is not part of a name separates them: `n0 - n3`.
     func endpoints(ofLink references: [NodeReference]) throws -> [NodeID] {
+        // Positions contain no hyphens, so every hyphen separates: `n0-n3`, `n0 -n3`.
         if names.isEmpty {
             let words = references.flatMap { $0.text.split(separator: "-") }
             return try words.map { try node(NodeReference(String($0))) }
         }
 
+        // Names may contain hyphens. Drop a lone one, and leave `Bern-Genf` to `endpoints(of:)`.
         let ends = references.filter { $0.text != "-" || isNode($0) }
         return try ends.flatMap(endpoints(of:))
     }
@@ -145,8 +147,9 @@ package struct NodeResolver: Sendable {
     /// Returns all links between the nodes of `side` and the other nodes, for `partition n3,n4`.
     /// The caller checks that positions are in the cluster, and that there are other nodes.
     func links(around side: [NodeReference]) throws -> LinkGroup {
-        // A single word must be nodes or a group. Any other may be a mistyped kind of partition, or
-        // a share, for which the other side would differ with each seed.
+        // A single word that is neither nodes nor a group gets the syntax of `partition` as its
+        // error, because it may be a mistyped kind of partition. A share such as `20%` is refused
+        // too, because the other side would differ with each seed.
         if side.count == 1, !isNode(side[0]), groups?.nodes(of: side[0].text) == nil {
             let word = side[0].text.terminalEscaped
             throw ValidationError("expected \(CommandSyntax.partitionArguments), found '\(word)'")
@@ -225,8 +228,10 @@ package struct NodeResolver: Sendable {
     private func lookUp(_ reference: NodeReference) -> [NodeID]? {
         if !prefersNames, isReserved(reference.text) { return nil }
 
-        // 1. A name: `Bern`. Quotations are encoded, so that a hyphen in quotes separates nothing.
+        // `"New York"` becomes `%4Eew%20York`. A hyphen in quotes then separates nothing.
         let word = reference.text.withQuotationsPercentEncoded[...]
+
+        // 1. A name: `Bern`.
         if let node = node(named: word) { return [node] }
 
         // 2. A range of names: `Bern-Genf`. Names may have hyphens themselves, so we try each.
@@ -353,8 +358,8 @@ package struct NodeResolver: Sendable {
         let indices = word.split(separator: "-").compactMap(Self.position)
         let endNames = indices.map { names.indices.contains($0) ? names[$0] : "n\($0)" }
 
-        // Version 0.7.0 refuses a range that looks descending, so the names `n3-n2` are written as
-        // `%6E3-%6E2`.
+        // Version 0.7.0 refuses a range that looks descending. To keep the line readable for it,
+        // the range between the nodes called `n3` and `n2` is written as `%6E3-%6E2`.
         let apparentIndices = endNames.compactMap { Self.position($0[...]) }
         let looksDescending = apparentIndices.count == 2 && apparentIndices[0] > apparentIndices[1]
 

@@ -13,6 +13,9 @@ enum FaultChange: Hashable {
     /// Returns the command that makes the change at once. `share` is the percentage that has
     /// chosen its nodes; nil if they were named.
     ///
+    /// A `.fixed` command is the same in every run. A command with a share draws its nodes again
+    /// with each run's seed.
+    ///
     /// Throws a `ValidationError` if nodes would be restarted or resumed at random.
     func scriptCommand(share: FaultShare?) throws -> ScriptCommand {
         switch self {
@@ -50,16 +53,18 @@ extension FaultCommand {
 
     /// Returns the percentage among the command's nodes, as in `kill 20%` or `cut n3>20%`; nil if
     /// it has none.
-    func share(_ nodes: NodeResolver) throws -> FaultShare? {
+    func share(_ resolver: NodeResolver) throws -> FaultShare? {
         switch self {
         case .kill(let target), .pause(let target), .restart(let target?), .resume(let target?):
-            return try nodes.share(target).map { FaultShare($0, isDestination: false) }
+            return try resolver.share(target).map { FaultShare($0, isDestination: false) }
         case .cut(let links), .loss(let links, _), .duplicate(let links, _), .clog(let links, _),
             .heal(let links?):
-            if let share = try nodes.share(links.sources) {
+            if let share = try resolver.share(links.sources) {
                 return FaultShare(share, isDestination: false)
             }
-            return try nodes.share(links.destinations).map { FaultShare($0, isDestination: true) }
+            return try resolver.share(links.destinations).map {
+                FaultShare($0, isDestination: true)
+            }
         case .partition, .partitionNodes, .heal(nil), .restart(nil), .resume(nil): return nil
         }
     }
@@ -67,35 +72,38 @@ extension FaultCommand {
     /// Returns the command of a script for a cluster of `nodeCount`. Errors quote `line`.
     ///
     /// Throws a `ValidationError` if it does not fit the cluster.
-    func checkedCommand(line: String, _ nodes: NodeResolver, nodeCount: Int) throws -> ScriptCommand
+    func checkedCommand(line: String, _ resolver: NodeResolver, nodeCount: Int) throws
+        -> ScriptCommand
     {
-        let change = try resolvedChange(nodes)
-        let share = try share(nodes)
+        let change = try resolvedChange(resolver)
+        let share = try share(resolver)
         if let share, share.isEmpty, !endsFaults {
             throw ValidationError("\(line) affects no node: give a share above 0%")
         }
 
-        var bounds = FaultBounds(nodeCount: nodeCount, timeLimit: nil, nodeNames: nodes.nodeNames)
+        var bounds = FaultBounds(
+            nodeCount: nodeCount, timeLimit: nil, nodeNames: resolver.nodeNames)
         bounds.hasShare = share != nil
         try bounds.check(change, of: line)
         return try change.scriptCommand(share: share)
     }
 
-    /// Looks up the command's `nodes`. `FaultBounds` checks that they are in the cluster.
-    func resolvedChange(_ nodes: NodeResolver) throws -> FaultChange {
+    /// Looks up the command's nodes. `FaultBounds` checks that they are in the cluster.
+    func resolvedChange(_ resolver: NodeResolver) throws -> FaultChange {
         switch self {
-        case .cut(let links): .begin(.cut(try nodes.links(links)))
-        case .partitionNodes(let side): .begin(.cut(try nodes.links(around: side)))
+        case .cut(let links): .begin(.cut(try resolver.links(links)))
+        case .partitionNodes(let side): .begin(.cut(try resolver.links(around: side)))
         case .partition(let kind): .begin(.partition(kind))
-        case .loss(let links, let share): .begin(.loss(try nodes.links(links), share: share))
-        case .duplicate(let links, let share):
-            .begin(.duplication(try nodes.links(links), share: share))
-        case .clog(let links, let delay): .begin(.clog(try nodes.links(links), by: delay))
-        case .kill(let target): .begin(.kill(try nodes.target(target)))
-        case .pause(let target): .begin(.pause(try nodes.target(target)))
-        case .heal(let links): .end(.heal(try links.map(nodes.links)))
-        case .restart(let target): .end(.restart(try target.map(nodes.target)))
-        case .resume(let target): .end(.resume(try target.map(nodes.target)))
+        case .loss(let links, let messageShare):
+            .begin(.loss(try resolver.links(links), share: messageShare))
+        case .duplicate(let links, let messageShare):
+            .begin(.duplication(try resolver.links(links), share: messageShare))
+        case .clog(let links, let delay): .begin(.clog(try resolver.links(links), by: delay))
+        case .kill(let target): .begin(.kill(try resolver.target(target)))
+        case .pause(let target): .begin(.pause(try resolver.target(target)))
+        case .heal(let links): .end(.heal(try links.map(resolver.links)))
+        case .restart(let target): .end(.restart(try target.map(resolver.target)))
+        case .resume(let target): .end(.resume(try target.map(resolver.target)))
         }
     }
 }

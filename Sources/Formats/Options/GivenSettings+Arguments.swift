@@ -2,7 +2,7 @@ import ArgumentParser
 package import Engine
 
 /// The conversion between settings and the arguments of a command line, such as
-/// `--rate 5 --no-gossip-relay`.
+/// `--rate 5 --no-gossip-relay`, and the scenario that they give to an interactive run.
 extension GivenSettings {
     /// Creates the settings from options such as `--rate 5`. Throws a `ValidationError`.
     package init(arguments: [String]) throws {
@@ -22,8 +22,8 @@ extension GivenSettings {
 
     /// Creates the settings from valid options of the form `--rate 5`; nil for anything else.
     ///
-    /// The argument parser takes milliseconds for each call, and a tenth of a second without
-    /// optimization, so it reads only the other forms, and words the errors.
+    /// This is the fast path. The argument parser takes milliseconds for each call, and a tenth of
+    /// a second without optimization, so it is used only for other forms and for error messages.
     init?(plainArguments arguments: [String]) {
         guard let settings = GivenSetting.parseAll(in: arguments) else { return nil }
         self.init(settings)

@@ -72,6 +72,7 @@ package struct HelpPage {
         configuration = command.configuration
         shortHelp = (command as? any DocumentedCommand.Type)?.shortHelp ?? ShortHelp([])
 
+        // The parser describes the command as `{"command": {"arguments": [{…}, …], …}, …}`.
         let description = try? JSONValue(parsing: Array(command._dumpHelp().utf8)[...])
         let arguments = description?.value(at: "command")?.list(at: "arguments") ?? []
         for argument in arguments {

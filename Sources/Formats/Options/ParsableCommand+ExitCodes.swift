@@ -17,7 +17,8 @@ extension ParsableCommand {
         exit(after: { try answerOrRun(arguments) }, usageError: usageError)
     }
 
-    /// Prints the help or the list that `arguments` ask for, or else runs their command.
+    /// Prints the help or the built-in names (`list presets`) that `arguments` ask for, or else
+    /// runs their command.
     private static func answerOrRun(_ arguments: [String]) throws {
         if let text = help(requestedBy: arguments) {
             try StandardOutput.writeLine(text)
