@@ -4,12 +4,16 @@ import JSON
 /// The encoding of a node and its events for the Python process that runs a user's protocol.
 ///
 /// The process keeps each node in a numbered *slot*. It can rebuild a node from its *checkpoint*,
-/// the saved fields, and its *history*, the encoded events since then. `Host` in `_host.py` reads
-/// these frames; the comments show them as Python values.
+/// the saved fields, and its *history*, the encoded events since then.
+///
+/// A `Frame` is a Python value in the binary format of Python's `marshal` module. `Host` in
+/// `_host.py` reads these frames; the comments show them as Python values.
 extension NodeContext {
     /// Returns the request that creates the node in `slot`, as it was at its checkpoint.
     ///
     ///     (RESTORE, slot, (id, node_count, is_legacy), '{"fanout":3}', checkpoint)
+    ///
+    /// `is_legacy` is true with `--legacy-copying`, which runs the file as version 0.8.0 did.
     func restoreRequest(in slot: Int) -> [UInt8] {
         Frame.request(.restore, argumentCount: 4) { frame in
             frame.append(slot)
@@ -62,8 +66,9 @@ extension NodeContext {
         return frame
     }
 
-    /// Appends the index and the bits of each word of `heldValueBits` that has changed since the
-    /// previous event. A node that has just got its first values, 0 and 2, has `((0, 0b101),)`.
+    /// Appends the index and the bits of each 64-bit word that has changed since the previous event
+    /// in `heldValueBits`, the bit set of the node's values. A node that has just got its first
+    /// values, 0 and 2, has `((0, 0b101),)`.
     private func appendChangedWords(to frame: inout Frame) {
         let previousWords = state.previousHeldValueBits
         var changedIndices: [Int] = []
@@ -120,6 +125,12 @@ extension NodeEvent {
         }
     }
 
+    /// Appends the `details` of an event. `new` lists the values that the node did not hold before.
+    ///
+    ///     start, stop    None
+    ///     timer          (handler, key)
+    ///     values         (sender, new), with None as the sender of a client's values
+    ///     message        (handler, sender, new, values, about, numbers, text)
     fileprivate func appendDetails(to frame: inout Frame) {
         switch self {
         case .start, .stop: frame.append(.pythonNone)

@@ -12,8 +12,8 @@ import Text
 /// it is ready. It then receives the *kit*, the Python package `gossip_lab`, which serves requests.
 ///
 /// The kit is embedded so that nothing has to be installed, and its version always matches the
-/// program's. The wheel's copy is only for editors and unit tests. The process ends with the
-/// program, even if the program is killed.
+/// program's. The copy that `pip` installs is only for editors and unit tests. The process ends
+/// with the program, even if the program is killed.
 struct PythonProcess: Sendable {
     /// The seconds to wait for a reply. The process's own watchdog usually answers much sooner.
     private static let timeout: Int32 = 40
@@ -26,8 +26,8 @@ struct PythonProcess: Sendable {
 
     // MARK: Starting
 
-    /// Starts the Python of the active environment, of the program's own, or else the one in
-    /// `PATH`.
+    /// Starts the Python of the active environment, or of the virtual environment that contains
+    /// this program, or else the one in `PATH`.
     ///
     /// Throws an `InputFailure` if there is none that can run the kit.
     init() throws(InputFailure) {
