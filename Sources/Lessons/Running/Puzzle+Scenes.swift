@@ -3,7 +3,8 @@ import Engine
 import Formats
 import Text
 
-/// The runs in which an attempt at a puzzle must meet the goal. Each run is a `Chapter.Scene`.
+/// The runs in which an attempt at a puzzle must meet the goal. Each run is a `Chapter.Scene`:
+/// a scenario with *cues*, which are commands with their times.
 ///
 /// There is a run for each combination of a seed, a fault, and an *origin*, the node at which the
 /// value starts. For example, 6 nodes with `broadcast any` and `survive: any crash` need 36 runs:
@@ -26,14 +27,15 @@ extension Puzzle {
     /// Throws a `ValidationError` if there are too many, or if `budget` does not even suffice for
     /// building their links.
     func scenes(for attempt: Attempt, within budget: WorkBudget) throws -> [Chapter.Scene] {
-        let moves = attempt.commands.map { Chapter.Cue(time: .zero, command: $0) }
+        let playerMoves = attempt.commands.map { Chapter.Cue(time: .zero, command: $0) }
         let nodeCount = attempt.scenario.nodeCount
 
+        // Preparing the runs counts as work too, in proportion to the cues and nodes involved.
         var scenes: [Chapter.Scene] = []
         for seedOffset in 0..<seedCount {
             let scenario = attempt.scenario.seeded(attempt.scenario.seed &+ UInt64(seedOffset))
             for fault in try faultCases(in: scenario) {
-                let cues = moves.merging(fault.cues).merging(initialScene.cues)
+                let cues = playerMoves.merging(fault.cues).merging(initialScene.cues)
                 try budget.spend(cues.count + nodeCount / 10)
 
                 for origin in originsToTry(with: cues, nodeCount: nodeCount) {
@@ -48,6 +50,7 @@ extension Puzzle {
         }
         guard !scenes.isEmpty else { throw ValidationError("leave a node to get the value") }
 
+        // Each run will build its links. Such work may exceed the budget by `otherWorkFactor`.
         if scenes.count > 1 {
             let workForLinks = attempt.scenario.overlay.work(nodeCount: nodeCount)
             try budget.checkCanAfford(scenes.count * workForLinks / budget.otherWorkFactor)
@@ -99,6 +102,7 @@ extension Puzzle {
         for cue in cues {
             switch cue.command {
             case .broadcast: return down
+            // A kill of listed nodes, as opposed to a random choice or to all nodes.
             case .strike(.kill(.nodes(.nodes(let nodes)))): down = down.union(nodes)
             case .restart(let node): down.remove(node)
             default: break
