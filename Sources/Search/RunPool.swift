@@ -63,7 +63,6 @@ package struct RunPool: Sendable {
         }
     }
 
-    /// The cap on the number of workers. No more of them run at a time than there are cores.
     private static var maxWorkerCount: Int { 1_024 }
 
     /// The scenarios to run; each must have a time limit.
@@ -104,6 +103,7 @@ package struct RunPool: Sendable {
             return !hasFailed && shouldContinue(currentProgress)
         }
 
+        // However many workers there are, no more of them run at a time than there are cores.
         let workerCount = min(workerCount ?? .max, scenarios.count, Self.maxWorkerCount)
         DispatchQueue.performInParallel(iterations: workerCount) { _ in
             while isActive(), let index = state.withLock({ $0.takeNext(of: scenarios.count) }) {
