@@ -192,8 +192,8 @@ struct CommandReader {
         return longest.value
     }
 
-    /// Reads a value that another command may follow. No command begins with a number, so in
-    /// `1 d 4`, `d` is a setting and not a day.
+    /// Reads a value that another command may follow. No command begins with a number, so
+    /// `1 d 4` is the value `1` and the command `d 4`, and not one day followed by `4`.
     mutating func read<Value>(beforeCommand syntax: ValueSyntax<Value>) throws -> Value {
         for candidate in candidates(for: syntax) {
             let isBeforeNumber = candidate.rest.nextWord?.first?.isNumber ?? false

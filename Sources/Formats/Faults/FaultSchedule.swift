@@ -76,7 +76,8 @@ struct FaultSchedule {
         let statements = faults.map { scheduled in
             let end = FaultEnd(of: scheduled.fault)
             // The seed chooses the nodes of a share, so an end cannot name them.
-            return "'\(scheduled.share == nil ? end : end.withoutTarget) at \(time)'"
+            let suggestedEnd = scheduled.share == nil ? end : end.withoutTarget
+            return "'\(suggestedEnd) at \(time)'"
         }
         let shown = statements.listed(atMost: 3, separator: " or ")
         return "end the faults in force at \(time) by \(shown)"

@@ -21,9 +21,10 @@ struct MistakenOption {
         option = parts[0]
 
         let isFollowedByBareWord = index < rest.count && !rest[index].hasPrefix("-")
+        let isFlag = option == "--csv"
         if parts.count > 1 {
             value = parts[1]
-        } else if isFollowedByBareWord, option != "--csv" {
+        } else if isFollowedByBareWord, !isFlag {
             value = rest.remove(at: index)
         } else {
             value = nil
@@ -54,7 +55,8 @@ struct MistakenOption {
         switch word {
         case "kill", "crash", "fail": fault = "kill \(nodes) at 5s"
         case "pause": fault = "pause \(nodes) at 5s for 3s"
-        case "partition" where typedNodes != nil, "cut", "isolate":
+        case "partition" where typedNodes == nil: return nil
+        case "partition", "cut", "isolate":
             fault = "\(Self.cut(around: nodes)) at 5s for 3s"
         default: return nil
         }
@@ -75,8 +77,8 @@ struct MistakenOption {
         let isLink = nodes.contains(/[|>]/)
         if isLink { return "cut \(nodes)" }
 
-        // Opposite several nodes, as in 'n0-n2' or 'n3,n4', '*' would also separate them from each
-        // other. But 'partition' takes no share.
+        // 'cut n3,n4|*' would also separate n3 from n4, so several nodes need 'partition n3,n4'.
+        // A share, such as '20%', still gets 'cut', because 'partition' takes none.
         let hasSeveralNodes = nodes.contains(/[-,]/)
         return hasSeveralNodes ? "partition \(nodes)" : "cut \(nodes)|*"
     }
@@ -106,7 +108,8 @@ struct MistakenOption {
         }
         guard otherArguments.first == "run" else { return nil }
 
-        // A sweep takes bare words only before its options.
+        // A sweep takes a bare word, such as 'heap', only before its options. A later word
+        // therefore gets its option: '--topology heap'.
         let leadingWords = otherArguments.dropFirst().prefix { !$0.hasPrefix("-") }
         let rest = Array(otherArguments[leadingWords.endIndex...])
         var command = ["gossip-lab", "sweep"] + Array(leadingWords)

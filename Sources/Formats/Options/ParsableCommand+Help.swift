@@ -21,7 +21,8 @@ extension ParsableCommand {
         return HelpPage(configuration.subcommands[index], called: "\(programName) \(word)")
     }
 
-    /// True if the program does nothing without a subcommand.
+    /// True if the program does nothing without a subcommand. `gossip-lab` needs `run` to run a
+    /// scenario, whereas `gossip-tui` has no such subcommand and starts at once.
     static var needsSubcommand: Bool { subcommandNames.contains("run") }
 
     /// Returns the help that `arguments` ask for; nil if they ask for none.
@@ -29,9 +30,8 @@ extension ParsableCommand {
         let fullHelpOptions = ["--help-all", "--help-hidden"]
         let helpOptions = fullHelpOptions + ["--help", "-h"]
         let words = arguments.prefix { $0 != "--" }
-        let hasSubcommands = !subcommandNames.isEmpty
 
-        let isHelpCommand = hasSubcommands && words.first == "help"
+        let isHelpCommand = !subcommandNames.isEmpty && words.first == "help"
         let hasHelpOption = words.contains(where: helpOptions.contains)
         let hasNothingToDo = arguments.isEmpty && needsSubcommand
         guard isHelpCommand || hasHelpOption || hasNothingToDo else { return nil }
@@ -41,8 +41,17 @@ extension ParsableCommand {
         // After 'help', even an option is a word to answer.
         if isHelpCommand, subject == nil { subject = otherWords.first }
 
+        let wantsFullPage = words.contains(where: fullHelpOptions.contains)
+        return help(on: subject, isHelpCommand: isHelpCommand, wantsFullPage: wantsFullPage)
+    }
+
+    /// Returns the help on a `subject` such as `run`, or on the program if it is nil. Only the
+    /// subcommand `help` also explains other words, such as `heap`.
+    private static func help(on subject: String?, isHelpCommand: Bool, wantsFullPage: Bool)
+        -> String
+    {
         // 'list' and 'help' are not among the declared subcommands, so they have no page.
-        if hasSubcommands,
+        if !subcommandNames.isEmpty,
             let entry = BuiltInNames.subcommandEntries.first(where: { $0.key == subject })?.value
         {
             return "\(entry.summary)\n\nUSAGE: \(programName) \(entry.label)"
@@ -52,7 +61,7 @@ extension ParsableCommand {
         }
 
         let page = helpPage(for: subject)
-        return words.contains(where: fullHelpOptions.contains) ? page.fullText : page.shortText
+        return wantsFullPage ? page.fullText : page.shortText
     }
 
     /// Returns the answer of `help` to a `word` that names nothing: what may have been meant, and
@@ -67,10 +76,11 @@ extension ParsableCommand {
         let advice =
             BareWord.advice(for: word)
             ?? CommandHints.advice(forCommand: [word], program: programName, commandNames: names)
+        let restOfSentence = advice ?? "."
 
         let scenarioCommand = needsSubcommand ? "\(programName) run" : programName
         let lines = [
-            "There is no help on '\(word)'\(advice ?? ".")",
+            "There is no help on '\(word)'\(restOfSentence)",
             "",
             "'\(scenarioCommand) --help-all' explains the options, such as --fault.",
             "The subcommands are \(commandNames.joined(separator: ", ")).",

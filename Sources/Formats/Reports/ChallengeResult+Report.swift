@@ -5,6 +5,7 @@ package import JSON
 /// `in 3 of 4 runs, not passed: 21.00 to 25.00 msgs/op, limit 20`.
 extension ChallengeResult {
     /// The words after "passed" if these runs cannot show all that the challenge asks for.
+    /// Challenge 3d also asks for a second run, with partitions.
     package var proviso: String? {
         guard overallVerdict == .passed, let limits, limits.needsSecondRun else { return nil }
         return "without partitions"
@@ -24,7 +25,8 @@ extension ChallengeResult {
         var text = overallVerdict.text(with: reasons)
         if let proviso { text += " \(proviso)" }
 
-        // Some protocols choose a longer recovery period, unless a challenge is named.
+        // A gap is a reason why a run is not judged, here a difference in its recovery period.
+        // Some protocols choose a longer period, unless a challenge is named.
         for case .recovery in overallVerdict.gaps {
             text += " (try --challenge \(name), without --recovery)"
         }
@@ -38,7 +40,7 @@ extension ChallengeResult {
         let agreeingCount = agreeingVerdicts.count
         var text = "in \(agreeingCount) of \(verdicts.count) runs, \(verdictText)"
 
-        // An overall pass ignores the runs that lack only a partition, and no others.
+        // Partitions come at random. A run without one is the only kind that need not pass.
         if overallVerdict == .passed, agreeingCount < verdicts.count {
             text += "; in the rest, no lasting partition separated nodes"
         }

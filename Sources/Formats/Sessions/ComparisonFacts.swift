@@ -2,8 +2,23 @@ import ArgumentParser
 package import Engine
 import JSON
 
-/// Identifies a change, such as a switch of topology, by its place in its run. The dashboard
-/// compares the cluster with and without such a change.
+/// The facts on which the dashboard's comparison depends, apart from the history of its run.
+///
+/// After a change, such as a switch of topology, the dashboard compares the cluster with and
+/// without it. A session stores these facts, and so reopens with the same comparison:
+///
+///     "predecessor": {"topology": "grid", …},
+///     "closed-comparison": {"us": 1200000, "commands": 1}
+package struct ComparisonFacts: Equatable, Sendable {
+    /// The scenario of the run that this run replaced; nil if the two are not compared.
+    @Indirect package var predecessor: Scenario?
+    /// The change whose comparison has been closed, with Esc or by reloading a protocol file.
+    package var closedChange: ChangeID?
+
+    package init() {}
+}
+
+/// Identifies a change, such as a switch of topology, by its place in its run.
 package struct ChangeID: Hashable, Sendable {
     /// The place of a change that has started a new run.
     package static let newRun = ChangeID(start: .zero, commandCount: 0)
@@ -16,20 +31,6 @@ package struct ChangeID: Hashable, Sendable {
         self.start = start
         self.commandCount = commandCount
     }
-}
-
-/// The facts on which the dashboard's comparison depends, apart from the history of its run. A
-/// session stores them, and so reopens with the same comparison.
-///
-///     "predecessor": {"topology": "grid", …},
-///     "closed-comparison": {"us": 1200000, "commands": 1}
-package struct ComparisonFacts: Equatable, Sendable {
-    /// The scenario of the run that this run replaced; nil if the two are not compared.
-    @Indirect package var predecessor: Scenario?
-    /// The change whose comparison has been closed, with Esc or by reloading a protocol file.
-    package var closedChange: ChangeID?
-
-    package init() {}
 }
 
 extension ComparisonFacts {
@@ -59,8 +60,8 @@ extension ComparisonFacts {
         return withPredecessor.appendingMember("closed-comparison", closed)
     }
 
-    /// Reads the predecessor's scenario. Returns nil if it needs another protocol file than the run
-    /// itself, because a session starts no code.
+    /// Reads the predecessor's scenario. If it names the same protocol file as the run, it shares
+    /// the code that is loaded. Returns nil if it names another, because a session starts no code.
     private static func predecessor(in json: JSONValue, stored: Scenario, loaded: Scenario) throws
         -> Scenario?
     {

@@ -7,7 +7,7 @@ import JSON
 /// A session comes from the dashboard, from a file (see `Session+JSON.swift`), or from a line such
 /// as `--do 'kill n3@2s end@9s'` (see `SessionLine`). Its *digest*, a hash of the run's trace,
 /// shows whether a repetition is exact. If another version or a changed protocol file may run it
-/// differently, the session has a warning.
+/// differently, the session has a warning (see `Session+Warnings.swift`).
 package struct Session: Equatable {
     /// The scenario at the start of the run.
     package let scenario: Scenario
@@ -28,8 +28,9 @@ package struct Session: Equatable {
     /// the dashboard cannot do that, since another command may come. In JSON, this is
     /// `final-faults`.
     package var hasPermanentFaults = false
-    /// The oldest model that a `--do` line got because an earlier release seems to have printed it;
-    /// nil if there is none.
+    /// The behaviour of an earlier release that the run uses because that release seems to have
+    /// printed the `--do` line, such as "memberlist as in 0.6.0". If there are several, this is the
+    /// oldest; nil if there is none.
     var assumedLegacyModel: LegacyModel?
     /// The challenge in which the run is judged; nil if there is none.
     package var challenge: BroadcastChallenge?
@@ -66,7 +67,8 @@ package struct Session: Equatable {
     /// The repeated run, at the end of the session.
     package var history: RunHistory {
         let end = end ?? entries.last?.moment ?? .start
-        // Only a run that follows a script treats faults as permanent.
+        // Only a run that follows a script treats faults as permanent, so the commands then become
+        // the scenario's script.
         if hasPermanentFaults, let scripted = try? scriptedScenario() {
             return RunHistory(scripted, repeating: [], to: end)
         }
@@ -127,86 +129,5 @@ extension Session {
             }
         }
         return recorded
-    }
-}
-
-// MARK: Warnings
-
-extension Session {
-    /// The `replayWarning`, and notes on commands that may not do what was meant.
-    package var notes: [String] {
-        var notes: [String] = []
-        if let replayWarning { notes.append(replayWarning) }
-
-        if let scriptAsTyped {
-            notes += scriptAsTyped.notes(in: scenario)
-        } else if let isolationNote = entries.map(\.liveCommand).isolationNote(in: scenario) {
-            notes.append(isolationNote)
-        }
-        return notes
-    }
-
-    /// A warning that the run may differ from the one that was saved or meant; otherwise nil.
-    ///
-    ///     memberlist as in 0.6.0; for today's, begin '--do' with version=0.14.0
-    package var replayWarning: String? {
-        if let protocolWarning { return protocolWarning }
-        if let model = assumedLegacyModel {
-            return "\(model.title); for today's, begin '--do' with "
-                + "\(SessionLine.versionPrefix)\(ReleaseNumber.current)"
-        }
-        return engine.replayWarning
-    }
-
-    /// The same commands at the same times, for a session of another version whose protocol
-    /// gives other events today; nil for any other session.
-    var approximateReplay: Session? {
-        guard let versionWarning else { return nil }
-
-        let entriesByTime = entries.map {
-            RunHistory.Entry(moment: $0.moment.byTimeOnly, command: $0.liveCommand)
-        }
-        var session = Session(
-            scenario: scenario, entries: entriesByTime, end: end?.byTimeOnly, engine: engine)
-        session.protocolWarning = versionWarning
-        session.challenge = challenge
-        session.comparisonFacts = comparisonFacts
-        return session
-    }
-
-    /// Returns a warning if another version has saved the session or report with a different
-    /// digest than `today`, and may have run its protocol differently; otherwise nil.
-    package func mismatchWarning(forDigest today: UInt64) -> String? {
-        let savedDigest: JSONValue? = reportedDigest ?? digest.map { .string($0.digestText) }
-        guard let savedDigest, savedDigest != .string(today.digestText) else { return nil }
-        return versionWarning
-    }
-
-    /// A reason why the `otherVersion` may have run the session differently: it has a protocol
-    /// file, or a later correction affects it. Nil if there is no such reason.
-    private var versionWarning: String? {
-        guard let otherVersion else { return nil }
-        guard let file = scenario.protocolFile else { return correctionWarning }
-        return "this run differs from the saved run: version \(otherVersion), or its Python, "
-            + "may have run \(file.name) differently"
-    }
-
-    /// A warning if a correction after the `otherVersion` affects the run; otherwise nil.
-    ///
-    ///     the protocol was corrected after version 0.12.0, so details may differ
-    var correctionWarning: String? {
-        guard let otherVersion, let release = ReleaseNumber(otherVersion) else { return nil }
-        if let notice = release.correctionNotice(for: plannedRun) { return notice }
-
-        // Some corrections affect only commands that run as a script.
-        guard let scripted = try? scriptedScenario() else { return nil }
-        return release.correctionNotice(for: PlannedRun(scripted))
-    }
-}
-
-extension WatchedRun.Moment {
-    /// The moment after all events of the same instant, unless it is before the first event.
-    var byTimeOnly: Self {
-        Self(instant: instant, eventCount: eventCount == 0 ? 0 : .max)
     }
 }

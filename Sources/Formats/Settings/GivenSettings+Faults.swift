@@ -1,5 +1,5 @@
 import ArgumentParser
-package import Engine
+import Engine
 
 /// The step that puts the faults of `--fault` into a scenario.
 ///
@@ -12,7 +12,8 @@ extension GivenSettings {
 
     /// Puts the given faults into `scenario`, and checks them against its nodes and its time limit.
     ///
-    /// `scenario(base:knowsNodeCount:skipsInactive:)` explains the two flags.
+    /// Those checks need `knowsNodeCount`, which is false for a node under Maelstrom.
+    /// If `skipsInactive` is true, a single node drops random faults of links instead of throwing.
     func applyFaults(to scenario: inout Scenario, knowsNodeCount: Bool, skipsInactive: Bool) throws
     {
         if skipsInactive && scenario.nodeCount == 1 {
@@ -37,11 +38,12 @@ extension GivenSettings {
     }
 
     /// Returns the given statements, with the names of nodes and groups resolved. Throws a
-    /// `ValidationError` that lists the names if a statement has an unknown name.
+    /// `ValidationError` if one is wrong. For an unknown name, the error lists the known names.
     private func faultStatements(in scenario: Scenario) throws -> [FaultStatement] {
         guard !faultTexts.isEmpty else { return [] }
         let nodes = NodeResolver(scenario)
-        let hasNames = scenario.network.latencyMap != nil || !nodes.nodeNames.list.isEmpty
+        let hasNamedGroups = scenario.network.latencyMap != nil
+        let hasNames = hasNamedGroups || !nodes.nodeNames.list.isEmpty
 
         return try faultTexts.map { text in
             do {
@@ -49,7 +51,8 @@ extension GivenSettings {
             } catch {
                 // An unknown word, as in `pause eu at 5s`, may be meant as a group. An error about
                 // a share of the nodes, such as `120%`, has nothing to do with groups.
-                let mayMeanGroup = !hasNames && !"\(error)".contains("share")
+                let isAboutShare = "\(error)".contains("share")
+                let mayMeanGroup = !hasNames && !isAboutShare
                 let advice = mayMeanGroup ? "; groups have names only with '--latency-map'" : ""
                 throw ValidationError("--fault '\(text)': \(error)\(advice)")
             }
@@ -107,26 +110,5 @@ extension Nemesis.Family {
         case .partition, .loss, .duplicate, .clog: true
         case .kill, .pause: false
         }
-    }
-}
-
-extension Scenario {
-    /// Returns the text of a fault with the names of groups, such as `pause asia` for
-    /// `pause n17-n24`, unless a name has another meaning in faults, such as `one`.
-    func text(of fault: ScheduledFault) -> String {
-        let textWithGroups = network.substitutingGroupNames("\(fault)")
-
-        var nodes = NodeResolver(nodeCount: nodeCount, groups: network.latencyMap?.namedGroups)
-        nodes.seed = seed
-        let readBack = try? FaultStatement(textWithGroups, nodes: nodes)
-        let keepsMeaning = readBack?.meaning == .fault(fault)
-
-        return disambiguatingNodeNames(keepsMeaning ? textWithGroups : "\(fault)")
-    }
-
-    /// Returns a fault or command with the nodes' names if `n0`, `n1` … would be misunderstood,
-    /// because the name of one node looks like the position of another.
-    package func disambiguatingNodeNames(_ line: String) -> String {
-        NodeResolver(self).unambiguous(line)
     }
 }

@@ -5,9 +5,11 @@ import Text
 /// The settings of a protocol file, which the user changes with *assignments*: `--set fanout=4`.
 ///
 /// The file declares its settings and their defaults as attributes of its Python class
-/// (`declarations`). Its `settings` hold only those that the user has given.
+/// (`declarations`). Its `settings` hold only those that the user has given. In this file,
+/// `Setting` is `ProtocolFile.Setting`: a name, a value as text, and the kind of that value.
 extension ProtocolFile {
-    /// Returns the file with those settings of `other` that it also has, and with its copying.
+    /// Returns the file with those settings of `other` that it also has, and with the
+    /// `--legacy-copying` flag of `other`.
     package func keepingSettings(of other: ProtocolFile) -> ProtocolFile {
         var file = self
         file.hasLegacyCopying = other.hasLegacyCopying
@@ -17,7 +19,8 @@ extension ProtocolFile {
         return file
     }
 
-    /// Returns the file with settings such as `fanout=4`. Throws a `ValidationError`.
+    /// Returns the file with settings such as `fanout=4`. Throws a `ValidationError` for a wrong
+    /// value and, unless `skipsUnknown` is true, for a name that the file does not declare.
     func assigning(_ assignments: [String], skipsUnknown: Bool = false) throws -> ProtocolFile {
         var file = self
         for assignment in assignments {
@@ -101,8 +104,9 @@ extension ProtocolFile.Setting {
 
         let number = Double(word) ?? OptionText.timeSpan(word[...])?.inSeconds
         guard let number, number.isFinite else {
+            let defaultValue = value
             throw ValidationError(
-                "'--set \(name)' must be a number such as \(value), not '\(text)'.")
+                "'--set \(name)' must be a number such as \(defaultValue), not '\(text)'.")
         }
         return number.compactText
     }

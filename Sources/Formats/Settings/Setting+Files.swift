@@ -4,13 +4,14 @@ import Files
 import Text
 
 /// The settings of a *protocol file*, which defines a protocol in Python:
-/// `--protocol mine.py --set fanout=4`. `GivenSettings` applies the two options together, so their
-/// `set` closures do nothing.
+/// `--protocol mine.py --set fanout=4`. `GivenSettings` applies `--protocol` and `--set` together,
+/// so their `set` closures do nothing.
 ///
 /// All settings that a file defines share the option `--set`, because their names are known only
 /// after the file has run.
 extension Setting {
-    /// The option `--protocol`. The name of a built-in protocol yields the setting `dissemination`.
+    /// The option `--protocol`. It also takes the name of a built-in protocol, such as `plumtree`,
+    /// which is then given to another setting, `dissemination`.
     package static let protocolFile = Setting(
         "protocol", .spreading, isLive: false,
         "The protocol: flood, acked-flood, plumtree, gossipsub, push-pull and more, or a Python file. (default: flood)",
@@ -18,7 +19,10 @@ extension Setting {
         SettingFormat<String>(parse: { $0 }, value: { .text($0) }), placeholder: "name|file",
         example: "plumtree, push-pull, or a file such as mine.py",
         get: { $0.protocolFile?.path }, set: { _, _ in }
-    ).parsingFirst { text in
+    ).parsingFirst { builtInChoice(for: $0) }
+
+    /// Returns the choice of the built-in protocol called `text`; nil if `text` is to be a path.
+    private static func builtInChoice(for text: String) -> GivenSetting? {
         guard var builtIn = builtInProtocol(text) else { return nil }
         // A protocol file may have the name of a built-in protocol.
         if isProtocolCode(at: text) { return nil }
@@ -35,6 +39,7 @@ extension Setting {
         return code.contains("gossip_lab")
     }
 
+    /// The option `--set`.
     package static let assignments = Setting(
         "set", .spreading, isLive: false,
         "Change a setting of the protocol file: an attribute of its class. May be repeated.",
@@ -56,6 +61,8 @@ extension Setting {
         },
         value: { .texts($0) })
 
+    /// The flag `--legacy-copying`. The menu has no `steps` for it, and it counts as inactive (nil)
+    /// while it is off. Turning it off is `neutral`, and so is allowed in any scenario.
     package static let legacyCopying = Setting(
         "legacy-copying", .run, isLive: false,
         """

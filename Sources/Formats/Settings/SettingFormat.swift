@@ -17,7 +17,8 @@ struct SettingFormat<Value: Sendable>: Sendable {
     var isFlag = false
     /// The word that stands for a value in the help.
     var placeholder = "name"
-    /// The unit of the values in conditions; nil unless they are numbers.
+    /// The unit of the values in a condition, which is milliseconds for all times; nil unless the
+    /// values are numbers.
     var unit: MetricUnit?
 
     /// Returns the format of the names of `values`.

@@ -77,7 +77,7 @@ extension String {
     // MARK: CSV
 
     /// The text as a cell of a CSV file (RFC 4180), with quotes if it needs them. Semicolons
-    /// replace line breaks, and control characters are `visible`.
+    /// replace line breaks, and control characters are escaped.
     ///
     /// To prevent CSV injection, text that a spreadsheet would evaluate as a formula is prefixed
     /// with an apostrophe, also after a semicolon or a tab, at which some spreadsheets split a row

@@ -228,6 +228,7 @@ struct DOTParser {
             return nil
         }
 
+        // The graph lists each mention of a node in order, so these nodes are a range of that list.
         let firstMention = graph.mentions.count
         while true {
             try graph.mentionNode(name)

@@ -8,6 +8,8 @@ import JSON
 ///
 /// This file finds the graph in the document and recognizes its form. The extensions `+Links`,
 /// `+Lists` and `+Rows` each read one family into `builder`.
+///
+/// A subscript with several keys, as in `graph["links", "edges"]`, returns the first that is there.
 struct GraphJSONParser {
     typealias Element = JSONElement
 
@@ -61,24 +63,24 @@ struct GraphJSONParser {
     ///
     ///     {"body": {"type": "init"}} {"body": {"topology": {"n0": ["n1"], "n1": ["n0"]}}}
     private mutating func readDocument() throws(GraphFileError) -> Element {
-        var (document, rest) = try parseValue()
-        if rest.isEmpty { return document }
+        var parsed = try parseValue()
+        if parsed.rest.isEmpty { return parsed.value }
 
-        let secondValueStart = rest.startIndex
-        while document["body"]?["topology"] == nil {
-            guard !rest.isEmpty else {
+        let secondValueStart = parsed.rest.startIndex
+        while parsed.value["body"]?["topology"] == nil {
+            guard !parsed.rest.isEmpty else {
                 throw GraphFileError(
                     "a second JSON value begins here, and none is a topology message: keep one "
                         + "graph", line: bytes.line(at: secondValueStart))
             }
-            documentStart = rest.startIndex
-            (document, rest) = try parseValue()
+            documentStart = parsed.rest.startIndex
+            parsed = try parseValue()
         }
-        return document
+        return parsed.value
     }
 
     /// Returns the value at `documentStart`, and the bytes after it.
-    private func parseValue() throws(GraphFileError) -> (Element, rest: ArraySlice<UInt8>) {
+    private func parseValue() throws(GraphFileError) -> (value: Element, rest: ArraySlice<UInt8>) {
         do {
             let (value, rest) = try JSONValue.first(in: bytes[documentStart...])
             return (Element(value: value), rest)
@@ -139,7 +141,8 @@ struct GraphJSONParser {
         return candidates.filter { candidate in
             guard let links = candidate["links", "edges"] else { return false }
 
-            // A node may have 'links' as well, but not 'nodes', nor both ends of a link.
+            // The child may also be a node, as in {"a": {"links": ["b"]}}. But a node has no
+            // 'nodes', and its 'links' do not name both ends.
             if candidate["nodes", "vertices"] != nil { return true }
             return candidates.count == 1 && beginsWithLink(links)
         }

@@ -60,12 +60,12 @@ struct RowFileParser {
 
     /// Fills `builder`, and returns the format. The forms of a file are tried in this order:
     ///
-    /// 1. Lines with a sign after each node: `a: b, c` or `a -> b, 5`.
+    /// 1. *Keyed* lines, which have a sign after each node: `a: b, c` or `a -> b, 5`.
     /// 2. A table that is evidently a matrix.
     /// 3. A table of links or of neighbour lists, perhaps with a table of nodes.
     private mutating func read() throws(GraphFileError) -> GraphFormat {
-        // Lines such as 'a -> b c' may be lists or links, which is decided with the table.
-        var arrowLists: NeighborListInterpretation?
+        // 1. Keyed lines. 'a -> b c' may be a list or a single link, so that waits for step 3.
+        var undecidedLists: NeighborListInterpretation?
         if givenFormat != .edgeList, let keyed = try KeyedLists(bytes) {
             if let matrix = evidentMatrix(in: keyed.titleRows + keyed.lists.map(\.row)) {
                 return try add(matrix)
@@ -74,19 +74,21 @@ struct RowFileParser {
             if let format = try addIfEvident(keyed, lists: lists) { return format }
 
             let mayBeSingleLinks = !keyed.hasChainedArrows && !keyed.hasListNotation
-            if mayBeSingleLinks && lists.graph.maximumDegree > 1 { arrowLists = lists }
+            if mayBeSingleLinks && lists.graph.maximumDegree > 1 { undecidedLists = lists }
         }
 
         let rows = try tableRows()
         guard !rows.isEmpty else { return givenFormat ?? .edgeList }
         builder.hasSemicolons = rows[0].separator == ";"
 
+        // 2. A matrix.
         if let matrix = evidentMatrix(in: rows) { return try add(matrix) }
         if let matrix = evidentMatrix(withSpaces: rows) { return try add(matrix) }
         if let matrix = evidentMatrix(aboveNotes: rows) { return try add(matrix) }
         if givenFormat == .matrix { throw AdjacencyMatrix.formatError(in: rows) }
 
-        if let arrowLists { return try readLinks(rows, or: arrowLists) }
+        // 3. Links or lists.
+        if let undecidedLists { return try readLinks(rows, or: undecidedLists) }
         return try readNodesAndLinks(rows)
     }
 
@@ -107,16 +109,17 @@ struct RowFileParser {
     private mutating func readNodesAndLinks(
         _ table: [TableRow]
     ) throws(GraphFileError) -> GraphFormat {
+        // Tables under headers of their own: 'id,lat,lon' and 'source,target'.
         if allows(.edgeList), let tables = StackedTables(in: table) {
             try tables.addNodes(to: &builder)
             return try readLinks(tables.linkRows, or: listReading(of: tables.linkRows))
         }
 
+        // A row for each node above the links, as after '3 2' for three nodes and two links.
         var rows = table
         var lists = listReading(of: rows)
-        if lists?.evidence != .conclusive, let section = NodeSection(in: rows),
-            try addIfEvident(section)
-        {
+        let areCertainlyLists = lists?.evidence == .conclusive
+        if !areCertainlyLists, let section = NodeSection(in: rows), try addIfEvident(section) {
             rows = section.remainingRows
             lists = listReading(of: rows)
         }
@@ -162,7 +165,8 @@ struct RowFileParser {
         do {
             builder = try EdgeListParser.parse(rows, into: builder, isFormatGiven: !isGuessing)
         } catch {
-            // The rows are no edge list, so weak evidence for lists is enough.
+            // The rows are no edge list, so weak evidence is enough for lists that begin with their
+            // nodes.
             guard let lists, mayBeLists, lists.firstImplicitNodeNumber == nil else { throw error }
             warn(readAs: .neighborList, not: .edgeList)
             return try add(lists)
@@ -244,7 +248,8 @@ struct RowFileParser {
             var reading = NeighborListInterpretation(rows)
         else { return nil }
 
-        // A header that the lists have no use for says that the columns differ.
+        // A header suggests an edge list. Only conclusive lists outweigh it, and not if they skip
+        // a header such as 'source,target' as a title.
         if let header = EdgeListColumns(of: rows).header {
             let ignoresLinkHeader = header.linkColumns != nil && reading.titleRows.contains(header)
             if reading.evidence < .conclusive || ignoresLinkHeader { reading.evidence = .none }
@@ -252,8 +257,10 @@ struct RowFileParser {
         return reading
     }
 
-    /// Returns true if a long table shows at once that it has no lists, as most edge lists do: a
-    /// node opens two rows, and the numbers of the nodes are too small to be those of the rows.
+    /// Returns true if a long table shows at once that it has no lists, as most edge lists do.
+    ///
+    /// If lists begin with their nodes, no name opens two rows. If row i has only the neighbours of
+    /// node i, the largest number is near the number of rows.
     private static func isClearlyEdgeList(_ rows: [TableRow]) -> Bool {
         let body = rows.dropFirst(maximumTitleRowCount)
         let firstNames = body.prefix(1_000).map { $0[0].prefix(100) }

@@ -1,0 +1,87 @@
+import Engine
+import JSON
+
+/// The warnings that a repeated session may differ from the run that was saved.
+///
+/// `replayWarning` is known before the run is repeated. `mismatchWarning(forDigest:)` is for a
+/// repetition whose digest, the hash of its trace, has turned out to differ. It names the cause if
+/// that may be the `otherVersion` of this program, which saved the session.
+extension Session {
+    /// The `replayWarning`, and notes on commands that may not do what was meant.
+    package var notes: [String] {
+        var notes: [String] = []
+        if let replayWarning { notes.append(replayWarning) }
+
+        if let scriptAsTyped {
+            notes += scriptAsTyped.notes(in: scenario)
+        } else if let isolationNote = entries.map(\.liveCommand).isolationNote(in: scenario) {
+            notes.append(isolationNote)
+        }
+        return notes
+    }
+
+    /// A warning that the run may differ from the one that was saved or meant; otherwise nil.
+    ///
+    ///     memberlist as in 0.6.0; for today's, begin '--do' with version=0.14.0
+    package var replayWarning: String? {
+        if let protocolWarning { return protocolWarning }
+        if let model = assumedLegacyModel {
+            return "\(model.title); for today's, begin '--do' with "
+                + "\(SessionLine.versionPrefix)\(ReleaseNumber.current)"
+        }
+        return engine.replayWarning
+    }
+
+    /// The same commands at the same times, for a session of another version whose protocol
+    /// gives other events today; nil for any other session.
+    var approximateReplay: Session? {
+        guard let versionWarning else { return nil }
+
+        let entriesByTime = entries.map {
+            RunHistory.Entry(moment: $0.moment.byTimeOnly, command: $0.liveCommand)
+        }
+        var session = Session(
+            scenario: scenario, entries: entriesByTime, end: end?.byTimeOnly, engine: engine)
+        session.protocolWarning = versionWarning
+        session.challenge = challenge
+        session.comparisonFacts = comparisonFacts
+        return session
+    }
+
+    /// Returns a warning if another version has saved the session or report with a different
+    /// digest than `today`, and may have run its protocol differently; otherwise nil.
+    package func mismatchWarning(forDigest today: UInt64) -> String? {
+        let savedDigest: JSONValue? = reportedDigest ?? digest.map { .string($0.digestText) }
+        guard let savedDigest, savedDigest != .string(today.digestText) else { return nil }
+        return versionWarning
+    }
+
+    /// A reason why the `otherVersion` may have run the session differently: it has a protocol
+    /// file, or a later correction affects it. Nil if there is no such reason.
+    private var versionWarning: String? {
+        guard let otherVersion else { return nil }
+        guard let file = scenario.protocolFile else { return correctionWarning }
+        return "this run differs from the saved run: version \(otherVersion), or its Python, "
+            + "may have run \(file.name) differently"
+    }
+
+    /// A warning if a correction after the `otherVersion` affects the run; otherwise nil.
+    ///
+    ///     the protocol was corrected after version 0.12.0, so details may differ
+    var correctionWarning: String? {
+        guard let otherVersion, let release = ReleaseNumber(otherVersion) else { return nil }
+        if let notice = release.correctionNotice(for: plannedRun) { return notice }
+
+        // Some corrections affect only commands that run as the scenario's script.
+        guard let scripted = try? scriptedScenario() else { return nil }
+        return release.correctionNotice(for: PlannedRun(scripted))
+    }
+}
+
+extension WatchedRun.Moment {
+    /// The moment after all events of the same instant, however many there are. A moment before
+    /// the run's first event stays as it is.
+    var byTimeOnly: Self {
+        Self(instant: instant, eventCount: eventCount == 0 ? 0 : .max)
+    }
+}
