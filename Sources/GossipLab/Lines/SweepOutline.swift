@@ -16,6 +16,7 @@ struct SweepOutline: Hashable {
     let seeds: RangeList
     /// The options that describe the runs.
     let arguments: [String]
+    /// The sweep's goals and the axes of its chart, as they were typed.
     let criteria: SweepCriteriaText
 
     /// A text that is equal for sweeps with the same runs.
@@ -44,7 +45,8 @@ struct SweepOutline: Hashable {
     /// The option `--do` with its text, which ends the `arguments`; empty if there is none.
     var doArguments: ArraySlice<String> { arguments.drop { $0 != "--do" } }
 
-    /// The options that make the combinations, sorted by name; nil if they cannot be parsed.
+    /// The options that make the combinations, sorted by name; nil if they cannot be parsed. The
+    /// axis `--topology grid,heap` has the arguments `--topology grid` and `--topology heap`.
     private var axes: [SweepAxis]? {
         let options = Array(arguments.dropLast(doArguments.count))
         guard let allAxes = try? SweepAxis.axes(of: options) else { return nil }
@@ -66,12 +68,15 @@ extension SweepOutline {
     /// The members of a JSON object; those with nil are left out.
     var members: [(String, JSONValue?)] {
         func list(_ texts: [String]) -> JSONValue { .array(texts.map(JSONValue.string)) }
+        var goals: JSONValue?
+        if !criteria.goals.isEmpty { goals = list(criteria.goals) }
+
         return [
             ("id", .string(id)),
             ("combinations", JSONValue(combinationCount)),
             ("seeds", .string("\(seeds)")),
             ("arguments", list(arguments)),
-            ("goals", criteria.goals.isEmpty ? .none : .some(list(criteria.goals))),
+            ("goals", goals),
             ("x-axis", criteria.xAxis.map(JSONValue.string)),
             ("y-axis", criteria.yAxis.map(JSONValue.string)),
         ]
@@ -110,10 +115,12 @@ extension JSONValue {
         if case .string(let text)? = value(at: key) { text } else { nil }
     }
 
-    /// Returns the strings in the member `key`: none if it is missing, and nil if it is no list of
-    /// strings.
+    /// Returns the strings in the member `key`: an empty array if it is missing, and nil if it is
+    /// no list of strings.
     fileprivate func strings(at key: String) -> [String]? {
-        guard case .array(let elements) = value(at: key) ?? [] else { return nil }
+        guard let member = value(at: key) else { return [] }
+        guard case .array(let elements) = member else { return nil }
+
         var texts: [String] = []
         for element in elements {
             guard case .string(let text) = element else { return nil }

@@ -16,14 +16,17 @@ extension Scenario {
     private static let versionHashLength = 8
 
     /// Returns the usual options without the seed and `--set`, followed by the extra options with
-    /// `extraNames`. A recovery period that is derived from the other options counts as absent.
+    /// `extraNames`. The default recovery period counts as absent, since the other options
+    /// determine it.
     func reportedOptions(adding extraNames: [String]) -> [NamedValue] {
+        let setOptionName = Setting.assignments.name
+
         var options: [NamedValue] = []
         for (name, value) in settingValues {
-            if name == "seed" || name == Setting.assignments.name { continue }
+            if name == "seed" || name == setOptionName { continue }
 
-            let isDerived = name == "recovery" && recovery == recoveryForExchanges
-            options.append((name, isDerived ? .absent : value))
+            let isDefaultRecovery = name == "recovery" && recovery == recoveryForExchanges
+            options.append((name, isDefaultRecovery ? .absent : value))
         }
         for name in extraNames {
             options.append((name, reportedValue(of: name) ?? .absent))
@@ -54,7 +57,10 @@ extension Scenario {
 extension ProtocolFile.Setting {
     /// The name as an extra option. If a usual option has the same name, it begins with `set`, as
     /// in `set d`.
-    fileprivate var optionName: String { Setting.named(name) == nil ? name : "set \(name)" }
+    fileprivate var optionName: String {
+        let isUsualOption = Setting.named(name) != nil
+        return isUsualOption ? "set \(name)" : name
+    }
 }
 
 extension Sequence<Scenario> {

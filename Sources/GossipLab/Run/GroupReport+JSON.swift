@@ -29,7 +29,8 @@ extension GroupReport {
 }
 
 extension RunReport {
-    /// Returns the report as JSON, with the group and membership results if there are any.
+    /// Returns the report as JSON, with the group and membership results if there are any. The
+    /// latter come with `probes`, the failure detector's traffic in an idle cluster.
     func json(with groups: GroupReport?, _ membership: MembershipReport? = nil) -> JSONValue {
         let withGroups = json.appendingMember("groups", groups?.json)
         guard let membership else { return withGroups }

@@ -5,7 +5,8 @@ import Text
 /// The main figures of a *series* (one scenario with many seeds), under the labels that a single
 /// run has.
 ///
-/// If each run has many values, it has its own quantiles, and the report shows their means:
+/// A *value* is what a client broadcasts. If each run has many values, it has its own quantiles,
+/// and the report shows their means:
 ///
 ///     messages     5.88 msgs/op, 11.29 per broadcast (mean of 20 runs)
 ///     propagation  min 419  p50 726  p95 820  p99 862  max 915 ms (mean of 20 runs)
@@ -16,7 +17,7 @@ import Text
 extension SeriesReport {
     /// The numbers that the runs have measured for one metric. Infinity stands for "never".
     private struct Sample {
-        let values: [Double]
+        let numbers: [Double]
         let unit: String
     }
 
@@ -33,7 +34,8 @@ extension SeriesReport {
     /// True if the protocol gossips in rounds alone.
     var hasRounds: Bool { scenario.broadcastProtocol.intervalIfOnlyRounds != nil }
 
-    /// False if clients only send single values.
+    /// False if clients only send single values: at a fixed interval, or in a run that ends once
+    /// its gossip has converged.
     var hasReads: Bool { scenario.workload.valueInterval == nil && !scenario.endsAtConvergence }
 
     /// True if no client read before the end in any run, so that stable latencies mean nothing.
@@ -53,7 +55,7 @@ extension SeriesReport {
         return perBroadcast > 0 || scenario.endsAtConvergence
     }
 
-    /// Returns the value of `metric` in each run that has measured it.
+    /// Returns the number that each run has measured for `metric`, if it has measured one.
     func values(of metric: Metric) -> [Double] { outcomes.compactMap { metric.value(in: $0) } }
 
     // MARK: Means
@@ -71,6 +73,7 @@ extension SeriesReport {
         return parts.joined(separator: ", ") + meansRemark(on: .messagesPerBroadcast)
     }
 
+    /// The *stable latencies*, which Maelstrom estimates from the clients' reads.
     private var stableText: String? {
         if hasOnlyFinalReads { return RunReport.unmeasuredStableText }
         return meanQuantilesText(of: Metric.stableLatency)
@@ -85,7 +88,8 @@ extension SeriesReport {
     }
 
     private func meanText(of metric: Metric) -> String? {
-        outcomes.mean(of: metric).mean.map(metric.tableCellText)
+        let estimate = outcomes.mean(of: metric)
+        return estimate.mean.map(metric.tableCellText)
     }
 
     /// Returns the mean of each quantile that the runs have taken over their values. `metricAt`
@@ -115,20 +119,21 @@ extension SeriesReport {
     private var factsOnOneValue: [Fact] {
         let runs = outcomes.count.groupedWithNoun("run")
 
-        var untilAllNodes = [Sample(values: values(of: .timeToAllNodes(1)), unit: "ms")]
+        // The quantile 1 is a run's slowest value, which here is its only value.
+        var untilAllNodes = [Sample(numbers: values(of: .timeToAllNodes(1)), unit: "ms")]
         if hasRounds {
             // A run that does not converge has no rounds.
             let rounds = outcomes.map { Metric.rounds.value(in: $0) ?? .infinity }
-            untilAllNodes.append(Sample(values: rounds, unit: "rounds"))
+            untilAllNodes.append(Sample(numbers: rounds, unit: "rounds"))
         }
         var facts = Self.quantileFacts("propagation", of: untilAllNodes)
         facts.append(Fact("", "until all nodes have the value: quantiles over \(runs)"))
 
         for level in Coverage.Level.allCases {
             let untilLevel = [
-                Sample(values: values(of: .time(to: level)), unit: "ms"),
-                Sample(values: values(of: .rounds(to: level)), unit: "rounds"),
-                Sample(values: values(of: .messages(to: level)), unit: "messages"),
+                Sample(numbers: values(of: .time(to: level)), unit: "ms"),
+                Sample(numbers: values(of: .rounds(to: level)), unit: "rounds"),
+                Sample(numbers: values(of: .messages(to: level)), unit: "messages"),
             ]
             facts += Self.quantileFacts("to \(level.rawValue) %", of: untilLevel)
         }
@@ -139,11 +144,11 @@ extension SeriesReport {
     /// Returns a line with the quantiles of each sample, or a single "never". Only the first line
     /// has the `name`.
     private static func quantileFacts(_ name: String, of samples: [Sample]) -> [Fact] {
-        let hasAnyNumber = samples.contains { $0.values.contains(where: \.isFinite) }
+        let hasAnyNumber = samples.contains { $0.numbers.contains(where: \.isFinite) }
         guard hasAnyNumber else { return [Fact(name, "never")] }
 
         var facts: [Fact] = []
-        for sample in samples where !sample.values.isEmpty {
+        for sample in samples where !sample.numbers.isEmpty {
             facts.append(Fact(facts.isEmpty ? name : "", quantilesText(of: sample)))
         }
         return facts
@@ -152,10 +157,10 @@ extension SeriesReport {
     /// Returns the quantiles of `sample`, with the unit after the last that is not "never".
     private static func quantilesText(of sample: Sample) -> String {
         let hasPartialRounds =
-            sample.unit == "rounds" && sample.values.contains { $0 != $0.rounded() }
+            sample.unit == "rounds" && sample.numbers.contains { $0 != $0.rounded() }
         let decimalCount = hasPartialRounds ? 1 : 0
 
-        let entries = Quantiles(sorted: sample.values.sorted()).entries
+        let entries = Quantiles(sorted: sample.numbers.sorted()).entries
         var texts = entries.map { entry in
             let number = entry.value.isFinite ? entry.value.fixed(decimalCount) : "never"
             return "\(entry.share.percentileLabel) \(number)"

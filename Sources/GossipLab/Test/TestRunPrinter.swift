@@ -56,6 +56,7 @@ struct TestRunPrinter {
         case .counterexample(let counterexample):
             return counterexample.text
         case .clientMessage(let source, let destination, let body):
+            // These come only if the plan asks for them.
             return "\(source) > \(destination): \(String(decoding: body, as: UTF8.self))"
         case .forwarded(let message):
             // A message forwarded to a node is already printed as a client message.
@@ -91,8 +92,8 @@ private struct DelayedMistakes {
 
     mutating func add(_ mistake: Mistake) { waiting.append((mistake, .now)) }
 
-    /// Returns the sentence that withdraws a mistake; nil if the mistake was still waiting, or if
-    /// its kind is over the limit.
+    /// Returns the sentence that withdraws a mistake which has proved false; nil if the mistake was
+    /// still waiting, or if its kind is over the limit.
     mutating func withdraw(_ mistake: Mistake) -> String? {
         if let index = waiting.firstIndex(where: { $0.mistake == mistake }) {
             waiting.remove(at: index)
