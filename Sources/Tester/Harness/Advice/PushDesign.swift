@@ -17,17 +17,21 @@ struct PushDesign {
         case needless
     }
 
+    /// The run's plan and timing, and the `audit` of its messages.
     let advisor: CostAdvisor
-    /// The links over which values are pushed.
+    /// The links over which values are pushed. Of a link's pushes, a *first push* has some value
+    /// that was not pushed there before, and a *mixed push* is a first push that also repeats some.
     let links: [LinkHistory]
     /// True if values usually go back to the node that they came from.
     let echoesToSender: Bool
+    /// True if there is more than one empty batch for ten pushes.
     let sendsEmptyBatches: Bool
     let hasAcknowledgements: Bool
     /// The time between batches; zero if each value has a message of its own.
     private(set) var batchInterval = TimeSpan.zero
     private(set) var retries = Retries.noneObserved
 
+    /// The counts of messages by their purpose, and of *deliveries*: first arrivals of a value.
     var audit: TrafficAudit { advisor.audit }
 
     /// Describes the nodes of a run; nil if they spread values in another way.
@@ -49,7 +53,10 @@ struct PushDesign {
 
         // A few values go back by accident, if two threads handle two copies at the same time.
         var echoCount = 0
-        for link in links { echoCount += link.learnedValues.intersection(link.pushedValues).count }
+        for link in links {
+            let learnedFromPeer = link.learnedValues
+            echoCount += learnedFromPeer.intersection(link.pushedValues).count
+        }
         echoesToSender = echoCount * 2 > deliveries.count
 
         batchInterval = inferredInterval
@@ -83,7 +90,8 @@ struct PushDesign {
         let tickCount = advisor.operatingTime.inSeconds / interval.inSeconds + 1
         let chanceToMissTick = 1 - 1 / tickCount
 
-        // A tick has no batch if all values of the link miss it.
+        // A tick has no batch if all values of the link miss it: `chanceToMissTick` to the power
+        // of `load`. Sorting fixes the order of the sum, and so its rounding.
         var count = 0.0
         for load in loads.sorted() {
             let shareOfEmptyTicks = repeatElement(chanceToMissTick, count: load).reduce(1, *)

@@ -4,6 +4,9 @@ import Maelstrom
 /// The top-level members of a message's body, as far as they show what the message is for.
 ///
 /// `{"type":"gossip","msg_id":4,"messages":[1,2]}` has the kind `gossip` and the `id` 4.
+///
+/// The messages of *our own node*, `maelstrom-broadcast`, have one type, and differ in the verb
+/// under `says`. `{"type":"gossip","repair":true,"says":"graft","about":[7]}` has the kind `graft`.
 struct MessageHeading: Sendable {
     /// The messages that a program presumably sends for one purpose.
     struct Kind: Hashable, Sendable {
@@ -20,6 +23,7 @@ struct MessageHeading: Sendable {
     let id: Int?
     /// The message's `in_reply_to`; nil if it has none.
     let inReplyTo: Int?
+    /// The keys of all members.
     let keys: [String]
     /// True if the message has a place for a list of values, even if that list is empty.
     let hasValueList: Bool
@@ -28,6 +32,7 @@ struct MessageHeading: Sendable {
 
     /// Reads the JSON text of a body, and skips what is nested in it:
     /// `{"type":"gossip","messages":[1,2]}` is read as `{"type":"gossip","messages":[]}`.
+    /// `valueKeys` are the keys under which messages carry values, such as `messages`.
     init(_ text: [UInt8], valueKeys: Set<String>) {
         var outline = JSONOutline(depth: 1)
         outline.append(text[...])
@@ -47,7 +52,6 @@ struct MessageHeading: Sendable {
             Self.isAcknowledgementKey(member.key) && member.value != .bool(false)
                 && member.value != .null
         }
-        // All messages of our own node have one type, and differ in their verbs.
         let name = body["says"]?.string ?? body.type.displayedTypeName
         kind = Kind(
             name: name, hasReplyID: inReplyTo != nil, hasAcknowledgementKey: hasAcknowledgementKey)

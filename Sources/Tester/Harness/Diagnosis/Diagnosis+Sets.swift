@@ -7,7 +7,8 @@ import Workloads
 ///
 /// In a set workload, such as `broadcast`, clients add values at any node, and each node's *final
 /// read* must show them all. An *incomplete read* is a final read that lacks values. A *carrier* is
-/// a message to a node or a service that contains values.
+/// a message to a node or a service that contains values. The `start` and `end` of a call are
+/// not times, but positions in the order of all sends and arrivals.
 ///
 /// The other rules about sets are in `Diagnosis+Forwarding` and `Diagnosis+EndlessMessages`.
 extension Diagnosis {
@@ -162,17 +163,19 @@ extension Diagnosis {
         let received = flow.carriers
             .filter { $0.message.destination == node && $0.message.arrivalOrder != nil }
             .sorted { arrival(of: $0) < arrival(of: $1) }
+        func carriers(before position: Int) -> ArraySlice<ValueFlow.Carrier> {
+            received.between(-1, and: position, by: arrival)
+        }
         let additions = calls(to: node, ["add", "broadcast"]).map(\.request)
 
         var firstLoss: ReplacedValue?
         var previousRead: CompletedCall?
         for read in successfulReads(of: node) {
             defer { previousRead = read }
-            guard let latest = received.between(-1, and: read.start, by: arrival).last else {
-                continue
-            }
+            guard let latest = carriers(before: read.start).last else { continue }
             let shown = read.answer.shownValues
 
+            // Evidence: since the previous read, a carrier has arrived and a value has gone.
             if firstLoss == nil, let previousRead, previousRead.end < arrival(of: latest),
                 let value = previousRead.answer.shownValues.subtracting(shown).min()
             {
@@ -180,16 +183,27 @@ extension Diagnosis {
                     value: value, earlierReply: previousRead.answer, carrier: latest.message)
             }
 
-            // A replacement leaves only the values of the latest carrier, and what came after it.
-            // Messages that arrive together may be handled in any order, so there is a margin.
-            let since = latest.message.time - .milliseconds(20)
-            let recentAdditions = additions.filter { $0.sentAt >= since }
-            let recentCarriers = received.between(-1, and: read.end, by: arrival).reversed()
-                .prefix { $0.message.time >= since }
-            var possibleValues = ValueSet(recentAdditions.compactMap(\.addedValue))
-            for carrier in recentCarriers { possibleValues.formUnion(carrier.values) }
+            // Ruled out: the read shows more than a replacement leaves.
+            let possibleValues = valuesLeft(
+                byReplacementAt: latest.message.time, carriers: carriers(before: read.end),
+                additions: additions)
             guard shown.isSubset(of: possibleValues) else { return nil }
         }
         return firstLoss
+    }
+
+    /// Returns the values that a node may have if a carrier replaced its set at `time`: those of
+    /// that carrier, and of the `carriers` and clients' `additions` that came after it.
+    private func valuesLeft(
+        byReplacementAt time: Instant, carriers: ArraySlice<ValueFlow.Carrier>, additions: [Message]
+    ) -> ValueSet {
+        // Messages that arrive together may be handled in any order, so there is a margin.
+        let since = time - .milliseconds(20)
+        let recentAdditions = additions.filter { $0.sentAt >= since }
+        let recentCarriers = carriers.reversed().prefix { $0.message.time >= since }
+
+        var values = ValueSet(recentAdditions.compactMap(\.addedValue))
+        for carrier in recentCarriers { values.formUnion(carrier.values) }
+        return values
     }
 }

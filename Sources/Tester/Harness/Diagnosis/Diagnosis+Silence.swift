@@ -6,7 +6,8 @@ import Workloads
 ///
 /// Each rule gets the first request that timed out at a node. The rules examine the whole run, so a
 /// late reply refutes them. A *position* is a place in the order of all sends and arrivals, such as
-/// a message's `sendOrder` or `arrivalOrder`.
+/// a message's `sendOrder` or `arrivalOrder`. A message has an `answerIndex` if it got a reply, and
+/// a `requestIndex` if it is a reply.
 extension Diagnosis {
     /// Returns the cause of the time-outs; nil if none is proven.
     func causeOfTimeouts() -> Mistake? {
@@ -64,8 +65,13 @@ extension Diagnosis {
         return reachesOrigin(from: origin) ? path : []
     }
 
-    /// Returns the requests on which a node is blocked at the end of the run; none if the run has
-    /// a sign that the node works while it waits.
+    /// Returns the requests on which a node is blocked at the end of the run: those of its latest
+    /// type that arrived and got no reply. There are none unless all of this holds:
+    ///
+    /// 1. The node has waited for half a time-out, and a client waits for the node.
+    /// 2. The missing reply cannot be explained by a missing handler or a wrong reply.
+    /// 3. The node did not serve other nodes while it waited.
+    /// 4. It sent the open requests together, after that client had asked. Retries come later.
     private func blockingRequests(of node: String) -> [Message] {
         let requests = peerMessages.filter {
             $0.sender == node && $0.id != nil && $0.inReplyTo == nil
@@ -78,16 +84,14 @@ extension Diagnosis {
             let clientRequest = unansweredRequests.first(where: { $0.destination == node })
         else { return [] }
 
-        // If such a request never gets a reply, only total silence distinguishes a deadlock from a
-        // missing handler or a wrong reply.
+        // If no request of this type ever got a reply, only total silence points to a deadlock.
+        let isTypeEverAnswered = answeredTypes.contains(last.type)
         let isSilentSince = trafficLog.latestMessages[node]?.sendOrder == last.sendOrder
-        guard answeredTypes.contains(last.type) || isSilentSince else { return [] }
+        guard isTypeEverAnswered || isSilentSince else { return [] }
 
         let ofLastType = requests.filter { $0.type == last.type }
         if servesPeers(node, type: last.type, whileWaitingFor: ofLastType) { return [] }
 
-        // The open requests must have been sent together, for a client that is still waiting.
-        // Retries come later.
         let open = ofLastType.filter { $0.answerIndex == nil }
         guard let first = open.first else { return [] }
         let followsClientRequest = first.sendOrder > clientRequest.sendOrder
@@ -131,6 +135,7 @@ extension Diagnosis {
         guard trafficLog.isComplete, !workload.hasKeys else { return nil }
         let node = timedOut.destination
 
+        // The node's next requests after the client's, enough for one to each node.
         let requests = peerMessages.filter { $0.sender == node && $0.inReplyTo == nil }
         let nextRequests = requests.between(timedOut.sendOrder, and: .max, by: \.sendOrder)
             .prefix(nodeNames.count)

@@ -111,6 +111,7 @@ struct SystemProcess {
 
     private func systemCall(ofThread thread: Int32) -> ThreadState.Activity? {
         // The number of the call, and its arguments in hexadecimal: '202 0x7f10 0x80 0x2 0x0 …'.
+        // For a futex, the fourth argument is its time-out, or zero if it has none.
         let parts = words(in: "task/\(thread)/syscall")
         guard parts.count > 4, let number = Int(parts[0]),
             let fourthArgument = UInt64(parts[4].dropFirst("0x".count), radix: 16)
@@ -137,7 +138,7 @@ struct SystemProcess {
             return []
         }
         defer { try? file.close() }
-        var bytes = [UInt8](repeating: 0, count: 1 << 13)
+        var bytes = [UInt8](repeating: 0, count: 8_192)
         let count = (try? file.read(into: &bytes)) ?? 0
         return Array(bytes[..<count])
     }

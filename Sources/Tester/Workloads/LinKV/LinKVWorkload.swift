@@ -22,6 +22,7 @@ package struct LinKVWorkload: MaelstromWorkload {
     package init() {}
 
     package func setupProblem(in setup: WorkloadSetup) -> String? {
+        // A group has 2 clients per node, and all must fit among the 20 processes of its key.
         let groupSize = LinKVClients.clientsPerNode * setup.nodeCount
         if groupSize > LinKVClients.maxProcessesPerKey {
             return "lin-kv needs 10 nodes or fewer: with more, Maelstrom never starts"
@@ -73,12 +74,14 @@ package struct LinKVWorkload: MaelstromWorkload {
 /// The clients of `lin-kv`. Each group, of two clients per node, shares a key, and moves to a fresh
 /// key after `maxProcessesPerKey` processes have used it.
 ///
-/// As in a recorded Maelstrom run, each node's first client reads; the others write or cas.
+/// As in Jepsen, a client becomes a new *process* after each operation whose outcome is unknown.
+///
+/// As in a recorded Maelstrom run, each node's first client reads; the others write or cas. Thus
+/// only the first group has readers.
 private struct LinKVClients: WorkloadClients {
     /// The number of clients that a group has at each node.
     static let clientsPerNode = 2
-    /// The number of processes that may use a key. A client becomes a new process after each
-    /// indeterminate outcome.
+    /// The number of processes that may use a key.
     static let maxProcessesPerKey = 20
     /// The number of different values that clients write, from 0 up.
     private static let valueCount = 5
@@ -136,7 +139,8 @@ private struct LinKVClients: WorkloadClients {
     /// Returns a read for a node's first client. For other clients, a third of the requests are
     /// writes, and the rest are cas.
     private mutating func drawRequest(of client: Int, key: JSONValue) -> ClientRequest {
-        if client < nodeCount { return ClientRequest("read", [("key", key)]) }
+        let isFirstOfItsNode = client < nodeCount
+        if isFirstOfItsNode { return ClientRequest("read", [("key", key)]) }
 
         let isWrite = random.integer(below: 3) == 0
         if isWrite { return ClientRequest("write", [("key", key), ("value", drawValue())]) }

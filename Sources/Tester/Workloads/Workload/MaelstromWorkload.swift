@@ -39,7 +39,8 @@ package protocol MaelstromWorkload: Sendable {
     /// The advice for nodes that need each other's data but exchange no messages.
     var replicationAdvice: String { get }
 
-    /// Returns true if the workload has such operations.
+    /// Returns true if a history with `operation` may be of this workload. By default, only the
+    /// request decides. Sets and counters have the same requests, so they also look at the result.
     func recognizes(_ operation: HistoryOperation) -> Bool
 
     /// Returns why the clients cannot start and how to fix that, without a full stop; nil if they
@@ -67,12 +68,14 @@ package protocol MaelstromWorkload: Sendable {
     func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker
 
     /// Returns the dashboard's view of a successful operation with this value; nil to show nothing.
+    /// For example, a `write` with the value `[7, 3]` is shown as `w3` under the key 7.
     func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer?
 }
 
 extension MaelstromWorkload {
     package var operationNames: Set<String> { Set(replyFieldsByType.keys) }
     package var transactionStepNames: Set<String> { [] }
+    /// A single kind of request, whose argument is always 0.
     package var requestKinds: [RequestKind] { [.call(0...0)] }
     package var readOnlyTypes: Set<String> { [] }
     package var hasDefiniteErrors: Bool { true }
@@ -93,6 +96,7 @@ extension MaelstromWorkload {
         guard operationNames.contains(operation.function) else { return false }
         guard operation.function == "txn" else { return true }
 
+        // Each step of a transaction begins with its name: [["r", 7, null], ["w", 7, 3]].
         return operation.request.arrayOrEmpty.allSatisfy { step in
             guard let name = step.arrayOrEmpty.first?.string else { return true }
             return transactionStepNames.contains(name)
@@ -131,7 +135,10 @@ extension MaelstromWorkload {
     ) -> [JSONValue] {
         if valueKeys.isEmpty { return [] }
         if case .broadcast(let value) = action { return [JSONValue(value.index)] }
-        return historyValue(of: reply, to: ["type": "read"]).arrayOrEmpty
+
+        // Any other reply shows values only if it has the field that the reply to a read has.
+        let read: JSONObject = ["type": "read"]
+        return historyValue(of: reply, to: read).arrayOrEmpty
     }
 }
 
