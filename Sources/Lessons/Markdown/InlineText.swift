@@ -37,6 +37,7 @@ struct InlineText {
         let message: String
     }
 
+    /// The text with its markup. `source[start...]` ends at the current position.
     private var source: InlineScanner
     private let definedLabels: Set<String>
     private let isQuantity: ((String) -> Bool)?
@@ -57,9 +58,12 @@ struct InlineText {
     /// The starts of a tag, a placeholder and an entity, which end the text in `<sub>` or `<sup>`.
     private static let scriptTerminators = "<{&".unicodeScalars
 
-    /// Reads `text`, which is that of `block` or one of its cells. It has placeholders only if
-    /// `isQuantity` is given, which decides for braces that need not be a placeholder.
+    /// Reads `text`, which is that of `block` or one of its cells.
+    ///
+    /// `isQuantity` returns true if a text in braces, such as `2 * max`, is a value from the run.
+    /// Without it, the text has no placeholders.
     init(_ text: String, in block: MarkdownBlock, isQuantity: ((String) -> Bool)? = nil) {
+        // A text without markup needs no scanning, so its scanner stays empty.
         let isPlain = !text.utf8.contains { Self.markupBytes[Int($0)] }
         source = InlineScanner(isPlain ? "" : text)
         definedLabels = block.definedLinkLabels
@@ -89,8 +93,10 @@ struct InlineText {
         }
     }
 
-    /// Reads the markup that begins with `scalar`, or else the scalar itself. Each reader returns
-    /// the text to show, or nil, at any position, if the scalar is to be copied.
+    /// Reads the markup that begins with `scalar`, or else the scalar itself.
+    ///
+    /// Each reader returns the text to show, or nil if the scalar is to be copied. A reader that
+    /// returns nil need not restore the position.
     private mutating func read(_ scalar: Unicode.Scalar) {
         let start = source.position
         let shown: String? =
@@ -173,7 +179,7 @@ struct InlineText {
     // MARK: Placeholders and formulas
 
     /// Reads braces around a word, as in `{max}`, or around arithmetic on a metric, as in
-    /// `{2 * max}`. An unfinished placeholder has only the opening brace as its source.
+    /// `{2 * max}`.
     private mutating func readPlaceholder() -> String? {
         guard let isQuantity else { return nil }
 
@@ -181,6 +187,7 @@ struct InlineText {
         let firstNonSpace = source[source.end(from: start + 1) { $0 == " " }]
         let beginsWithLetter = Character(firstNonSpace).isLetter
         guard let content = source.read(between: "{", "}")?.onOneLine else {
+            // `{max` lacks its closing brace. `Prose` recognizes that by the placeholder `{`.
             guard beginsWithLetter else { return nil }
             source.position += 1
             return "{".asPlaceholder

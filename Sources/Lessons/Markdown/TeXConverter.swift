@@ -15,6 +15,7 @@ struct TeXConverter {
     private static var maxDepth: Int { 16 }
 
     private var source: InlineScanner
+    /// Returns true if a text in braces, such as `nodes`, is a value from the run.
     private let isQuantity: (String) -> Bool
 
     init(_ formula: String, isQuantity: @escaping (String) -> Bool) {
@@ -65,7 +66,7 @@ struct TeXConverter {
     }
 
     /// Reads a character, a group such as `{a+b}`, a script such as `^2`, or a command such as
-    /// `\beta`. `previous` is the end of the output so far.
+    /// `\beta`. `previous` is the last two scalars of the output so far, since one may be a space.
     private mutating func readItem(after previous: [Unicode.Scalar], depth: Int) -> String {
         guard let scalar = source.currentScalar else { return "" }
         source.position += 1

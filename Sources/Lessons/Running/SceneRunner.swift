@@ -20,7 +20,8 @@ struct SceneRunner {
     private static var workPerSlice: Int { 2_000 }
 
     private let scene: Chapter.Scene
-    /// The quantities to measure: in place of an expression, its operands.
+    /// The quantities to measure. An expression, such as `2 * max`, is not among them: it is
+    /// derived from its operands after the run.
     private let operands: [Quantity]
     private let budget: WorkBudget
 
@@ -30,8 +31,8 @@ struct SceneRunner {
     /// The part of `run.work` that the budget has counted.
     private var chargedWork = 0
 
-    /// Runs `scenes` to `end` on all cores. `quantities` returns those to measure in the scene with
-    /// an index.
+    /// Runs `scenes` to `end` on all cores. `quantities(i)` lists what to measure in `scenes[i]`.
+    /// `moves` counts the player's moves in a puzzle, such as added links, which are measured too.
     ///
     /// Throws a `ValidationError` if the budget is exceeded, or if a command cannot take effect.
     static func run(
@@ -67,6 +68,8 @@ struct SceneRunner {
             scene.scenario, measuring: operands.map(\.metric),
             firstCommand: scene.cues.first?.instant ?? .zero,
             recordsMessages: scene.refersToMessageByNumber)
+
+        // The budget is in events. The run's other work, its steps, counts less by this factor.
         run.stepCostDivisor = budget.otherWorkFactor
     }
 
@@ -120,6 +123,7 @@ struct SceneRunner {
 
     private mutating func applyDueCues() throws {
         while let cue = pendingCues.first, cue.instant <= run.now {
+            // There is a `watchedRun` only if the messages are recorded.
             try run.watchedRun?.check(cue.command)
             run.apply(cue.command)
 
