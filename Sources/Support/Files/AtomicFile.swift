@@ -54,8 +54,8 @@ package struct AtomicFile: ~Copyable {
         self.partFile = partFile
     }
 
-    /// Throws unless `path` is free, or has a file that may be replaced. An unfinished file may end
-    /// anywhere, even within the prefix of its kind.
+    /// Throws unless `path` is free, or has a file that may be replaced. A kind is recognized by
+    /// its first bytes, of which an unfinished file may have only a part.
     private static func checkReplaceable(
         _ path: String, kinds: [FileKind], ownFiles: Set<FileVersion> = [],
         isUnfinished: Bool = false

@@ -33,6 +33,8 @@ package enum FileIdentity: Hashable, Sendable {
     /// Resolves `path`, to which `linkCount` dangling links have led.
     private static func resolved(_ path: String, linkCount: Int) -> String {
         if let existingPath = realPath(path) { return existingPath }
+
+        // `a/b.txt` has the folder `a/`.
         let (folder, name) = path.pathParts
 
         // `realpath` fails on a dangling link, so we follow it ourselves. Links may form a cycle.
