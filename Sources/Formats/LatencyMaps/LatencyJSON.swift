@@ -3,7 +3,7 @@ import JSON
 /// Latencies in JSON, converted to CSV with two groups and a latency per row, so that the reader of
 /// tables can read them.
 ///
-/// cloudping.co publishes the first form, and used to publish the second:
+/// There are three forms. cloudping.co publishes the first, and used to publish the second:
 ///
 ///     {"data": {"fra": {"fra": 1.2, "iad": 45}, "iad": {"fra": 45, "iad": 0.9}}}
 ///     [{"region": "fra", "averages": [{"regionTo": "iad", "average": 45}]}]

@@ -1,10 +1,15 @@
 /// A matrix of latencies, with receivers in its header and a sender at the start of every other
-/// row. The upper or lower triangle is enough:
+/// row. Senders and receivers are *groups* of nodes, such as data centres.
 ///
-///     ms,fra,iad,nrt          ms,fra,iad,nrt
-///     fra,1,45,116            fra,1
-///     iad,1,78                iad,45,1
-///     nrt,1                   nrt,116,78,1
+///     whole                   upper triangle          lower triangle
+///
+///     ms,fra,iad,nrt          ms,fra,iad,nrt          ms,fra,iad,nrt
+///     fra,1,45,116            fra,1,45,116            fra,1
+///     iad,45,1,78             iad,1,78                iad,45,1
+///     nrt,116,78,1            nrt,1                   nrt,116,78,1
+///
+/// The short rows of an upper triangle lack their first cells, so `iad,1,78` has the latencies to
+/// `iad` and `nrt`.
 ///
 /// A group may have two names. If the first two columns both name the groups, as in
 /// `Tokyo,nrt,116,78,1`, the name that also occurs in the header is used. An *alias row*, such as
@@ -60,8 +65,13 @@ struct LatencyMatrix {
 
     // MARK: Header
 
-    /// Returns the column of the first receiver. The header may have no cells above the names of
-    /// senders: it is 1 in `ms fra iad`, but 0 in `fra iad`.
+    /// Returns the index of the header's first receiver. The header may lack cells above the names
+    /// of the senders:
+    ///
+    ///     header         a row of the body      result
+    ///     fra,iad        fra,1,45               0, because the header begins with a sender
+    ///     ms,fra,iad     fra,1,45               1, the number of columns with names
+    ///     ms,fra,iad     Frankfurt,fra,1,45     1, two such columns less one missing cell
     private static func firstReceiverColumn(
         of header: LatencyTableRow, above body: [LatencyTableRow], nameColumnCount: Int
     ) -> Int {
@@ -150,7 +160,8 @@ struct LatencyMatrix {
         let shortRows = senders.filter { $0.latencies.count < groups.count }
         guard let firstShortRow = shortRows.first else { return false }
 
-        // A row has the cells on one side of the diagonal, with or without the diagonal.
+        // A row has the cells on one side of the diagonal, with or without the diagonal. Of
+        // four groups, the first has 3 or 4 cells in an upper triangle, and 0 or 1 in a lower one.
         let fitsUpper = shortRows.allSatisfy { row in
             let countAfterDiagonal = groups.count - row.index - 1
             return row.latencies.count == countAfterDiagonal
@@ -169,7 +180,8 @@ struct LatencyMatrix {
         let missing = groups.indices.filter { !groupsWithRow.contains($0) }
         guard let firstMissing = missing.first else { return }
 
-        // A triangular matrix without a diagonal may lack one row, which would be empty.
+        // A triangle without a diagonal may lack one row, which would be empty: `ms,fra,iad` with
+        // the single row `iad,45` needs no row for `fra`.
         let mayLackRow = missing.count == 1 && !entries.contains { $0.from == $0.to }
         guard mayLackRow else {
             throw LatencyMapError(

@@ -2,9 +2,11 @@ import Engine
 
 /// The number format of a file, inferred from its cells.
 ///
-/// It decides whether the *mark*, the point or comma in an ambiguous number such as `1,160`, is a
-/// decimal mark or separates thousands. For example, `1,160` is 1160 in a file that also contains
-/// `45.5`. Call `observe` for all numbers of the file first, and then `latency(of:)`.
+/// A number such as `1,160` or `1.160` is *ambiguous*: its *mark*, the comma or point before three
+/// digits, may be a decimal mark or separate thousands. The other numbers decide. For example,
+/// `1,160` is 1160 in a file that also contains `45.5`.
+///
+/// Call `observe` for all numbers of the file first, and then `latency(of:)`.
 struct LatencyNotation {
     /// True if semicolons separate cells, as in countries with a decimal comma.
     let hasSemicolons: Bool
@@ -41,18 +43,25 @@ struct LatencyNotation {
     ///    decimals, as in `a;b;2,250` next to `a;c;120,125`.
     func latency(of number: LatencyNumber) -> TimeSpan? {
         guard number.isAmbiguous else { return number.latency }
-        if isPlausibleOnlyAsDecimal(number) { return number.latency }
+        let latencyIfDecimal = number.latency
 
+        // Rule 1.
+        if isPlausibleOnlyAsDecimal(number) { return latencyIfDecimal }
+
+        // Rule 2.
         if decimalMarks.count == 1, let decimalMark = decimalMarks.first {
-            if decimalMark == number.decimalMark { return number.latency }
+            if decimalMark == number.decimalMark { return latencyIfDecimal }
 
             // Without semicolons, a decimal comma is unusual, and proves nothing about points.
             let isConclusive = hasSemicolons || decimalMark == "."
             return isConclusive ? number.latencyIfThousands : nil
         }
 
-        let isDecimal = hasSemicolons ? isFormattedWithThreeDecimals : number.decimalMark == "."
-        return isDecimal ? number.latency : nil
+        // Rule 3.
+        guard hasSemicolons else { return number.decimalMark == "." ? latencyIfDecimal : nil }
+
+        // Rule 4.
+        return isFormattedWithThreeDecimals ? latencyIfDecimal : nil
     }
 
     private var isFormattedWithThreeDecimals: Bool {
@@ -63,8 +72,8 @@ struct LatencyNotation {
         return hasThreeDecimals || hasOnlyAmbiguousNumbers
     }
 
-    /// Returns true for a number such as `80.125`: nobody gives a latency of 80 s to the
-    /// millisecond. A comma counts only in a file with semicolons.
+    /// Returns true for a number such as `80.125`. The other reading is 80125 ms, and nobody gives
+    /// so long a latency to the millisecond. A comma counts only in a file with semicolons.
     private func isPlausibleOnlyAsDecimal(_ number: LatencyNumber) -> Bool {
         guard let latencyIfThousands = number.latencyIfThousands else { return false }
         guard hasSemicolons || number.decimalMark == "." else { return false }

@@ -20,7 +20,8 @@ struct LatencyPairList {
         guard let sample = rows.first(where: \.hasLatency) ?? rows.first else { return }
         let column = try Self.latencyColumn(in: sample, topRows: topRows)
 
-        // A malformed row must not pass as a title.
+        // A top row that names a group, such as `nrt,iad` without a latency, is a malformed pair.
+        // It must not pass as a title.
         let groups = Set(rows.flatMap(\.leadingNames))
         if let malformed = topRows.first(where: { !groups.isDisjoint(with: $0.cells) }) {
             throw LatencyMapError.unrecognizedLine(line: malformed.line)

@@ -28,21 +28,23 @@ struct LatencyTable {
     init(_ lines: [LatencyMapLine]) throws {
         let rows = Self.movingPairsToFront(LatencyTableRow.rows(in: lines))
 
-        // If there is no latency at all, the second row still shows the table's shape.
+        // The body begins with the first latency. If there is no latency at all, the second row
+        // still shows the table's shape.
         let secondRow = rows.indices.dropFirst().first
-        guard let start = rows.firstIndex(where: \.hasLatency) ?? secondRow else {
+        guard let bodyStart = rows.firstIndex(where: \.hasLatency) ?? secondRow else {
             throw LatencyMapError.unrecognizedLine(line: lines[0].number)
         }
-        let topRows = Self.topRows(among: rows[..<start])
+        let topRows = Self.topRows(among: rows[..<bodyStart])
 
-        if let list = try Self.pairList(in: rows, start: start, topRows: topRows) {
+        if let list = try Self.pairList(in: rows, bodyStart: bodyStart, topRows: topRows) {
             entries = list.entries
             return
         }
 
-        // Text in a latency cell is not a second name, so the row with the fewest names counts.
-        let fewestNames = rows[start...].filter(\.hasLatency).map(\.leadingNames.count).min()
-        let nameColumnCount = max(1, fewestNames ?? rows[start].leadingNames.count)
+        // A matrix has one or more columns with the names of senders. The row with the fewest names
+        // counts, because the `slow` in `fra,slow,45,116` is a wrong latency, not a second name.
+        let fewestNames = rows[bodyStart...].filter(\.hasLatency).map(\.leadingNames.count).min()
+        let nameColumnCount = max(1, fewestNames ?? rows[bodyStart].leadingNames.count)
         let matrix = try LatencyMatrix(rows, topRows: topRows, nameColumnCount: nameColumnCount)
         groups = matrix.groups
         entries = matrix.entries
@@ -55,19 +57,19 @@ struct LatencyTable {
         return [first] + rows.dropFirst().filter { !$0.hasOnlyUnits && !$0.isWithoutLatencies }
     }
 
-    /// Reads `rows` as a list of pairs; nil if they are a matrix. `start` is the index of the first
-    /// row with a latency.
+    /// Reads `rows` as a list of pairs; nil if they are a matrix. `bodyStart` is the index of the
+    /// first row with a latency.
     ///
     /// A row of a list begins with two names, as in `fra,iad,45`. So does a row of a matrix with
     /// two columns of names, as in `Tokyo,nrt,116,78,1`, but then a top row has one of the names.
     private static func pairList(
-        in rows: [LatencyTableRow], start: Int, topRows: [LatencyTableRow]
+        in rows: [LatencyTableRow], bodyStart: Int, topRows: [LatencyTableRow]
     ) throws -> LatencyPairList? {
-        let names = rows[start].leadingNames
+        let names = rows[bodyStart].leadingNames
         guard names.count == 2 else { return nil }
 
         // A pair with a wrong latency looks like a header. Begin there, so that it is reported.
-        if let wrongPair = firstPairWithoutLatency(in: rows, before: start) {
+        if let wrongPair = firstPairWithoutLatency(in: rows, before: bodyStart) {
             let rowsAbove = topRows.filter { $0.line < rows[wrongPair].line }
             return try LatencyPairList(rows[wrongPair...], topRows: rowsAbove)
         }
@@ -75,18 +77,18 @@ struct LatencyTable {
         let topCells = Set(topRows.flatMap(\.cells).map { $0.lowercased() })
         let isMatrix = names.contains { topCells.contains($0.lowercased()) }
         if isMatrix { return nil }
-        return try LatencyPairList(rows[start...], topRows: topRows)
+        return try LatencyPairList(rows[bodyStart...], topRows: topRows)
     }
 
-    /// Returns the index of the first row before `start` that has two groups, and text in place of
-    /// their latency: `fra,iad,slow` or `fra,iad,about 45`.
+    /// Returns the index of the first row before `bodyStart` that has two groups, and text in place
+    /// of their latency: `fra,iad,slow` or `fra,iad,about 45`.
     private static func firstPairWithoutLatency(
-        in rows: [LatencyTableRow], before start: Int
+        in rows: [LatencyTableRow], before bodyStart: Int
     ) -> Int? {
-        let groups = Set(rows[start...].flatMap(\.leadingNames).map { $0.lowercased() })
+        let groups = Set(rows[bodyStart...].flatMap(\.leadingNames).map { $0.lowercased() })
         func isGroup(_ cell: Substring) -> Bool { groups.contains(cell.lowercased()) }
 
-        return rows[..<start].indices.first { index in
+        return rows[..<bodyStart].indices.first { index in
             let cells = rows[index].cells
             let width = cells.countToLastFilledCell
             guard width >= 3, cells[0].isNameCell, cells[1].isNameCell else { return false }
@@ -95,11 +97,12 @@ struct LatencyTable {
             let latency = cells[2]
             guard !latency.isEmptyCell, !isGroup(latency) else { return false }
 
-            // Either sign tells a pair from a header such as `from,to,ms`.
+            // The row may still be a header such as `from,to,ms`. It is a pair if it names a group
+            // of the rows below, or if it is not the first row and ends in text such as `about 45`.
             let namesGroup = isGroup(cells[0]) || isGroup(cells[1])
-            let hasDigitsBelowFirstRow =
-                index > 0 && width == 3 && latency.contains(where: \.isNumber)
-            return namesGroup || hasDigitsBelowFirstRow
+            let isFirstRow = index == 0
+            let endsInTextWithDigit = width == 3 && latency.contains(where: \.isNumber)
+            return namesGroup || (!isFirstRow && endsInTextWithDigit)
         }
     }
 
@@ -109,8 +112,8 @@ struct LatencyTable {
     ///     ms,to,from     becomes     from,to,ms
     ///     45,iad,fra                 fra,iad,45
     private static func movingPairsToFront(_ rows: [LatencyTableRow]) -> [LatencyTableRow] {
-        guard let start = rows.firstIndex(where: \.hasLatency),
-            let header = rows[..<start].lastIndex(where: { $0.linkColumns != nil }),
+        guard let bodyStart = rows.firstIndex(where: \.hasLatency),
+            let header = rows[..<bodyStart].lastIndex(where: { $0.linkColumns != nil }),
             let (source, target) = rows[header].linkColumns
         else { return rows }
 
@@ -121,8 +124,8 @@ struct LatencyTable {
         func hasBothColumns(_ row: LatencyTableRow) -> Bool {
             row.cells.count > max(source, target)
         }
-        guard rows[start...].allSatisfy(hasBothColumns),
-            rows[start].cells[source].isNameCell, rows[start].cells[target].isNameCell
+        guard rows[bodyStart...].allSatisfy(hasBothColumns),
+            rows[bodyStart].cells[source].isNameCell, rows[bodyStart].cells[target].isNameCell
         else { return rows }
 
         return rows[header...].map { row in

@@ -47,14 +47,15 @@ struct LatencyTableRow {
     /// Returns the cells of each line, as the table as a whole suggests.
     private static func grid(of lines: [LatencyMapLine]) -> [[Substring]] {
         // Among rows with separators, a line without one is a title: `Latency of our regions`.
+        // It becomes a single cell, with hyphens for spaces as in any other cell.
         let hasSeparators = lines.contains { $0.separator != nil }
         let grid = lines.map { line in
             let isTitle = hasSeparators && line.separator == nil
             return isTitle ? [Substring(line.words.joined(separator: "-"))] : line.cells
         }
 
-        // Tabs may just align columns. Then all lines have the same number of words, but not of
-        // cells.
+        // Tabs may just align columns, as in `fra⇥⇥iad⇥45` above `frankfurt⇥nrt⇥116`. Then all
+        // lines have the same number of words, but not of cells.
         guard lines.contains(where: { $0.separator == "\t" }) else { return grid }
         let cellCounts = Set(grid.map(\.countToLastFilledCell))
         let tabsOnlyAlign = cellCounts.count > 1 && Set(lines.map(\.words.count)).count == 1
@@ -115,14 +116,17 @@ extension Substring {
     /// True for NaN or infinity. In capitals, `NAN` and `INF` are airport codes.
     private var isFailedNumber: Bool { ["NaN", "nan", "Inf", "inf", "Infinity"].contains(self) }
 
-    /// The unit that the cell names, as in `Latency (ms)`, `rtt_ms` or `seconds`; nil for none.
+    /// The unit that the cell names; nil for none. The unit may be:
+    ///
+    /// - The whole cell: `seconds`.
+    /// - A word after a bracket or an underscore: `Latency (ms)`, `rtt_ms`.
+    /// - A word of more than two bytes after a hyphen, which also stands for a space in a cell:
+    ///   `Latency-in-seconds`. A shorter word may be part of a name, like the `us` in `east-us`.
     var latencyUnit: OptionText.Unit? {
         if let unit = OptionText.Unit(ofLatency: self) { return unit }
 
         let words = split { !$0.isLetter }
         for word in words.dropFirst() {
-            // Elsewhere, 's' and 'us' may be parts of other words. A hyphen, which a space in the
-            // cell has become, therefore counts only before a longer word: `Latency-in-seconds`.
             let preceding = self[index(before: word.startIndex)]
             let mayBeUnit = "([_".contains(preceding) || (preceding == "-" && word.utf8.count > 2)
             if mayBeUnit, let unit = OptionText.Unit(ofLatency: word) { return unit }
