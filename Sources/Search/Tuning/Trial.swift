@@ -6,6 +6,9 @@ package import Engine
 /// The goals must be met under each *condition*, such as 100 and 1000 nodes, and each condition has
 /// its own runs. The verdict comes from the *limit ratio* of a metric to its limit: for the goal
 /// `p99 <= 1s`, 800 ms gives 0.8, and 1.5 s gives 1.5.
+///
+/// The goals are either about *dissemination*, how values spread, or about *failure detection*, how
+/// the nodes notice a crash. The two have different runs and different costs.
 package struct Trial: Sendable {
     /// The settings. The first is the period, the interval between a node's messages.
     package let settings: [SearchSpace.SettingChoice]
@@ -13,12 +16,14 @@ package struct Trial: Sendable {
     package let scenarios: [Scenario]
     /// The runs under each condition. A condition is identified by its index here.
     package let runs: [[TrialRun]]
-    /// The packets per second of an idle node, which is the cost in a question about failure
-    /// detection; nil in other questions.
-    let packetsPerSecond: Double?
+    /// The cost of failure detection, the packets per second of an idle node; nil if the goals are
+    /// about dissemination.
+    let probePacketsPerSecond: Double?
     let goals: [Goal]
     /// The metric to minimize.
     let costQuantity: Quantity
+
+    private var isAboutFailureDetection: Bool { probePacketsPerSecond != nil }
 
     // MARK: Verdict
 
@@ -72,8 +77,8 @@ package struct Trial: Sendable {
 
     // MARK: Single runs
 
-    /// The number of runs that meet all goals by themselves, under the condition with the lowest
-    /// share; nil if all runs do.
+    /// The number of runs that meet all goals by themselves, and the number of all runs, under the
+    /// condition where the smallest share of the runs does so; nil if every run meets the goals.
     ///
     /// The goals are judged by medians and means, so a trial may meet them although only 31 of its
     /// 40 runs do.
@@ -95,7 +100,8 @@ package struct Trial: Sendable {
         let goalsPerRun = goals.filter { $0.metric != .detectionTime }
         let single = Trial(
             settings: settings, scenarios: scenarios, runs: [[run]],
-            packetsPerSecond: packetsPerSecond, goals: goalsPerRun, costQuantity: costQuantity)
+            probePacketsPerSecond: probePacketsPerSecond, goals: goalsPerRun,
+            costQuantity: costQuantity)
         return single.meetsGoals
     }
 
@@ -113,11 +119,12 @@ package struct Trial: Sendable {
 
     /// Returns the estimate of a quantity; its mean is nil if nothing was measured.
     package func estimate(of quantity: Quantity, under condition: Int) -> MeanEstimate {
-        guard let packetsPerSecond else {
+        // Dissemination.
+        guard let probePacketsPerSecond else {
             return quantity.estimate(in: runs[condition].compactMap(\.outcome))
         }
 
-        // The question is about failure detection.
+        // Failure detection.
         let reports = runs[condition].compactMap(\.membershipReport)
         switch quantity.metric {
         case .falseDeaths:
@@ -129,15 +136,16 @@ package struct Trial: Sendable {
             let times = crashes.map { $0.timeUntilAllKnow?.inMilliseconds ?? .infinity }
             return MeanEstimate(detectionTimes: times)
         default:
-            // The only other quantity in such a question is the cost.
-            return MeanEstimate(of: [packetsPerSecond])
+            // The only other quantity of failure detection is its cost.
+            return MeanEstimate(of: [probePacketsPerSecond])
         }
     }
 
-    /// The max latency of each run, or the detection time under each condition, in milliseconds. It
-    /// is infinite if some node never learned the value or the crash.
+    /// The times until all nodes have learned of a value or a crash; infinite if some never did.
+    ///
+    /// - For dissemination, there is one time per run: its max latency.
+    /// - For failure detection, there is one time per condition: its detection time.
     package var maxLatencyMilliseconds: [Double] {
-        let isAboutFailureDetection = packetsPerSecond != nil
         if isAboutFailureDetection {
             return runs.indices.map { condition in
                 estimate(of: Quantity(.detectionTime), under: condition).mean ?? .infinity

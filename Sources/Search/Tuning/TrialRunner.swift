@@ -5,6 +5,9 @@ import Engine
 /// A *trial* runs one choice of settings under each *condition*, with several seeds. If the goals
 /// must be met with 100 and with 1000 nodes, a trial with 10 seeds has 20 runs. A trial is nil if
 /// its settings are inconsistent.
+///
+/// A trial's *verdict* is that the goals are met or missed. It is *close* if a metric is so near
+/// its limit that other seeds might change it, and only then are many seeds worth their time.
 struct TrialRunner: Sendable {
     /// The goals, all to be met under each condition.
     let goals: [Goal]
@@ -23,7 +26,7 @@ struct TrialRunner: Sendable {
     private static let maxSeedFactor = 16
     /// The work limit for a close verdict: the operations of all runs times the node count.
     private static let maxWork = 2_000_000.0
-    /// The number of values in a shortened run.
+    /// The number of values that clients broadcast in a shortened run.
     private static let shortenedValueCount = 200.0
 
     init(
@@ -44,19 +47,19 @@ struct TrialRunner: Sendable {
     /// A single crash says little, so failure detection gets a third of the seeds, and all of them
     /// if the verdict is close.
     func quickTrials(
-        of choices: [[SearchSpace.SettingChoice]], with runs: RunCache
+        of choices: [[SearchSpace.SettingChoice]], with cache: RunCache
     ) throws -> [Trial?] {
         guard isAboutFailureDetection else {
-            return try trials(of: choices, seedCount: 1, isShortened: true, with: runs)
+            return try trials(of: choices, seedCount: 1, isShortened: true, with: cache)
         }
-        var results = try trials(of: choices, seedCount: max(2, seedCount / 3), with: runs)
+        var results = try trials(of: choices, seedCount: max(2, seedCount / 3), with: cache)
 
         let closeIndices = results.indices.filter { index in
             guard let trial = results[index] else { return false }
             return !trial.hasClearVerdict
         }
         let closeChoices = closeIndices.map { choices[$0] }
-        let fullTrials = try trials(of: closeChoices, seedCount: seedCount, with: runs)
+        let fullTrials = try trials(of: closeChoices, seedCount: seedCount, with: cache)
         for (index, trial) in zip(closeIndices, fullTrials) { results[index] = trial }
         return results
     }
@@ -64,22 +67,22 @@ struct TrialRunner: Sendable {
     /// Runs `settings` with few seeds if they are far from the limits, and with more if the verdict
     /// is close.
     func trialWithSeedsAsNeeded(
-        of settings: [SearchSpace.SettingChoice], with runs: RunCache
+        of settings: [SearchSpace.SettingChoice], with cache: RunCache
     ) throws -> Trial? {
         let firstCount = isAboutFailureDetection ? seedCount : min(Self.minSeedCount, seedCount)
-        let first = try trial(of: settings, seedCount: firstCount, with: runs)
+        let first = try trial(of: settings, seedCount: firstCount, with: cache)
         if let first, first.hasClearVerdict { return first }
 
-        return try trialUntilDecided(of: settings, with: runs)
+        return try trialUntilDecided(of: settings, with: cache)
     }
 
     /// Samples sequentially: doubles the number of seeds until the confidence intervals decide the
     /// verdict. If a limit on the seeds or the work comes first, the goals count as missed.
     func trialUntilDecided(
-        of settings: [SearchSpace.SettingChoice], with runs: RunCache
+        of settings: [SearchSpace.SettingChoice], with cache: RunCache
     ) throws -> Trial? {
         var count = seedCount
-        while let trial = try trial(of: settings, seedCount: count, with: runs) {
+        while let trial = try trial(of: settings, seedCount: count, with: cache) {
             guard trial.isUndecided, mayDouble(count, for: trial.scenarios) else { return trial }
             count *= 2
         }
@@ -98,33 +101,35 @@ struct TrialRunner: Sendable {
             let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
             workPerSeed += operationRate * seconds * Double(scenario.nodeCount)
         }
-        return Double(2 * count) * workPerSeed <= Self.maxWork
+        let doubledCount = 2 * count
+        return Double(doubledCount) * workPerSeed <= Self.maxWork
     }
 
     // MARK: Running
 
     func trial(
-        of settings: [SearchSpace.SettingChoice], seedCount: Int, with runs: RunCache
+        of settings: [SearchSpace.SettingChoice], seedCount: Int, with cache: RunCache
     ) throws -> Trial? {
-        try trials(of: [settings], seedCount: seedCount, with: runs)[0]
+        try trials(of: [settings], seedCount: seedCount, with: cache)[0]
     }
 
     /// Returns a trial for each choice. If `isShortened` is true, runs without faults end sooner.
     func trials(
         of choices: [[SearchSpace.SettingChoice]], seedCount: Int, isShortened: Bool = false,
-        with runs: RunCache
+        with cache: RunCache
     ) throws -> [Trial?] {
         let conditionsPerChoice = choices.map(conditions(with:))
 
         // 1. Make all runs in one batch, so that they run in parallel.
         var batch: [Scenario] = []
-        for condition in conditionsPerChoice.compactMap(\.self).joined() {
+        let allConditions = conditionsPerChoice.compactMap(\.self).joined()
+        for condition in allConditions {
             let scenario = isShortened ? shortened(condition) : condition
             for number in 0..<runCount(of: condition, seedCount: seedCount) {
                 batch.append(scenarioForRun(number, of: scenario))
             }
         }
-        let results = try runs.runs(
+        let results = try cache.runs(
             of: batch, measuring: goals.quantities, isAboutFailureDetection: isAboutFailureDetection
         )
 
@@ -141,12 +146,12 @@ struct TrialRunner: Sendable {
             }
             return Trial(
                 settings: settings, scenarios: conditions, runs: runsPerCondition,
-                packetsPerSecond: probePacketsPerSecond(under: conditions), goals: goals,
+                probePacketsPerSecond: probePacketsPerSecond(under: conditions), goals: goals,
                 costQuantity: cost)
         }
     }
 
-    /// Returns the cost in a question about failure detection; nil in other questions.
+    /// Returns the cost if the goals are about failure detection; nil for other goals.
     private func probePacketsPerSecond(under conditions: [Scenario]) -> Double? {
         guard isAboutFailureDetection else { return nil }
         return Experiment(conditions[0]).probeTraffic.packetsPerSecond
