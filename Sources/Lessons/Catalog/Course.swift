@@ -65,7 +65,7 @@ extension Lesson {
         }
 
         let isStandardInput = name == "-"
-        let looksLikePath = name.contains(where: "./".contains)
+        let looksLikePath = name.contains { $0 == "." || $0 == "/" }
         guard isStandardInput || looksLikePath || LineFile.exists(at: name) else { return nil }
         return try Lesson(path: name)
     }

@@ -8,11 +8,19 @@ import Text
 ///
 ///     the author's lesson                     the handout
 ///
+///     ```gossip                               ```gossip
+///     scenario: --topology ring               scenario: --topology ring
+///     check: max = 600ms                      answer: hidden
+///     ```                                     ```
+///
 ///     ### When will all nodes have it?        ### When will all nodes have it?
 ///     - [ ] after 300 ms                      - [ ] after 300 ms
 ///     - [x] after 600 ms `max = 600ms`        - [ ] after 600 ms
 ///
 ///     The value travels both ways.
+///
+/// Each chapter has such a *code block*, whose `key: value` lines, its *fields*, say what it runs.
+/// The *choices* of its question are the items of a Markdown task list.
 ///
 /// The copy is the author's text with lines removed, so that it still reads well on GitHub. It is
 /// parsed again, and refused if an answer remains in it.
@@ -45,6 +53,7 @@ package struct Handout {
     /// Throws an `InvalidLesson` if `lesson` has mistakes, or the error of reading its file.
     package init(of lesson: Lesson) throws {
         let markdown = try Self.markdown(of: lesson)
+        // There is no line 0.
         lines = [nil] + markdown.lines
 
         do throws(LessonError) {
@@ -126,13 +135,13 @@ package struct Handout {
     private mutating func hideAnswers(
         of chapter: Chapter, in blocks: [MarkdownBlock], endLine: Int, readings: Readings
     ) throws(LessonError) {
-        guard let index = blocks.scenarioIndex, case .code(let code) = blocks[index].kind else {
-            return
-        }
+        guard let codeBlockIndex = blocks.scenarioIndex,
+            case .code(let code) = blocks[codeBlockIndex].kind
+        else { return }
 
         // The code block is read first and written last, because it may stand in a section that is
         // removed in between.
-        let openingLine = blocks[index].line
+        let openingLine = blocks[codeBlockIndex].line
         let closingLine = openingLine + code.count + 1
         let fields = try Self.fieldLines(of: chapter, in: code, openingLine: openingLine)
         let newCodeBlock = codeBlock(of: fields, openingLine: openingLine, closingLine: closingLine)
@@ -141,7 +150,8 @@ package struct Handout {
             removeExplanations(of: chapter, in: blocks, endLine: endLine)
             removeFoldMarkup(in: chapter.line..<endLine)
             let choices = chapter.question?.choices ?? []
-            rewriteChoices(choices, in: blocks.filter(\.isTask), readings: readings)
+            let taskListItems = blocks.filter(\.isTask)
+            rewriteChoices(choices, in: taskListItems, readings: readings)
         } else if !chapter.explanation.isEmpty {
             warnings.append(
                 "The text in line \(chapter.explanation.line) stays, because its chapter has no "
@@ -208,8 +218,10 @@ package struct Handout {
         }
     }
 
-    /// Returns true if `section` is a hint. A chapter stores `### Hint` and `### More` as the same
-    /// text: in a puzzle both are hints, and otherwise the heading decides.
+    /// Returns true if `section` is a hint.
+    ///
+    /// Only the chapter's `furtherReadingOrHint` can be a hint. In a puzzle, it always is.
+    /// Otherwise its heading decides: `### Hint` begins a hint, and `### More` does not.
     private static func isHint(
         _ section: Range<Int>, below heading: MarkdownBlock, of chapter: Chapter
     ) -> Bool {
@@ -270,7 +282,7 @@ package struct Handout {
 
     /// Returns the text of `item` before its condition, which is its last code span:
     ///
-    ///     after **600 ms** `max = 600ms`
+    ///     after **600 ms** `max = 600ms`     becomes     after **600 ms**
     private static func markdownWithoutCondition(
         of choice: Chapter.Question.Choice, in item: MarkdownBlock
     ) -> String {

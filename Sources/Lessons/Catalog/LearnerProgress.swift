@@ -17,7 +17,7 @@ package struct LearnerProgress: Hashable, Sendable {
         /// The `id` of the lesson, and the name of the chapter.
         package let lesson: String
         package let chapter: String
-        /// True once the puzzle is solved, or another chapter was watched to its end.
+        /// True once the chapter's puzzle is solved or, if it has none, it was watched to its end.
         package var isDone = false
         /// True once the chapter's question was answered correctly.
         package var isCorrect = false
