@@ -93,7 +93,8 @@ extension TestOptions {
 
         // An argument that names an existing file is taken for the script of an interpreter.
         let rule = ": it must be one file, without arguments"
-        guard let script = words.dropFirst().first(where: { FileVersion(path: $0) != nil }) else {
+        func exists(_ path: String) -> Bool { FileVersion(path: path) != nil }
+        guard let script = words.dropFirst().first(where: exists) else {
             return "\(rule), which follow at the end of the command"
         }
 

@@ -9,6 +9,7 @@ extension TestOptions {
 
     /// All warnings, such as "'--max-txn-length' has no meaning for this workload."
     package var warnings: [String] {
+        // `idle` has the options of Maelstrom that do nothing here, such as `--no-ssh`.
         var warnings = idle.warnings
         if let virtualEnvironmentWarning { warnings.append(virtualEnvironmentWarning) }
         if let numberAsNameWarning { warnings.append(numberAsNameWarning) }
@@ -29,7 +30,7 @@ extension TestOptions {
         let isLink = target != path
         guard isLink else { return nil }
 
-        // Without `bin/python`, the path is that of the environment.
+        // The environment of `/work/venv/bin/python` is `/work/venv`.
         let environment = "/" + path.split(separator: "/").dropLast(2).joined(separator: "/")
         let isVirtualEnvironment = FileVersion(path: "\(environment)/pyvenv.cfg") != nil
         guard isVirtualEnvironment else { return nil }
