@@ -11,9 +11,11 @@ import Formats
 ///     are about deliveries    duplicates per node     mean delivery latency
 ///     any others              maximum latency         messages per operation
 ///
-/// The first two pairs are stored in `chosenAxes`, like a choice of the user. On chosen axes, only
-/// combinations with the same conditions, such as the same value size, compete with each other.
-/// Such a group is a *task*.
+/// The last row has the *standard axes*, which apply while `chosenAxes` is nil. All other axes
+/// count as *chosen*, whether by the user or by the runs. `axes` are those in effect.
+///
+/// On chosen axes, only combinations with the same conditions, such as the same value size, compete
+/// with each other. Such a group is a *task*.
 extension SweepReport {
     private static let deliveryAxes = Axes(
         x: Quantity(.duplicatesPerNode), y: Quantity(.meanDeliveryLatency))
@@ -40,17 +42,21 @@ extension SweepReport {
 
     /// The metrics that the user's protocol files define in any run, such as `estimate.mean`.
     var fileMetrics: [Metric] {
+        // A number that a protocol file records has the unit `real`.
         combinations.flatMap(\.outcomes).protocolMetrics.filter { $0.unit == .real }
     }
 
     // MARK: Axes
 
-    /// The default axes of runs without clients: the messages against a numeric option that varies.
-    /// Without such an option, the first mean that a protocol file records, or else the bytes,
-    /// against the messages.
+    /// The default axes of runs without clients, from the first row that applies:
+    ///
+    ///     if                                  x               y
+    ///     a numeric option varies             that option     messages
+    ///     a protocol file records a mean      messages        the first such mean
+    ///     otherwise                           messages        bytes
     var axesWithoutClients: Axes {
-        let names = CombinationNames(SweepReport(combinations))
-        if let name = names.lineOption, let option = try? Quantity(parsing: "--\(name)") {
+        let variedNumericOption = CombinationNames(SweepReport(combinations)).lineOption
+        if let name = variedNumericOption, let option = try? Quantity(parsing: "--\(name)") {
             return Axes(x: option, y: Quantity(.messages))
         }
 
@@ -67,15 +73,18 @@ extension SweepReport {
     /// are nil.
     func choosingAxes(x: Quantity? = nil, y: Quantity? = nil) -> SweepReport {
         var report = self
-        if x == nil && y == nil && hasClients {
-            // A sweep over the node count gets its growth chart only while `chosenAxes` is nil.
+        let hasUserChoice = x != nil || y != nil
+        if !hasUserChoice && hasClients {
+            // A sweep over the node count keeps the standard axes, because only with these does it
+            // get its chart of how latency and cost grow.
             if isAboutDeliveries, !CombinationNames(self).isNodeCountSweep {
                 report.chosenAxes = Self.deliveryAxes
             }
             return report
         }
 
-        // If the user has taken one axis's default for the other axis, the defaults change places.
+        // If the user has taken one axis's default for the other axis, the defaults change places:
+        // with the messages per operation as x, the latency becomes y.
         let defaults = defaultAxes
         let defaultX = y?.metric == defaults.x.metric ? defaults.y : defaults.x
         let defaultY = x?.metric == defaults.y.metric ? defaults.x : defaults.y
@@ -89,6 +98,7 @@ extension SweepReport {
     /// on both axes, by ascending x. On chosen axes, there are no fronts if there is nothing to
     /// compare, or if less is not better on an axis.
     func paretoFronts(_ names: CombinationNames) -> [[Int]] {
+        // On the standard axes, all combinations are one task, with one `front`.
         guard let chosenAxes else { return [front] }
         guard hasClients, chosenAxes.x.metric.isCost, chosenAxes.y.metric.isCost else { return [] }
 

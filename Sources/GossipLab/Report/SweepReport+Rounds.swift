@@ -25,6 +25,7 @@ extension SweepReport {
     ///     unconverged  5 runs died out before all nodes had the value, or reached the
     ///                  limit of 50000 rounds
     var unconvergedFact: Fact? {
+        // A run that is meant to converge is invalid if it does not.
         let failing = combinations.filter { !$0.isValid }
         guard let first = failing.first else { return nil }
 

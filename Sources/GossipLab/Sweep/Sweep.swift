@@ -33,8 +33,8 @@ struct Sweep {
     /// The indices of the runs that are not complete.
     var missingRunIndices: [Int] { runs.indices.filter { outcomes[$0] == nil } }
 
-    /// Executes the missing runs, or stops early when `shouldContinue`, which is called as by
-    /// `RunPool`, returns false.
+    /// Executes the missing runs in a `RunPool`, which polls `shouldContinue` and stops early when
+    /// it returns false.
     ///
     /// `keep` is called for each finished run with its index, in order, one call at a time, on any
     /// thread. If it throws, the sweep ends without that run.
@@ -62,7 +62,7 @@ struct Sweep {
     }
 
     /// Adds the `quantities` to those outcomes of a complete sweep that were stored without them.
-    /// Returns false, and changes nothing, if `isWanted` returns false.
+    /// This repeats their runs. Returns false, and changes nothing, if `isWanted` returns false.
     mutating func measureQuantities(while isWanted: @Sendable () -> Bool) -> Bool {
         let stored = outcomes.compactMap(\.self)
         guard let measured = stored.adding(quantities, of: runs, while: isWanted) else {

@@ -11,6 +11,9 @@ import Text
 /// Each finished run is appended to the file of `--output`, or is printed at once if `printsRuns`.
 /// Unless the runs were printed, a summary or a table may follow at the end, and notes such as
 /// `8 of 12 runs were in runs.ndjson before`.
+///
+/// A run is *stored* if an earlier command has left it in the file of `--output` or in a file of
+/// `--skip`. A `SweepWork` holds the runs of this command, the stored and the missing ones.
 extension SweepCommand {
     /// Lists or executes the runs of `plan` that are not stored yet, and reports on all runs.
     func runSweep(_ plan: SweepPlan) throws {
@@ -28,6 +31,8 @@ extension SweepCommand {
         }
 
         let storedCount = work.sweep.completedCount
+
+        // Each line that a protocol file prints begins with the options and the seed of its run.
         CombinationNames.labelProtocolOutput(of: plan.combinations)
         do {
             try makeRuns(of: &work)
@@ -46,11 +51,17 @@ extension SweepCommand {
 
     // MARK: Choosing the output
 
-    /// True if each run is printed as soon as it has finished.
+    /// True if each run is printed as soon as it has finished. The first row that applies decides:
+    ///
+    ///     --output                          false
+    ///     --format csv with --skip          false
+    ///     any other --format                true, except for text
+    ///     --shard, or no terminal           true
+    ///     otherwise                         false
     private var printsRuns: Bool {
         if output != nil { return false }
 
-        // A table has the stored runs, too, so it comes at the end.
+        // This table includes the runs of `--skip`, so it is printed whole at the end.
         if format == .csv, !skip.isEmpty { return false }
 
         if let format { return format != .text }
@@ -75,12 +86,15 @@ extension SweepCommand {
         return nil
     }
 
-    /// Prints the warnings that precede the runs. `typedPlan` is the plan of the command line,
-    /// without any earlier models from the files.
+    /// Prints the warnings that precede the runs.
+    ///
+    /// `typedPlan` is the plan of the command line. `work.plan` differs from it if the stored runs
+    /// make the sweep continue with *legacy models*, the behaviour of an earlier release.
     private func printWarnings(about work: SweepWork, typedPlan: SweepPlan) {
         work.printWarnings()
 
-        // A summary contains this notice, and `work` has warned of the models from its files.
+        // The command line may select legacy models, too. A summary would warn of them itself, and
+        // `work` has just warned if the stored runs brought any.
         if !printsSummary, work.plan.legacyModels.isEmpty {
             LegacyNotice(on: typedPlan.combinations).printWarnings()
         }

@@ -103,7 +103,8 @@ struct SweepCommand: ParsableCommand {
 
     /// Throws a `ValidationError` if the options ask for outputs that exclude each other.
     private func checkOutputs() throws {
-        let isTableFile = try output.map(SweepFile.Format.init(ofFileAt:)) == .csv
+        let fileFormat = try output.map(SweepFile.Format.init(ofFileAt:))
+        let isTableFile = fileFormat == .csv
         if let output, isTableFile, let option = optionForPartOfSweep {
             throw ValidationError(
                 "the runs of '\(option)' belong in an .ndjson file, not in '\(output)': "

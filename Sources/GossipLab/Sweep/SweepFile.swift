@@ -39,7 +39,7 @@ final class SweepFile: Sendable {
 
     let format: Format
     /// The sweep that the file belongs to. If an earlier version started the file, the plan has
-    /// the models of that version.
+    /// the models of that version, so that the new runs behave like the stored ones.
     let plan: SweepPlan
     /// The runs that were in the file when it was opened, by their indices in the plan.
     let storedRuns: [Int: StoredRun]
@@ -105,7 +105,7 @@ final class SweepFile: Sendable {
         // Other text is tolerated only in a file that also has runs.
         if matcher.runs.isEmpty, let invalidLine = skipped.firstInvalidLine { throw invalidLine }
 
-        // With nothing to add, the engine does not matter.
+        // New runs must not join those of another version of the simulation engine.
         let hasMissingRuns = matcher.runs.count < matcher.plan.runCount
         if hasMissingRuns, let invalidLine = matcher.firstLineOfOtherEngine { throw invalidLine }
         return skipped

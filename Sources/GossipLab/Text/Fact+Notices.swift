@@ -9,8 +9,13 @@ typealias RunSeries = (scenario: Scenario, outcomes: [RunOutcome])
 /// The notices that qualify a verdict, such as `caution` and `PARTIAL`. The reports on runs, races
 /// and sweeps all have them in the same words.
 extension Fact {
-    /// Returns the lines that warn of earlier models, and of the limits of today's. `command`
-    /// returns the shell command for a scenario.
+    /// Returns the lines that say why the results may mislead, for each of these that applies:
+    ///
+    /// 1. A run uses a flawed model of an earlier release. The notice suggests a run with today's
+    ///    models, for whose scenario `command` returns the shell command.
+    /// 2. The metrics of a protocol file were read after the time limit had ended the faults.
+    /// 3. The values are so large that the protocol's model is unreliable.
+    /// 4. Batches arrive just as the timers of their receivers tick.
     static func cautionLines(
         on series: [RunSeries], columns: Int = 80, command: (Scenario) -> String = \.command
     ) -> [String] {
@@ -25,7 +30,8 @@ extension Fact {
         return lines
     }
 
-    /// Creates the verdict on the runs that their commands have ended early; nil if there are none.
+    /// Creates the verdict on the runs that their `script`, the timed commands of `--do`, has ended
+    /// early; nil if there are none.
     ///
     ///     PARTIAL      2 of 5 runs ended after 3.000 simulated seconds, before the final
     ///                  reads: such a run is neither valid nor invalid
@@ -35,6 +41,7 @@ extension Fact {
             return nil
         }
 
+        // The text names the time of the end only if it is the same for all these runs.
         let hasOneEnd = earlySeries.allSatisfy { $0.scenario.script?.end == end }
         let ending = scenario.earlyEndText(after: hasOneEnd ? end.sinceStart : nil)
 

@@ -28,7 +28,8 @@ struct NDJSONTrace: TraceEncoder {
     /// The starts by which the traces of all versions are recognized, so that they may be
     /// overwritten. The log of real nodes is left out, because it cannot be made again.
     static let kinds = RunLine.linePrefixPatterns.map { runPrefix in
-        // A trace begins like a stored run, with `trace` as an additional first member.
+        // A trace begins like a stored run, with `trace` as an additional first member. In a
+        // prefix, `%` stands for any number.
         let membersOfRun = runPrefix.dropFirst()
         return FileKind(prefix: #"{"trace":%,"# + membersOfRun)
     }

@@ -11,6 +11,8 @@ import Text
 /// reports on runs. The first difference is an error; otherwise the command prints a summary:
 ///
 ///     runs         12, all as in the file
+///
+/// Each line of the summary is a `Fact`. A *digest* is the fingerprint of a run.
 struct ReplayCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
@@ -103,13 +105,14 @@ struct ReplayCommand: ParsableCommand {
         }
         guard let (runCount, lastRun) = verified else { throw ExitCode.interrupted }
 
+        // If an engine with other digests wrote a run, the fact says that they were not compared.
         let engine = file.incomparableOrigin?.engine ?? .current
         let digest = Fact("digest", engine.text(ofDigest: lastRun.outcome.digest))
 
         var facts: [Fact]
         if runCount > 1 {
             facts = [Fact("runs", "\(runCount), all as in the file")]
-            // For several runs, the line appears only to say that digests were not compared.
+            // For several runs, only that remark is shown, and never a digest.
             if file.incomparableOrigin != nil { facts.append(digest) }
         } else {
             facts = [
@@ -122,64 +125,15 @@ struct ReplayCommand: ParsableCommand {
 
     /// Returns the summary of a session that has been verified.
     private func facts(about session: Session) -> [Fact] {
+        let digestText = session.digest.map { session.engine.text(ofDigest: $0) }
         var facts = [
             Fact("scenario", session.scenario.summary),
             Fact("session", "\(session.entries.count.withNoun("command")), as in the file"),
-            Fact("digest", session.digest.map(session.engine.text) ?? "not known"),
+            Fact("digest", digestText ?? "not known"),
         ]
         if let scenario = try? session.replayScenario() {
             facts += LegacyNotice(on: [scenario]).facts
         }
         return facts
-    }
-}
-
-extension Session {
-    /// Creates the session that the dashboard exported as `json`, and runs it again.
-    ///
-    /// `text` is the whole file. Throws an error about the first line that differs from a new
-    /// export.
-    init(
-        _ json: JSONValue, replaying text: LineReader.Line, of file: borrowing NumberedLines,
-        protocolFiles: [ProtocolFile] = []
-    ) throws(InputFailure) {
-        let advice = "export the session again with gossip-tui"
-        let origin: Provenance
-        do {
-            origin = try Provenance(of: json)
-            try self.init(json) { try $0.withProtocolCode(from: protocolFiles) }
-        } catch let failure as InputFailure {
-            throw failure
-        } catch {
-            throw InputFailure("'\(file.path)': \(error): \(advice).")
-        }
-
-        let expected = origin.comparableJSON(from: newExport(like: json), like: text.text)
-        let cause = origin.mismatchCause(in: scenario, commands: entries.map(\.liveCommand))
-        try file.check(
-            text.text, from: 1, is: expected.prettyDescription, cause: cause?.reason,
-            advice: cause?.advice ?? advice)
-    }
-
-    /// Runs the session again, and returns its export, with the optional details that `stored` has.
-    private func newExport(like stored: JSONValue) -> JSONValue {
-        // Other commands run a session as a `Script`. Using `RunHistory` here checks one runner
-        // against the other.
-        let run = history.run
-
-        // The end and the digest come from the new run, and the rest from the stored session.
-        var replayed = Session(
-            scenario: scenario, entries: entries, end: run.moment, digest: run.digest)
-        replayed.scriptAsTyped = scriptAsTyped
-        replayed.hasPermanentFaults = hasPermanentFaults
-        replayed.comparisonFacts = comparisonFacts
-
-        var results = RunResults(run.finalReport)
-        if let scriptedScenario = try? replayScenario() {
-            results.addDetails(
-                of: scriptedScenario, includesGroups: stored.value(at: "groups") != nil,
-                includesMembership: stored.value(at: "membership") != nil)
-        }
-        return results.json(in: challenge, as: replayed)
     }
 }

@@ -10,6 +10,10 @@ import Synchronization
 /// The file has one report per line, as from `gossip-lab run --format ndjson` or a sweep, or a
 /// single indented report, as from `--format json`. The reports are read in batches, so the file
 /// may have any length. The scenarios of a batch run in parallel, and are then compared in order.
+///
+/// A report may be from an earlier release. Its *origin* is the versions of the program and of the
+/// simulation engine that wrote it, and its scenario may select *old models*, the behaviour of such
+/// a release.
 struct RunFile: ~Copyable {
     /// A report of the file.
     private struct Entry {
@@ -38,12 +42,13 @@ struct RunFile: ~Copyable {
     private let scenarioReader = ScenarioReader()
     /// The protocol files that the user has given.
     private let protocolFiles: [ProtocolFile]
-    /// The origin of the first run whose digests cannot be compared; nil if there is none.
+    /// The origin of the first run from an engine with other *digests*, the fingerprints of runs,
+    /// than today's; nil if there is none.
     private(set) var incomparableOrigin: Provenance?
-    /// The scenarios with flawed earlier models so far, one for each set of models.
+    /// The scenarios so far that use old models with known flaws, one for each set of models.
     private(set) var scenariosWithOldModels: [Scenario] = []
 
-    /// Creates the reports of a file that begins with the line `first`.
+    /// Takes over a file whose `first` line has been read already.
     init(
         _ first: LineReader.Line, followedBy lines: consuming NumberedLines,
         protocolFiles: [ProtocolFile] = []
@@ -135,8 +140,9 @@ struct RunFile: ~Copyable {
         do {
             run = try RunLine(parsing: text, with: scenarioReader)
         } catch {
-            let isCutOff = line.end == .endOfFile || text == "{"
-            if isCutOff {
+            let lacksLineBreak = line.end == .endOfFile
+            let isOnlyStartOfPrettyReport = text == "{"
+            if lacksLineBreak || isOnlyStartOfPrettyReport {
                 throw lines.failure("it is cut off", advice: NumberedLines.wrongFileAdvice)
             }
             throw lines.failure("\(error)", line: lineNumber, advice: advice(for: error))
@@ -144,7 +150,8 @@ struct RunFile: ~Copyable {
 
         var scenario = try run.scenario.withProtocolCode(from: protocolFiles)
 
-        // The dashboard keeps waiting for a fault to be healed, and its replay must do the same.
+        // A scripted run takes the faults after its last command as permanent. A session of the
+        // dashboard keeps waiting, because the user may still heal them, and so must its replay.
         if let session = run.session, !session.hasPermanentFaults {
             scenario.script?.faultsPermanentAfter = nil
         }
@@ -200,11 +207,15 @@ struct RunFile: ~Copyable {
             of: report.scenario, includesGroups: stored.hasGroups,
             includesMembership: stored.hasMembership)
 
-        // A line of a sweep has further measurements, which its job makes.
-        let sweepLine = try? stored.job?.line(measuring: report, while: { true })
-        let newJSON =
-            sweepLine
-            ?? results.json(in: stored.challenge, as: stored.session?.recorded(by: report))
+        let newJSON: JSONValue
+        if let job = stored.job, let line = try? job.line(measuring: report, while: { true }) {
+            // The run is part of a sweep, whose lines also have the metrics of its goals and axes.
+            newJSON = line
+        } else {
+            // A run with timed commands has them in its session.
+            let session = stored.session?.recorded(by: report)
+            newJSON = results.json(in: stored.challenge, as: session)
+        }
 
         let comparable = stored.origin.comparableJSON(from: newJSON, like: stored.text)
         return entry.isPretty ? comparable.prettyDescription : comparable.description
