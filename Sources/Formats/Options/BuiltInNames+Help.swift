@@ -26,7 +26,8 @@ extension BuiltInNames {
         guard isListCommand || Kind(rawValue: first) != nil else { return nil }
 
         // A file called 'presets' is meant as a scenario or a topology.
-        guard BareWord.option(for: first) == nil else { return nil }
+        let namesSomethingToRun = BareWord.option(for: first) != nil
+        guard !namesSomethingToRun else { return nil }
 
         let subjects = words.dropFirst(isListCommand ? 1 : 0).prefix { !$0.hasPrefix("-") }
         if subjects.isEmpty { return wrapped(allLists) }

@@ -26,7 +26,7 @@ package struct HelpEntry: Sendable {
     /// True if the label ends with a value, as `--runs <n>` does.
     var takesValue: Bool { label.hasSuffix(">") }
 
-    /// Returns true if this is the option `--format`, and takes the value `format`.
+    /// Returns true if this is the option `--format`, and its summary names the value `format`.
     func offers(format: String) -> Bool {
         optionNames.contains("--format") && summary.contains(" " + format)
     }
@@ -65,9 +65,11 @@ extension HelpEntry {
         let names = setting.isFlag ? [option, "--no-\(setting.name)"] : [option]
         let label =
             setting.isFlag ? names.joined(separator: ", ") : "\(option) <\(setting.placeholder)>"
+        // The help shows `--protocol`, for example, and not its other name `--dissemination`.
+        let isUsualName = Setting.usualName(of: setting.name) == setting.name
         self.init(
             optionNames: names, label: label, summary: setting.help, details: setting.discussion,
-            isShown: Setting.usualName(of: setting.name) == setting.name)
+            isShown: isUsualName)
     }
 
     /// Creates the entry from the argument parser's description of an argument, which is like:

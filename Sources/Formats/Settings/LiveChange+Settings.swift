@@ -4,6 +4,7 @@ package import Engine
 ///
 /// A `LiveChange` replaces a whole part of the scenario, so it covers a `Setting.Group`. For
 /// example, `.network` carries the loss as well, even if the user has changed only the latency.
+/// A setting is *live* if it can change without a restart.
 extension LiveChange {
     /// The settings that the change covers, with their new values.
     package var settings: [(setting: Setting, value: SettingValue)] {
@@ -12,7 +13,8 @@ extension LiveChange {
         return coveredSettings(in: scenario).map { ($0, $0.value(scenario)) }
     }
 
-    /// The settings that logs and traces name.
+    /// The settings that logs and traces name: all but a few that have their default values, such
+    /// as `gossip-peers all`.
     var loggedSettings: [(setting: Setting, value: SettingValue)] {
         settings.filter { Setting.defaultsOmittedFromLogs[$0.setting.name] != $0.value }
     }
@@ -29,11 +31,12 @@ extension LiveChange {
         for setting in Setting.all where setting.isLive {
             guard setting.isChanged(from: own, to: changedOwn), !setting.isSuperseded(in: other)
             else { continue }
-            setting.givenSetting(setting.value(changedOwn))?.apply(&changedOther)
+            let newValue = setting.value(changedOwn)
+            setting.givenSetting(newValue)?.apply(&changedOther)
         }
 
         // The result is a change of the same group as this one.
-        let covered = Setting.all.first { $0.isLive && $0.group.change(to: changedOwn) == self }
+        let covered = Setting.all.first { covers($0, in: changedOwn) }
         return covered?.group.change(to: changedOther) ?? self
     }
 
@@ -45,7 +48,16 @@ extension LiveChange {
 
         // `Group.change(to:)` gives a topology the default seed, so ours needs it too to be equal.
         let comparable = overlay.map { LiveChange.overlay($0.withDefaultSeed) } ?? self
-        return Setting.all.filter { $0.isLive && $0.group.change(to: scenario) == comparable }
+        return Setting.all.filter { comparable.covers($0, in: scenario) }
+    }
+
+    /// Returns true if `setting` is live, and in the group that this change replaces.
+    ///
+    /// A change does not name its group. But `scenario` must have the change applied, so the right
+    /// group is one whose part of `scenario` equals the change. A topology is equal only if it has
+    /// the default seed.
+    private func covers(_ setting: Setting, in scenario: Scenario) -> Bool {
+        setting.isLive && setting.group.change(to: scenario) == self
     }
 }
 
@@ -63,7 +75,7 @@ extension Setting {
     }
 
     /// Returns true if the value differs between the scenarios, or that of the leading setting
-    /// does, since it also sets this one.
+    /// does: one that also sets this one, as GossipSub's `d` sets `d-low`.
     fileprivate func isChanged(from old: Scenario, to new: Scenario) -> Bool {
         if value(new) != value(old) { return true }
         guard let leader = leadingSettingName else { return false }
@@ -74,6 +86,7 @@ extension Setting {
     /// example, a latency map supersedes the mean latency, and a rebased change must not remove it.
     fileprivate func isSuperseded(in scenario: Scenario) -> Bool {
         guard let inactivity = inactivity(scenario) else { return false }
+        // Only an inactive setting that would be refused has advice for the user.
         return inactivity.advice == nil
     }
 }

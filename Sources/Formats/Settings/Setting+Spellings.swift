@@ -8,7 +8,8 @@ import Text
 /// otherwise. For example, `--protocol plumtree` sets `dissemination`, and `--fanout` sets
 /// `dissemination-fanout`, `d` or `gossip-fanout`, depending on the protocol.
 extension Setting {
-    /// The settings whose usual option has another name. The help shows only that name.
+    /// The usual name of each option that has another, whether that is its canonical name or, like
+    /// `nodes`, an alias. The help shows only the usual name.
     private static let usualNames = [
         "dissemination": "protocol", "dissemination-fanout": "fanout", "nodes": "node-count",
     ]
@@ -18,7 +19,8 @@ extension Setting {
 
     private static let nodesAlias = requireNamed("node-count").alias("nodes", "")
 
-    /// `GivenSettings` passes its value to the setting of the protocol in use.
+    /// The option `--fanout`, which sets nothing itself: `GivenSettings` passes its value to the
+    /// setting of the protocol in use.
     package static let fanout = Setting(
         "fanout", .spreading,
         """
@@ -61,12 +63,16 @@ extension Setting {
 
     /// Returns the setting for which `--fanout` stands in `scenario`; nil if none is active.
     fileprivate static func activeFanout(in scenario: Scenario) -> Setting? {
+        // A setting is inactive if the scenario's protocol has no use for it.
         fanoutCandidates.first { $0.inactivity(scenario) == nil }
     }
 
     /// Returns the names in the table for which `word` can stand, whichever spelling it is; empty
-    /// if there are none. `protocol` means a built-in protocol. Given a `scenario` that has a
-    /// fan-out, `fanout` means only that.
+    /// if there are none.
+    ///
+    ///     nodes       node-count
+    ///     protocol    dissemination, the choice among the built-in protocols
+    ///     fanout      the fan-out that `scenario` has, or else all `fanoutCandidates`
     package static func canonicalNames(for word: String, in scenario: Scenario? = nil) -> [String] {
         guard let name = Setting(word: word)?.name else { return [] }
 
@@ -74,53 +80,12 @@ extension Setting {
             if let scenario, let active = activeFanout(in: scenario) { return [active.name] }
             return fanoutCandidates.map(\.name)
         }
-        if name == protocolFile.name { return ["dissemination"] }
+        let isProtocolOption = name == protocolFile.name
+        if isProtocolOption { return ["dissemination"] }
 
         let spellings = [name, usualName(of: name), MemberlistNames.settingName(of: name) ?? name]
         guard let canonical = spellings.first(where: { named($0) != nil }) else { return [] }
         return [canonical]
-    }
-
-    // MARK: Protocols
-
-    /// The names of all built-in protocols, each with its description.
-    static let builtInProtocols: [(name: String, summary: String)] = {
-        var protocols = DisseminationRule.all.map { (name: $0.name, summary: summary(of: $0)) }
-        for name in BareWord.textbookGossipNames {
-            protocols.append((name, "only \(name) gossip, with one random peer per round"))
-        }
-        protocols.append(("swim", "another name for memberlist"))
-        return protocols
-    }()
-
-    private static func summary(of rule: DisseminationRule) -> String {
-        rule.sendsNothing
-            ? "no forwarding, so only --gossip-mode spreads values" : rule.traits.wording.summary
-    }
-
-    /// Returns the choice of the built-in protocol called `name`, such as `plumtree` or
-    /// `push-pull`; nil if there is none.
-    static func builtInProtocol(_ name: String) -> GivenSetting? {
-        if let rule = rule(called: name) {
-            return GivenSetting(name: "dissemination", text: name) {
-                $0.broadcastProtocol.switchRule(rule)
-            }
-        }
-
-        // Textbook gossip is not a rule, but a combination of the settings of anti-entropy.
-        let key = name.normalizedName
-        guard let mode = BareWord.textbookGossipNames.first(where: { $0.normalizedName == key }),
-            let options = BareWord.gossipOptions(called: mode),
-            let settings = GivenSetting.parseAll(in: options)
-        else { return nil }
-        return GivenSetting(name: "dissemination", text: name) { scenario in
-            for setting in settings { setting.apply(&scenario) }
-        }
-    }
-
-    /// Returns true if `--protocol` takes `text` as the name of a built-in protocol.
-    package static func isBuiltInProtocol(_ text: String) -> Bool {
-        (try? protocolFile.parse(text))?.name == "dissemination"
     }
 }
 
@@ -134,7 +99,8 @@ extension Scenario {
     private func usualSpelling(ofArgument argument: String) -> String {
         guard argument.hasPrefix("--") else { return argument }
 
-        // To memberlist's users, the gossip interval is our `--batch-interval`.
+        // To memberlist's users, the gossip interval is our `--batch-interval`, so they get their
+        // own name for ours. Only memberlist has a value for `runsFailureDetector`.
         let isMemberlist = broadcastProtocol.rule.runsFailureDetector != nil
         if argument == "--gossip-interval" && isMemberlist { return "--push-pull-interval" }
 

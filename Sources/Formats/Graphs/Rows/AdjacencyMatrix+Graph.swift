@@ -59,7 +59,8 @@ extension AdjacencyMatrix {
             value != 0 && value != infinity && (value != -1 || isMinusOneLink)
         }
         let isWeighted = entriesOffDiagonal.contains { isLink($0) && abs($0) != 1 }
-        // The diagonal of weights is what a node keeps for itself, and no link.
+        // Only in a matrix of 0 and 1 does the diagonal have links. Among weights, it is what a
+        // node keeps for itself.
         let keepsDiagonal = isBinary
 
         let lists = values.indices.map { row in
@@ -67,7 +68,8 @@ extension AdjacencyMatrix {
                 isLink(values[row][column]) && (column != row || keepsDiagonal)
             }
             let neighbors = columns.map { column in
-                NeighborList.Neighbor(names[column], weight: isWeighted ? rows[row][column] : nil)
+                let weightText = isWeighted ? rows[row][column] : nil
+                return NeighborList.Neighbor(names[column], weight: weightText)
             }
             return NeighborList(node: names[row], neighbors: neighbors, line: rows[row].line)
         }

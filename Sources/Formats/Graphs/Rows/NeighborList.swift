@@ -118,6 +118,7 @@ extension [NeighborList] {
     func numbered(from first: Int) -> Self? {
         var lists: Self = []
         for (index, list) in enumerated() {
+            // The field that was taken for the node is the first neighbour.
             guard list.node.looksLikeNumber else { return nil }
             let neighbors = [NeighborList.Neighbor(list.node)] + list.neighbors
             lists.append(

@@ -7,7 +7,9 @@
 ///     c,a
 ///
 /// Two things are unknown: how many of the first rows are titles, and whether one cell holds
-/// several neighbours. We try the possibilities, and keep the reading with the best evidence.
+/// several neighbours. We try the possibilities, and keep the reading with the best `evidence` that
+/// the rows are lists rather than one link each (an edge list). It ranges from `.none` to
+/// `.conclusive`, which ends the search.
 extension NeighborListInterpretation {
     /// A way to split a cell into names, in the order in which they are tried.
     private enum CellSplitting: CaseIterable {
@@ -45,6 +47,9 @@ extension NeighborListInterpretation {
         self = best
     }
 
+    /// False if the rows have only neighbours, and their nodes are numbered by position.
+    private var rowsBeginWithNodes: Bool { firstImplicitNodeNumber == nil }
+
     private func hasMoreEvidence(than other: Self?) -> Bool {
         guard let other else { return true }
         return evidence > other.evidence
@@ -56,7 +61,8 @@ extension NeighborListInterpretation {
         let header = titles.last.flatMap { isHeader($0) ? $0 : nil }
         guard !rows.isEmpty, var best = bestSplitting(of: rows, below: header) else { return nil }
 
-        if header != nil && best.graph.maximumDegree > 1 && best.firstImplicitNodeNumber == nil {
+        // A header such as `node,neighbors` settles it, if some node has several neighbours.
+        if header != nil && best.graph.maximumDegree > 1 && best.rowsBeginWithNodes {
             best.evidence = .conclusive
         }
         best.titleRows = titles.dropLast(header == nil ? 0 : 1)
@@ -76,15 +82,20 @@ extension NeighborListInterpretation {
         var best: Self?
         for splitting in CellSplitting.allCases {
             let splitCells = wholeCells.map { split($0, at: splitting.marks) }
-            guard splitting == .never || splitCells != wholeCells else { continue }
+            let isNewReading = splitting == .never || splitCells != wholeCells
+            guard isNewReading else { continue }
 
-            let lists = zip(splitCells, rows).map { NeighborList($0, line: $1.line) }
+            let lists = zip(splitCells, rows).map { names, row in
+                NeighborList(names, line: row.line)
+            }
             var reading = bestReading(of: lists)
 
-            // No edge list has a list of nodes in its second column.
+            // A header marks the rows as lists. So does a split in the first two columns, as in
+            // `a,"b c"`, because an edge list has single nodes there.
             let isMarkedAsLists =
-                header != nil || (splitting != .never && differAtStart(splitCells, wholeCells))
-            if isMarkedAsLists, reading.evidence > .none, reading.firstImplicitNodeNumber == nil {
+                header != nil
+                || (splitting != .never && differInFirstTwoColumns(splitCells, wholeCells))
+            if isMarkedAsLists, reading.evidence > .none, reading.rowsBeginWithNodes {
                 reading.evidence = .conclusive
             }
 
@@ -97,14 +108,15 @@ extension NeighborListInterpretation {
         return best
     }
 
-    /// Returns true if the tables differ in their first two columns.
-    private static func differAtStart(_ first: [[String]], _ second: [[String]]) -> Bool {
+    private static func differInFirstTwoColumns(_ first: [[String]], _ second: [[String]]) -> Bool {
         zip(first, second).contains { $0.prefix(2) != $1.prefix(2) }
     }
 
-    /// Returns the node and the cells with neighbours, without other columns of a sheet.
+    /// Returns the node and the cells with neighbours, without other columns of a sheet: `a` and
+    /// `b c` for `a,red,b c` below `node,colour,neighbors`.
     private static func cells(of row: TableRow, below header: TableRow?) -> [String] {
-        guard let header, row.separator != nil else { return row.fields }
+        let isSplitAtWhiteSpace = row.separator == nil
+        guard let header, !isSplitAtWhiteSpace else { return row.fields }
 
         let nodeColumn = nodeColumn(in: header)
         // The last heading also applies to the cells beyond it.
@@ -138,11 +150,11 @@ extension NeighborListInterpretation {
         let top = rows.dropLast().prefix(RowFileParser.maximumTitleRowCount)
 
         // A header may stand below titles that fill one cell each.
-        if let header = top.dropFirst().firstIndex(where: isHeader),
-            !top[header][0].looksLikeNumber,
-            top[..<header].allSatisfy({ $0.nonEmptyIndices.count == 1 })
+        if let headerIndex = top.dropFirst().firstIndex(where: isHeader),
+            !top[headerIndex][0].looksLikeNumber,
+            top[..<headerIndex].allSatisfy({ $0.nonEmptyIndices.count == 1 })
         {
-            return header + 1
+            return headerIndex + 1
         }
 
         for index in top.indices {
@@ -173,7 +185,9 @@ extension NeighborListInterpretation {
 
     /// Returns true for a row such as `node,neighbours` or `id,neighbor1,neighbor2`.
     private static func isHeader(_ row: TableRow) -> Bool {
-        let headings = row.fields.dropFirst(row.separator == nil ? 1 : 0)
+        // The first word of a title such as `Adjacency list` is no heading.
+        let isSplitAtWhiteSpace = row.separator == nil
+        let headings = row.fields.dropFirst(isSplitAtWhiteSpace ? 1 : 0)
         guard row.fields.count > 1, headings.contains(where: isListHeading) else { return false }
 
         // 'source,target,neighbors' is the header of an edge list.

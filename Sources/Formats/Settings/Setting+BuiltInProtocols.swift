@@ -1,0 +1,51 @@
+import Engine
+import Text
+
+/// The names that `--protocol` takes besides the path of a protocol file.
+///
+/// Most name a *rule* by which nodes forward new values, such as `plumtree`. The names of *textbook
+/// gossip*, `push`, `pull` and `push-pull`, stand for periodic exchanges with random peers
+/// (anti-entropy) instead.
+extension Setting {
+    /// The names of all built-in protocols, each with its description.
+    static let builtInProtocols: [(name: String, summary: String)] = {
+        var protocols = DisseminationRule.all.map { (name: $0.name, summary: summary(of: $0)) }
+        for name in BareWord.textbookGossipNames {
+            protocols.append((name, "only \(name) gossip, with one random peer per round"))
+        }
+        protocols.append(("swim", "another name for memberlist"))
+        return protocols
+    }()
+
+    private static func summary(of rule: DisseminationRule) -> String {
+        rule.sendsNothing
+            ? "no forwarding, so only --gossip-mode spreads values" : rule.traits.wording.summary
+    }
+
+    /// Returns the choice of the built-in protocol called `name`, such as `plumtree` or
+    /// `push-pull`; nil if there is none.
+    static func builtInProtocol(_ name: String) -> GivenSetting? {
+        if let rule = rule(called: name) {
+            return GivenSetting(name: "dissemination", text: name) {
+                $0.broadcastProtocol.switchRule(rule)
+            }
+        }
+
+        // Textbook gossip is not a rule, but a combination of the settings of anti-entropy.
+        let key = name.normalizedName
+        guard let mode = BareWord.textbookGossipNames.first(where: { $0.normalizedName == key }),
+            let options = BareWord.gossipOptions(called: mode),
+            let settings = GivenSetting.parseAll(in: options)
+        else { return nil }
+        return GivenSetting(name: "dissemination", text: name) { scenario in
+            for setting in settings { setting.apply(&scenario) }
+        }
+    }
+
+    /// Returns true if `--protocol` takes `text` as the name of a built-in protocol.
+    package static func isBuiltInProtocol(_ text: String) -> Bool {
+        // `protocolFile` is that option. For a built-in protocol, it yields another setting.
+        let given = try? protocolFile.parse(text)
+        return given?.name == "dissemination"
+    }
+}
