@@ -9,7 +9,8 @@ package struct RecordedHistory: Sendable {
     /// The completed operations in completion order, then the open operations.
     package let operations: [HistoryOperation]
 
-    /// Creates the history in the whole text of a file; see `HistoryReader`.
+    /// Creates the history in the whole text of a file; see `HistoryReader`. An entry looks like
+    /// `{:type :invoke, :process 0, :f :txn, :value [[:w 1 1] [:r 2 nil]], :time 10}`.
     package init(edn bytes: [UInt8]) throws(HistoryError) {
         var reader = HistoryReader()
         id = .null

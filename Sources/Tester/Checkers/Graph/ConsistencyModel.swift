@@ -2,6 +2,12 @@
 ///
 /// An anomaly is identified by its *type*, which is its name in Maelstrom. For example,
 /// `read-committed` forbids the cycle `G1c` and the aborted read `G1a`, but allows `lost-update`.
+///
+/// Most anomalies are cycles of transactions that depend on each other. A cycle has a *form*; the
+/// most severe first, these are G0, G1c, G-single, G-nonadjacent and G2. Besides dependencies on
+/// data, it may have *ordering edges*: none, those from the order in which each client sent its
+/// transactions (`process`), or also those from real time (`realtime`). A stronger model forbids
+/// more forms, or counts more edges.
 package struct ConsistencyModel: Hashable, Sendable {
     /// The name in Maelstrom, such as `read-committed`.
     package let name: String
@@ -26,15 +32,17 @@ package struct ConsistencyModel: Hashable, Sendable {
     }
 
     /// Creates a model that forbids `otherTypes`, and the cycles from G0 up to `lastForm` whose
-    /// ordering edges go up to `ordering`.
+    /// ordering edges go up to `ordering`. Up to `.g1c` with `.process`, these are `G0`, `G1c`,
+    /// `G0-process` and `G1c-process`.
     private init(
-        _ name: String, upTo lastForm: Cycle.Form, _ ordering: Cycle.OrderingLevel,
+        _ name: String, upTo lastForm: Cycle.Form, ordering: Cycle.OrderingLevel = .none,
         and otherTypes: Set<String>
     ) {
         var types = otherTypes
         for form in Cycle.Form.allCases where form <= lastForm {
             for level in Cycle.OrderingLevel.allCases where level <= ordering {
                 types.insert(form.name + level.anomalySuffix)
+                // Maelstrom has a second name for some such cycles: `PL-1-cycle-exists`.
                 types.insert(form.cycleExistsName(level))
             }
         }
@@ -100,34 +108,38 @@ extension ConsistencyModel {
 
     /// The models that forbid at least one anomaly.
     private static let modelsWithAnomalies: [ConsistencyModel] = [
-        .init("read-uncommitted", upTo: .g0, .none, and: readUncommitted),
-        .init("strong-session-read-uncommitted", upTo: .g0, .process, and: readUncommitted),
-        .init("strong-read-uncommitted", upTo: .g0, .realtime, and: readUncommitted),
-        .init("read-committed", upTo: .g1c, .none, and: readCommitted),
-        .init("monotonic-atomic-view", upTo: .g1c, .none, and: readCommitted),
-        .init("monotonic-snapshot-read", upTo: .g1c, .none, and: readCommitted),
-        .init("monotonic-view", upTo: .g1c, .none, and: readCommitted),
-        .init("strong-session-read-committed", upTo: .g1c, .process, and: readCommitted),
-        .init("strong-read-committed", upTo: .g1c, .realtime, and: readCommitted),
-        .init("read-atomic", upTo: .g1c, .none, and: readAtomic),
-        .init("causal-cerone", upTo: .g1c, .none, and: readAtomic),
-        .init("prefix", upTo: .g1c, .none, and: readAtomic),
-        .init("cursor-stability", upTo: .g1c, .none, and: cursorStability),
-        .init("update-atomic", upTo: .g1c, .none, and: updateAtomic),
-        .init("parallel-snapshot-isolation", upTo: .g1c, .none, and: updateAtomic),
-        .init("consistent-view", upTo: .gSingle, .none, and: cursorStability),
-        .init("forward-consistent-view", upTo: .gSingle, .none, and: cursorStability),
-        .init("update-serializable", upTo: .gSingle, .none, and: cursorStability),
-        .init("snapshot-isolation", upTo: .gNonadjacent, .none, and: updateAtomic),
+        .init("read-uncommitted", upTo: .g0, and: readUncommitted),
         .init(
-            "strong-session-snapshot-isolation", upTo: .gNonadjacent, .process, and: updateAtomic),
-        .init("strong-snapshot-isolation", upTo: .gNonadjacent, .realtime, and: updateAtomic),
-        .init("repeatable-read", upTo: .g2, .none, and: cursorStability),
-        .init("serializable", upTo: .g2, .none, and: updateAtomic),
-        .init("conflict-serializable", upTo: .g2, .none, and: updateAtomic),
-        .init("strong-session-serializable", upTo: .g2, .process, and: updateAtomic),
-        .init("strict-serializable", upTo: .g2, .realtime, and: updateAtomic),
-        .init("strong-serializable", upTo: .g2, .realtime, and: updateAtomic),
+            "strong-session-read-uncommitted", upTo: .g0, ordering: .process, and: readUncommitted),
+        .init("strong-read-uncommitted", upTo: .g0, ordering: .realtime, and: readUncommitted),
+        .init("read-committed", upTo: .g1c, and: readCommitted),
+        .init("monotonic-atomic-view", upTo: .g1c, and: readCommitted),
+        .init("monotonic-snapshot-read", upTo: .g1c, and: readCommitted),
+        .init("monotonic-view", upTo: .g1c, and: readCommitted),
+        .init("strong-session-read-committed", upTo: .g1c, ordering: .process, and: readCommitted),
+        .init("strong-read-committed", upTo: .g1c, ordering: .realtime, and: readCommitted),
+        .init("read-atomic", upTo: .g1c, and: readAtomic),
+        .init("causal-cerone", upTo: .g1c, and: readAtomic),
+        .init("prefix", upTo: .g1c, and: readAtomic),
+        .init("cursor-stability", upTo: .g1c, and: cursorStability),
+        .init("update-atomic", upTo: .g1c, and: updateAtomic),
+        .init("parallel-snapshot-isolation", upTo: .g1c, and: updateAtomic),
+        .init("consistent-view", upTo: .gSingle, and: cursorStability),
+        .init("forward-consistent-view", upTo: .gSingle, and: cursorStability),
+        .init("update-serializable", upTo: .gSingle, and: cursorStability),
+        .init("snapshot-isolation", upTo: .gNonadjacent, and: updateAtomic),
+        .init(
+            "strong-session-snapshot-isolation", upTo: .gNonadjacent, ordering: .process,
+            and: updateAtomic),
+        .init(
+            "strong-snapshot-isolation", upTo: .gNonadjacent, ordering: .realtime, and: updateAtomic
+        ),
+        .init("repeatable-read", upTo: .g2, and: cursorStability),
+        .init("serializable", upTo: .g2, and: updateAtomic),
+        .init("conflict-serializable", upTo: .g2, and: updateAtomic),
+        .init("strong-session-serializable", upTo: .g2, ordering: .process, and: updateAtomic),
+        .init("strict-serializable", upTo: .g2, ordering: .realtime, and: updateAtomic),
+        .init("strong-serializable", upTo: .g2, ordering: .realtime, and: updateAtomic),
     ]
 }
 

@@ -101,7 +101,8 @@ struct KafkaHistory: Sendable {
             steps = elements.flatMap { parseSteps($0, isOk: isOk) }
         }
 
-        for step in steps { updateMessages(after: step, of: operations.count) }
+        let operationIndex = operations.count
+        for step in steps { updateMessages(after: step, of: operationIndex) }
         operations.append(
             Operation(
                 process: operation.process, begin: operation.begin, end: operation.end,

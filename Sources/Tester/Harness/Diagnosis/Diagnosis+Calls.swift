@@ -13,25 +13,8 @@ import Text
 ///     0.166 s  n0 asks lin-kv: read "n" → 3
 ///     0.177 s  n0 asks lin-kv: write "n" 7 → ok
 ///
-/// Messages do not say which call they serve, so they are chosen by their time and their numbers.
+/// `Diagnosis+MessageSelection` chooses these messages.
 extension Diagnosis {
-    /// The messages that an observation shows besides its calls.
-    private struct MessageSelection {
-        private(set) var messagesBySendOrder: [Int: Message] = [:]
-        /// The changes that other nodes made meanwhile to the service keys that the calls used.
-        var foreignChanges: [StoreAccess] = []
-        /// True if some messages during a call may have been left out.
-        var isPartial = false
-
-        mutating func add(_ messages: some Sequence<Message>) {
-            for message in messages { messagesBySendOrder[message.sendOrder] = message }
-        }
-    }
-
-    /// The number of lines for messages to nodes and services, which the calls of an observation
-    /// share.
-    private static var messageLineBudget: Int { 12 }
-
     /// Returns an observation that continues `fact` with how the nodes handled `calls`.
     ///
     /// `terms` are numbers, such as a key and an offset. Among messages that may belong to other
@@ -41,12 +24,8 @@ extension Diagnosis {
     ) -> Observation {
         let calls = calls.sorted { $0.start < $1.start }
         var selection = selectMessages(during: calls, mentioning: terms)
-
-        // Add a few more messages on the same subject between the nodes that are involved.
         let exchanged = messagesBetweenNodes(of: calls, and: selection)
-        let unselected = exchanged.filter { selection.messagesBySendOrder[$0.sendOrder] == nil }
-        let updates = bestMessages(among: unselected, mentioning: terms) ?? []
-        selection.add(updates.prefix(2) + updates.suffix(1))
+        selection.add(furtherMessages(among: exchanged, besides: selection, mentioning: terms))
 
         var sentences = [fact] + circumstances(of: calls)
         if let change = selection.foreignChanges.first {
@@ -66,115 +45,6 @@ extension Diagnosis {
             .wrongResult, at: calls.map(\.answer.sentAt).max() ?? .zero,
             sentences.joined(separator: ". "),
             evidence: traceLines(of: calls, and: selection, key: terms.first))
-    }
-
-    // MARK: Choosing messages
-
-    private func selectMessages(during calls: [CompletedCall], mentioning terms: [String])
-        -> MessageSelection
-    {
-        let evenShare = Self.messageLineBudget / max(1, calls.count)
-        let linesPerCall = max(2, min(5, evenShare))
-        let headCount = linesPerCall / 2
-        let tailCount = linesPerCall - headCount
-
-        var selection = MessageSelection()
-        for call in calls {
-            let sent = requestsSent(during: call)
-            var relevant = sent
-            if !isOnlyOpenRequest(call.request) {
-                relevant = bestMessages(among: sent, mentioning: terms) ?? sent
-            }
-
-            let headAndTail = Array(relevant.prefix(headCount) + relevant.suffix(tailCount))
-            selection.add(headAndTail)
-            if min(relevant.count, linesPerCall) < sent.count { selection.isPartial = true }
-
-            // A stale read from a service is shown even if it is in the middle.
-            let staleRead = relevant.first { storeAccess(for: $0)?.isStale ?? false }
-            if let staleRead { selection.add([staleRead]) }
-
-            selection.foreignChanges +=
-                foreignChanges(between: headAndTail, of: call.node).prefix(2)
-        }
-        selection.add(selection.foreignChanges.prefix(3).map(\.request))
-        return selection
-    }
-
-    /// Returns the requests of a node during a call, and the requests of the nodes that it asked.
-    private func requestsSent(during call: CompletedCall) -> [Message] {
-        let requests = nonClientMessages.between(call.start, and: call.end, by: \.sendOrder)
-            .prefix(2_000)
-            .filter { $0.inReplyTo == nil }
-        let ownRequests = requests.filter { $0.sender == call.node }
-        let answeredByPeers = ownRequests.prefix(50).filter {
-            isNode($0.destination) && $0.answerIndex != nil
-        }
-
-        return requests.filter { message in
-            message.sender == call.node
-                || answeredByPeers.contains { wasSent(message, whileHandling: $0) }
-        }
-    }
-
-    /// Returns true if the receiver of `request` sent `message` between the arrival and the reply.
-    private func wasSent(_ message: Message, whileHandling request: Message) -> Bool {
-        guard request.destination == message.sender,
-            let arrival = request.arrivalOrder, arrival < message.sendOrder,
-            let reply = trafficLog.answer(to: request)
-        else { return false }
-        return message.sendOrder < reply.sendOrder
-    }
-
-    /// Returns the messages whose subject has the first term; nil if there are none.
-    ///
-    /// If possible, they are narrowed down to those with all `terms` in their subject, or else to
-    /// those with all `terms` anywhere in the message and its reply.
-    private func bestMessages(among messages: [Message], mentioning terms: [String]) -> [Message]? {
-        guard let firstTerm = terms.first else { return nil }
-        let matches = messages.prefix(500).filter { $0.subjectNumbers.contains(firstTerm) }
-        if matches.isEmpty { return nil }
-
-        let withAllInSubject = matches.filter { $0.subjectNumbers.isSuperset(of: terms) }
-        if !withAllInSubject.isEmpty { return withAllInSubject }
-
-        let withAllAnywhere = matches.filter { message in
-            let numbersInReply = trafficLog.answer(to: message)?.digitRuns ?? []
-            return message.digitRuns.union(numbersInReply).isSuperset(of: terms)
-        }
-        return withAllAnywhere.isEmpty ? matches : withAllAnywhere
-    }
-
-    /// Returns the changes that other nodes made to the keys of `requests` between two of them.
-    private func foreignChanges(between requests: [Message], of node: String) -> [StoreAccess] {
-        let ownAccesses = requests.compactMap(storeAccess(for:)).filter { $0.node == node }
-        let arrivals = ownAccesses.compactMap(\.request.arrivalOrder)
-        guard let start = arrivals.min(), let end = arrivals.max() else { return [] }
-
-        let keys = Set(ownAccesses.map(\.storeKey))
-        return storeAccesses.between(start, and: end) { $0.request.arrivalOrder ?? 0 }
-            .filter { $0.isAcceptedChange && $0.node != node && keys.contains($0.storeKey) }
-    }
-
-    /// Returns the messages, from the start of the sorted `calls` to their end, between the nodes
-    /// that got a call or are the destination of a selected message.
-    private func messagesBetweenNodes(of calls: [CompletedCall], and selection: MessageSelection)
-        -> [Message]
-    {
-        let destinations = selection.messagesBySendOrder.values.map(\.destination)
-        let nodes = Set(calls.map(\.node) + destinations)
-        let start = calls.first?.start ?? 0
-        let end = calls.map(\.end).max() ?? 0
-        return peerMessages.between(start, and: end, by: \.sendOrder)
-            .filter { nodes.contains($0.sender) && nodes.contains($0.destination) }
-    }
-
-    /// Returns the store access for a message; nil unless a key-value service received it.
-    private func storeAccess(for message: Message) -> StoreAccess? {
-        // Both bounds are exclusive, so this is a binary search for exactly one position.
-        storeAccessesByNode[message.sender]?
-            .between(message.sendOrder - 1, and: message.sendOrder + 1, by: \.request.sendOrder)
-            .first
     }
 
     // MARK: Sentences
@@ -314,7 +184,8 @@ extension Diagnosis {
         func end(of request: Message) -> Int { trafficLog.answer(to: request)?.sendOrder ?? .max }
 
         let requestsToNode = requestsByNode[request.destination] ?? []
-        let latest = requestsToNode.between(-1, and: end(of: request), by: \.sendOrder).suffix(200)
+        let sentBeforeReply = requestsToNode.between(-1, and: end(of: request), by: \.sendOrder)
+        let latest = sentBeforeReply.suffix(200)
         return !latest.contains { other in
             other.sendOrder != request.sendOrder && end(of: other) > request.sendOrder
         }
@@ -329,12 +200,6 @@ extension TrafficLog.Message {
             runs.formUnion("\(member.value)".digitRuns)
         }
         return runs
-    }
-
-    /// The runs of digits in the message's subject: its key or, without a key, its whole body.
-    fileprivate var subjectNumbers: Set<String> {
-        guard let key = body["key"] else { return digitRuns }
-        return "\(key)".digitRuns
     }
 }
 

@@ -47,7 +47,8 @@ extension Diagnosis {
             $0.sender == request.destination && $0.sendOrder > request.sendOrder
                 && $0.inReplyTo == nil
         }
-        let stillOpen = later.prefix(nodeNames.count + 2).first {
+        let soonAfter = later.prefix(nodeNames.count + 2)
+        let stillOpen = soonAfter.first {
             $0.id != nil && trafficLog.answer(to: $0)?.arrivalOrder == nil
         }
         return stillOpen ?? later.first
@@ -74,11 +75,11 @@ extension Diagnosis {
     private func refusal(of requests: [Message], by node: String) -> Observation? {
         let timing = trafficLog.timing
         let replies = requests.map(trafficLog.answer)
-        let finalErrorCount = replies.reversed().prefix { $0?.type == "error" }.count
-        guard let last = requests.last, finalErrorCount > 0 else { return nil }
+        let trailingErrorCount = replies.reversed().prefix { $0?.type == "error" }.count
+        guard let last = requests.last, trailingErrorCount > 0 else { return nil }
 
         let refused: String
-        if finalErrorCount == requests.count, requests.count >= 3, timing.lastFault == nil {
+        if trailingErrorCount == requests.count, requests.count >= 3, timing.lastFault == nil {
             refused = "all \(requests.count) \(last.type) requests"
         } else if let finalReadsStart = timing.finalReadsStart, last.sentAt >= finalReadsStart {
             refused = "its final read"

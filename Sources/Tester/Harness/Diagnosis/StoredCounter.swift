@@ -8,7 +8,7 @@ import Maelstrom
 /// node each. So the keys are inferred: they are those that nodes change and read, and that only
 /// ever hold integers of a plausible size.
 struct StoredCounter {
-    /// The keys, in the order of their first use.
+    /// The keys, in the order of their first use. A *cell* is a key together with its service.
     let cells: [StoreAccess.StoreKey]
     /// The requests for these keys, in the order in which the services got them.
     let accesses: [StoreAccess]
@@ -30,7 +30,8 @@ struct StoredCounter {
         cells = accesses.map(\.storeKey).filter { seen.insert($0).inserted }
     }
 
-    /// Returns the last value of each key that has only held integers of a plausible size.
+    /// Returns the last value of each key that has only held integers of a plausible size: up to
+    /// about three times the sum of all that clients have added or subtracted.
     private static func lastValuesOfPlausibleKeys(
         in accesses: [StoreAccess], for counter: CounterFailure
     ) -> [StoreAccess.StoreKey: Int] {
@@ -61,11 +62,13 @@ struct StoredCounter {
     /// The sum of the last values of all keys.
     var total: Int { values.values.reduce(0, +) }
 
-    /// The accepted requests that have added something.
+    /// The accepted requests, except those that have added 0 to their key.
     var changes: [StoreAccess] { accesses.filter { $0.isAcceptedChange && $0.difference != 0 } }
 
     /// Returns the service reads that a node made for a client's read, in one list per key. For a
     /// key that it did not read then, the list contains the node's previous read.
+    ///
+    /// The call's `start` and `end` are positions in the traffic log, as are the messages' orders.
     func reads(for call: CompletedCall) -> [[StoreAccess]] {
         let answeredReads = accesses.filter {
             $0.isRead && $0.node == call.node && ($0.answer?.arrivalOrder ?? .max) < call.end

@@ -112,7 +112,8 @@ struct ThreadErrors: Sendable {
     /// unaffected.
     var kind: Mistake.Kind { hasManyErrors ? .uncaughtError : .threadEnded }
 
-    /// Returns the errors as a mistake of the node with this name.
+    /// Returns the errors as a mistake of the node with this name. The caller may pass another kind
+    /// than `self.kind`.
     func mistake(_ kind: Mistake.Kind, of node: String, at instant: Instant) -> Mistake {
         Mistake(
             kind, of: node, at: instant, finding,

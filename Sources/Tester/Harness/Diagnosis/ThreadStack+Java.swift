@@ -55,7 +55,8 @@ private struct JavaThread {
         return name.dropLast(digitCount)
     }
 
-    /// True for a thread of a scheduled executor that waits for a task, with no time-out.
+    /// True for a thread of a scheduled executor that waits for a task, with no time-out, rather
+    /// than for a lock.
     var isIdleScheduler: Bool {
         let waitsWithoutTimeout = lines.prefix(2).contains { $0.contains("State: WAITING") }
         return waitsWithoutTimeout && mentions("$DelayedWorkQueue.take(")

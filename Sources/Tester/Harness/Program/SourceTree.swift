@@ -24,14 +24,15 @@ struct SourceTree: Sendable {
     /// The folders in which tools keep dependencies and their own output.
     private static let skippedFolders = words(
         "node_modules _build CMakeFiles dist-newstyle zig-cache zig-out venv __pycache__")
-    /// The folders that hold output only beside a manifest with one of these endings. Elsewhere
-    /// they may be packages.
+    /// The folders that hold output only beside a manifest with one of these endings, such as `obj`
+    /// beside `node.csproj`. Elsewhere they may be packages.
     private static let outputFolders = [
         "target": ["Cargo.toml", "pom.xml", ".sbt", "project.clj", "deps.edn"], "obj": ["proj"],
     ]
 
     /// Returns true for the name of a run's folder, which is its time: `20261218T162140.250+0000`.
     static func isRunFolderName(_ name: String) -> Bool {
+        // In this pattern, `%` stands for a number.
         FileKind(prefix: "%T%").matchesPrefix(Array(name.utf8))
     }
 

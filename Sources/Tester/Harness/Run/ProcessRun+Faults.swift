@@ -9,6 +9,7 @@ extension ProcessRun {
     /// Kills, restarts, pauses or resumes the program at `nodeIndex`.
     func perform(_ change: NodeChange, at nodeIndex: Int) {
         monitor.latestFaultTimes[nodeIndex] = now
+        // The node may lose the values that its reads have shown so far.
         readListParser.forget(nodeIndex)
 
         switch change {

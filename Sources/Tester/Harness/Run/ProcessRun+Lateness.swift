@@ -4,13 +4,16 @@ import Engine
 /// Estimates how a busy machine has affected the measurements that a challenge limits: the
 /// latencies, and the messages per operation. See "Lateness" in `docs/development/tester.md`.
 ///
-/// Lost time can raise a measurement, so that a good node misses a limit. It can also lower a
-/// measurement, so that a slow or costly node passes:
+/// The tester *loses time* when the machine keeps its event loop from running. Lost time can raise
+/// a measurement, so that a good node misses a limit. It can also lower a measurement, so that a
+/// slow or costly node passes:
 ///
 /// * In a *stall*, the run's clock continues, but timers miss ticks, and more values share a batch.
 ///   That hides messages.
 /// * A *suspension* is left out of the run's clock, but not of the nodes' clocks, so their timers
 ///   seem to fire early. That hides latency.
+///
+/// A run passes only if it keeps the limits with these hidden amounts added.
 extension ProcessRun {
     /// Returns the lateness of the finished run. `cpuWait` is the longest time that a node is known
     /// to have waited for a CPU.
@@ -41,17 +44,27 @@ extension ProcessRun {
         lateness.possibleUnderstatement.messagesPerOperation = diagnosis.hiddenMessagesPerOperation(
             in: traffic, stalledShare: stalledShare)
 
-        // Searching all messages for values takes time, so only a doubtful miss is worth it.
-        let costs = [Metric.messagesPerOperation: traffic.messagesPerOperation ?? 0]
-        let missedLimits = ChallengeLimits.all.flatMap { limits in
-            limits.excesses(measuring: { metric in costs[metric] })
-        }
-        let isMissDoubtful = missedLimits.contains { lateness.canExplain($0, in: duration) }
-        if isMissDoubtful {
+        // Lost time excuses only messages that timers prompt. Counting those means searching all
+        // messages for values, which takes time, so it is done only if it matters.
+        if mayExplainTooManyMessages(lateness, traffic: traffic, duration: duration) {
             lateness.timerMessagesPerOperation = diagnosis.timedMessagesPerOperation(in: traffic)
         }
         return lateness
     }
+
+    /// Returns true if the run has missed a limit on messages per operation by so little that
+    /// `lateness` may be the cause.
+    private func mayExplainTooManyMessages(
+        _ lateness: MachineLateness, traffic: TrafficCounts, duration: TimeSpan
+    ) -> Bool {
+        let measurements = [Metric.messagesPerOperation: traffic.messagesPerOperation ?? 0]
+        let missedLimits = ChallengeLimits.all.flatMap { limits in
+            limits.excesses(measuring: { metric in measurements[metric] })
+        }
+        return missedLimits.contains { lateness.canExplain($0, in: duration) }
+    }
+
+    // MARK: Hidden latency
 
     /// The amounts by which suspensions may have lowered the latencies.
     private struct HiddenLatency {
@@ -63,23 +76,29 @@ extension ProcessRun {
     private func hiddenLatency(_ diagnosis: Diagnosis, delays: EventLoopDelays, duration: TimeSpan)
         -> HiddenLatency
     {
-        // A suspension shortens waits at nodes, but not the time on links.
-        let hop = plan.scenario.network.latency.mean
+        // A suspension shortens waits at nodes, but not the time on links. A value that took 450 ms
+        // for 3 hops of 100 ms has waited 150 ms.
+        let hopLatency = plan.scenario.network.latency.mean
         let hopCounts = diagnosis.hopCounts
-        let medianWait = max(.zero, diagnosis.medianLatency - hop * hopCounts.median)
-        let longestWait = max(.zero, diagnosis.maxLatency - hop * hopCounts.slowest)
+        let medianWait = max(.zero, diagnosis.medianLatency - hopLatency * hopCounts.median)
+        let longestWait = max(.zero, diagnosis.maxLatency - hopLatency * hopCounts.slowest)
 
         // The nodes' timers have run faster than the run's clock, by this share on average.
         let suspendedShare = delays.suspension.inSeconds / duration.inSeconds
         let median = TimeSpan.microseconds(Int64(Double(medianWait.microseconds) * suspendedShare))
 
-        // The worst case calls for a second attempt. It would never let a fast node pass on a
-        // machine that keeps stalling, so that attempt assumes that slow values recur. It can
-        // therefore miss a single slow value.
-        let maximum =
-            plan.isSecondAttempt
-            ? delays.lowerQuartileSuspension(within: longestWait, of: duration)
-            : delays.peakSuspension(within: max(.zero, diagnosis.maxLatency - hop))
+        let maximum: TimeSpan
+        if plan.isSecondAttempt {
+            // On a machine that keeps stalling, the worst case would never let a fast node pass.
+            // So assume that slow values recur, and that some have met only little suspension.
+            // This can miss a single slow value.
+            maximum = delays.lowerQuartileSuspension(within: longestWait, of: duration)
+        } else {
+            // Assume the worst: a value made only one hop, and waited through the period with the
+            // most suspension. If the limit is in doubt then, the test may get a second attempt.
+            let longestPossibleWait = max(.zero, diagnosis.maxLatency - hopLatency)
+            maximum = delays.peakSuspension(within: longestPossibleWait)
+        }
         return HiddenLatency(median: median, maximum: maximum)
     }
 }
@@ -91,14 +110,8 @@ private struct LastHopCounts {
     var slowest: Int64 = 1
 }
 
-/// A directed link, by the names of its ends.
-private struct NamedLink: Hashable {
-    let sender: String
-    let destination: String
-}
-
 extension Diagnosis {
-    /// The longest stable latency; zero if there is none.
+    /// The longest *stable latency* (the time until all reads show a value); zero if there is none.
     fileprivate var maxLatency: TimeSpan {
         .milliseconds(Int64(findings.stableLatencies.last ?? 0))
     }
@@ -120,69 +133,5 @@ extension Diagnosis {
         guard let slowest = flow.slowestPath, !counts.isEmpty else { return LastHopCounts() }
         return LastHopCounts(
             median: Int64(counts[counts.count / 2]), slowest: Int64(slowest.hopCount))
-    }
-
-    /// Returns the messages per operation that may be missing from `traffic`, because the machine
-    /// was stalled for a share of the run. Timers then miss ticks, and more values share a batch.
-    fileprivate func hiddenMessagesPerOperation(in traffic: TrafficCounts, stalledShare: Double)
-        -> Double
-    {
-        guard let measured = traffic.messagesPerOperation else { return 0 }
-
-        // Roughly, the stalled time would have had messages at the rate of the other time.
-        let minRunningShare = 0.01
-        let growthFactor = 1 / max(minRunningShare, 1 - stalledShare)
-        let roughAmount = measured * (growthFactor - 1)
-
-        // Searching all messages for values takes time, and seldom changes a verdict.
-        let isNearLimit = ChallengeLimits.all.contains {
-            (measured...measured + roughAmount).contains($0.messagesPerOperation)
-        }
-        guard isNearLimit, let flow = valueFlow, flow.explainsAllReads else { return roughAmount }
-
-        // A batch cannot split into more messages than it has values, and neither can its reply.
-        // Stalls therefore hide no messages of a flood.
-        var impossibleMessages = 0.0
-        for size in batchSizes(in: flow) {
-            impossibleMessages += max(0, growthFactor - Double(size))
-        }
-        let overestimate = measured * impossibleMessages / Double(traffic.serverSendCount)
-        return max(0, roughAmount - overestimate)
-    }
-
-    /// Returns the messages per operation that a timer may have prompted: all but those that
-    /// forward a single new value, and their replies. Nil unless the messages explain all values.
-    fileprivate func timedMessagesPerOperation(in traffic: TrafficCounts) -> Double? {
-        guard let flow = valueFlow, flow.explainsAllReads else { return nil }
-        let forwardedCount = batchSizes(in: flow).count { $0 == 1 }
-        return traffic.perOperation(peerMessages.count - forwardedCount)
-    }
-
-    /// Returns the number of values in each message that only new values have prompted, and the
-    /// same number for its reply. A timer may have prompted a message that repeats a value on its
-    /// link, or whose type is also sent without values.
-    private func batchSizes(in flow: ValueFlow) -> [Int] {
-        // A *carrier* is a message with values. Messages are identified by their `sendOrder`.
-        let carrierIDs = Set(flow.carriers.map(\.message.sendOrder))
-        let periodicTypes = Set(
-            peerMessages.lazy.filter { !carrierIDs.contains($0.sendOrder) }.map(\.type))
-
-        var valuesSentOnLink: [NamedLink: ValueSet] = [:]
-        var sizeOfBatch: [Int: Int] = [:]
-        for carrier in flow.carriers where !periodicTypes.contains(carrier.message.type) {
-            let message = carrier.message
-            let link = NamedLink(sender: message.sender, destination: message.destination)
-            let newValues = carrier.values.subtracting(valuesSentOnLink[link] ?? ValueSet())
-            valuesSentOnLink[link, default: ValueSet()].formUnion(newValues)
-
-            let hasOnlyNewValues = newValues.count == carrier.values.count
-            if hasOnlyNewValues { sizeOfBatch[message.sendOrder] = newValues.count }
-        }
-
-        return peerMessages.compactMap { message in
-            if let size = sizeOfBatch[message.sendOrder] { return size }
-            guard let requestIndex = message.requestIndex else { return nil }
-            return sizeOfBatch[trafficLog.messages[requestIndex].sendOrder]
-        }
     }
 }

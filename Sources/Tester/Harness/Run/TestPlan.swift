@@ -9,6 +9,8 @@ package import Workloads
 /// A plan is the parsed form of a command such as
 /// `gossip-lab test -w broadcast --node-count 5 --seed 7 --bin ./node.py`, and `commandLine` turns
 /// it back into options.
+///
+/// A run may use *virtual time*, for which the tester *traces* the nodes' system calls.
 package struct TestPlan: Sendable {
     /// The path of the program that each node runs.
     package var program: String

@@ -84,7 +84,7 @@ struct KafkaClients: WorkloadClients {
     }
 
     /// A client crash: the client takes a new identity, and sends nothing.
-    private static let crash: Invocation = (["type": "crash"], .endIndeterminate)
+    private static let crash: Invocation = (request: ["type": "crash"], step: .endIndeterminate)
 
     private mutating func send(to slot: Int, by client: Int) -> Invocation {
         let key = String(keys[slot])
@@ -96,8 +96,9 @@ struct KafkaClients: WorkloadClients {
     private func poll(by client: Int) -> Invocation {
         let call = ClientRequest(
             "poll", [("offsets", Self.json(offsets: clients[client].positions))])
-        // The positions follow from earlier replies, and would make the log several times as long.
-        return (["type": "poll"], .send(call))
+        // `request` is for the test's log. It leaves out the positions, which follow from earlier
+        // replies, and would make that log several times as long.
+        return (request: ["type": "poll"], step: .send(call))
     }
 
     /// Assigns `key` and, one time in three, also the keys that have unpolled messages.
@@ -113,7 +114,7 @@ struct KafkaClients: WorkloadClients {
         // As in Maelstrom, the offsets in the reply are ignored.
         let names = Self.json(keys: assigned)
         let call = ClientRequest("list_committed_offsets", [("keys", names)])
-        return (["type": "assign", "keys": names], .send(call))
+        return (request: ["type": "assign", "keys": names], step: .send(call))
     }
 
     /// Returns a sorted list such as `["8", "9"]`.
@@ -205,6 +206,8 @@ struct KafkaClients: WorkloadClients {
         }
     }
 
+    /// Returns the delay before the client's next step; nil if it has read everything, or if the
+    /// time is up.
     mutating func delay(afterFinalOperationOf client: Int, at now: Instant) -> TimeSpan? {
         guard finalSteps[client] == .poll else { return .zero }
 
