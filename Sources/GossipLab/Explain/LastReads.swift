@@ -48,9 +48,9 @@ struct LastReads {
             else { return }
             reads[operation.node.index] = Read(
                 askedAt: askedAt, showsValue: showsValue(message, in: run))
-        case .sent(let message) where message.content.carries(value):
-            latestSendings[message.destination] = Sending(
-                sender: message.source, sentAt: entry.instant)
+        case .sent(let peerMessage) where peerMessage.content.carries(value):
+            latestSendings[peerMessage.destination] = Sending(
+                sender: peerMessage.source, sentAt: entry.instant)
         case .timedOut(let operation), .failed(let operation, _):
             pendingReads[operation.number] = nil
         default: break
@@ -108,7 +108,8 @@ struct LastReads {
         return facts
     }
 
-    /// Returns the doubts and the cause in the test's own report, if a last read lacks the value.
+    /// Returns what the test's own report says, if a last read lacks the value: its warning about a
+    /// busy machine, and the first mistake that explains a wrong result.
     func findings(of record: TestRecord) -> [Fact] {
         guard !nodes(showingValue: false).isEmpty else { return [] }
 
@@ -126,9 +127,11 @@ struct LastReads {
     private func cameTooLate(to node: NodeID, in journey: ValueJourney) -> Bool {
         guard let read = reads[node.index], journey.phase == .finished else { return false }
         guard journey.isHeld(by: node) else {
+            // An absence describes a node without the value, and counts the messages on their way.
             return journey.absences.contains { $0.node == node && $0.underWayCount > 0 }
         }
 
+        // A node may learn a value more than once, if it loses it in a crash.
         guard let arrival = journey.learnings.last(where: { $0.node == node }) else { return false }
         return arrival.at >= read.askedAt
     }

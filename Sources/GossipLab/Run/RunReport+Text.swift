@@ -36,7 +36,7 @@ extension RunReport {
     }
 
     /// True if the run is about values: clients have broadcast some, or could have while the
-    /// protocol has no other goal.
+    /// protocol has no goal of its own besides spreading them.
     var hasValues: Bool { traffic.broadcastCount > 0 || (scenario.hasClients && !hasOwnGoal) }
 
     /// True if the report counts the clients' operations, which a run until convergence does not.

@@ -25,7 +25,7 @@ extension RunResults {
         // The measurements.
         lines += detectionFacts.wrappedLines
         lines += (report.epidemicFacts + report.statisticsFacts).wrappedLines
-        lines += groups?.lines ?? []
+        if let latencyMapGroups = groups { lines += latencyMapGroups.lines }
 
         // The facts that identify the run.
         lines += scenarioFacts(for: request).wrappedLines
@@ -35,7 +35,8 @@ extension RunResults {
 
     private func cautionLines(for request: RunRequest) -> [String] {
         let outcomes = report.isInterrupted ? [] : [RunOutcome(report)]
-        return Fact.cautionLines(on: [(report.scenario, outcomes)]) { request.command(for: $0) }
+        let series: RunSeries = (scenario: report.scenario, outcomes: outcomes)
+        return Fact.cautionLines(on: [series]) { request.command(for: $0) }
     }
 
     /// Returns the commands to try next, where they apply: one that explains a missing value, and a

@@ -76,24 +76,24 @@ struct ShrinkCommand: ParsableCommand {
     }
 
     func run() throws {
-        let line = ProgressLine()
-        defer { line.clear() }
+        let progress = ProgressLine()
+        defer { progress.clear() }
 
         if let log {
-            try shrinkTest(loggedAt: log, showing: line)
+            try shrinkTest(loggedAt: log, showing: progress)
         } else {
-            try shrinkSimulation(showing: line)
+            try shrinkSimulation(showing: progress)
         }
     }
 
     // MARK: Real nodes
 
-    private func shrinkTest(loggedAt path: String, showing line: ProgressLine) throws {
-        let shrinker = try makeShrinker(for: path, showing: line)
+    private func shrinkTest(loggedAt path: String, showing progress: ProgressLine) throws {
+        let shrinker = try makeShrinker(for: path, showing: progress)
         let minimal = try shrinker.shrink {
-            line.update { "shrinking: \(shrinker.runCount) runs so far" }
+            progress.update { "shrinking: \(shrinker.runCount) runs so far" }
         }
-        line.clear()
+        progress.clear()
 
         if let obstacle = shrinker.obstacle { throw InputFailure("\(obstacle).") }
         if let reason = shrinker.reasonForRealTime {
@@ -117,8 +117,10 @@ struct ShrinkCommand: ParsableCommand {
 
     /// Returns a shrinker for the run logged at `path`. Throws unless that is a whole run that has
     /// failed.
-    private func makeShrinker(for path: String, showing line: ProgressLine) throws -> TestShrinker {
-        let record = try readRecord(at: path, showing: line)
+    private func makeShrinker(for path: String, showing progress: ProgressLine) throws
+        -> TestShrinker
+    {
+        let record = try readRecord(at: path, showing: progress)
         if ProgressLine.isInterrupted { throw ExitCode.interrupted }
 
         if record.isCutOff { throw TestShrinker.cutOffLog(in: path) }
@@ -139,7 +141,7 @@ struct ShrinkCommand: ParsableCommand {
 
     /// Reads the log of a test, whose first line begins with `{"trace":`. `path` is the log or its
     /// folder.
-    private func readRecord(at path: String, showing line: ProgressLine) throws -> TestRecord {
+    private func readRecord(at path: String, showing progress: ProgressLine) throws -> TestRecord {
         let logPath = RunStore.logPath(in: path)
         guard LineFile.exists(at: logPath) else {
             throw InputFailure(
@@ -160,17 +162,17 @@ struct ShrinkCommand: ParsableCommand {
         }
 
         var log = try TestLog(head, followedBy: lines)
-        try log.read(showing: line)
+        try log.read(showing: progress)
         return log.record
     }
 
     // MARK: Simulated nodes
 
-    private func shrinkSimulation(showing line: ProgressLine) throws {
+    private func shrinkSimulation(showing progress: ProgressLine) throws {
         let smallest = try options.scenario().smallestFailing {
-            line.update { "shrinking" }
+            progress.update { "shrinking" }
         }
-        line.clear()
+        progress.clear()
 
         guard let smallest else {
             if ProgressLine.isInterrupted { throw ExitCode.interrupted }

@@ -52,7 +52,8 @@ struct TestLog: ~Copyable {
     private static let advice = "give the log of a run of 'gossip-lab test' as it was written"
 
     /// Reads all events with the values that the test has found in them, and passes each to `take`
-    /// with its client message and, for a delivery, its outcome. Returns the reader at the end.
+    /// with its client message and, for a delivery, its outcome. Returns the `MessageReader`
+    /// that has seen them all.
     mutating func readValues(
         showing progress: ProgressLine,
         _ take: (TimedEvent, ClientMessage?, MessageOutcome?) -> Void
