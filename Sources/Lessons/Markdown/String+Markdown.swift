@@ -11,7 +11,7 @@ extension StringProtocol {
             case "‘", "’", "‚", "‛", "′", "´": result.append("'")
             case "“", "”", "„", "‟", "″", "«", "»": result.append("\"")
             case "–", "—":
-                // The two hyphens before an option become one dash.
+                // At the start of a word, the dash has replaced the two hyphens of an option.
                 let beginsWord = result.last?.properties.isWhitespace ?? true
                 result += beginsWord ? ["-", "-"] : ["-"]
             case "‐", "‑", "−": result.append("-")

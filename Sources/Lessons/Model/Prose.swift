@@ -42,7 +42,7 @@ package struct Prose: Hashable, Sendable {
     private(set) var availableSize = TextAreaSize()
     /// The first line in the lesson; 0 if the text is empty.
     private(set) var line = 0
-    /// The parts of the source that are not shown as on GitHub.
+    /// The warnings to the author about parts of the source that are not shown as on GitHub.
     private(set) var remarks: [LessonError] = []
 
     /// The line of the first paragraph with a hard line break; nil if there is none.
@@ -79,9 +79,9 @@ extension Prose {
         availableSize = room
         try read(source, sceneNames)
 
-        guard let firstHardBreakLine, lines(width: room.columns, [:]).count > room.rows else {
-            return
-        }
+        guard let firstHardBreakLine else { return }
+        let noReadings: Readings = [:]
+        guard lines(width: room.columns, noReadings).count > room.rows else { return }
 
         // The text is too tall, so read it again without its line breaks.
         blocks = []
@@ -99,13 +99,16 @@ extension Prose {
             if blocks.isEmpty { line = block.line }
 
             switch block.kind {
-            case .code(let lines) where block.text == "math":
-                let formula = "$$\(lines.joined(separator: " "))$$"
-                try addParagraphs(formula, of: block, sceneNames)
             case .code(let lines):
-                addCode(lines, of: block)
-            case .row(let alignments):
-                try addRow(block, alignments, sceneNames)
+                let language = block.text
+                if language == "math" {
+                    let formula = "$$\(lines.joined(separator: " "))$$"
+                    try addParagraphs(formula, of: block, sceneNames)
+                } else {
+                    addCode(lines, language: language, at: block.line)
+                }
+            case .row(let headerAlignments):
+                try addRow(block, headerAlignments, sceneNames)
             case .heading, .paragraph, .task:
                 try addParagraphs(block.text, of: block, sceneNames)
             }
@@ -113,11 +116,10 @@ extension Prose {
     }
 
     /// Adds the lines of a code block, in which braces are not placeholders.
-    private mutating func addCode(_ source: [String], of block: MarkdownBlock) {
-        let language = block.text
+    private mutating func addCode(_ source: [String], language: String, at lineNumber: Int) {
         let lines = source.map(\.precomposed)
         if let remark = Self.remarksOnCode[language] ?? lines.joined().remarkOnCombiningMark {
-            remarks.append(LessonError(line: block.line, remark))
+            remarks.append(LessonError(line: lineNumber, remark))
         }
 
         let rows = lines.map { line -> Row in [[.text(line)]] }
@@ -178,9 +180,10 @@ extension Prose {
     private mutating func removeMarkup(
         from source: String, of block: MarkdownBlock, _ sceneNames: [String]
     ) -> String {
-        let inline = InlineText(source, in: block) {
-            Quantity.canParse($0.withASCIIPunctuation, sceneNames: sceneNames)
+        let isQuantity = { (textInBraces: String) in
+            Quantity.canParse(textInBraces.withASCIIPunctuation, sceneNames: sceneNames)
         }
+        let inline = InlineText(source, in: block, isQuantity: isQuantity)
         remarks += inline.remarks
         return inline.text
     }

@@ -75,7 +75,8 @@ package struct Puzzle: Hashable, Sendable {
         return all
     }
 
-    /// True if a drag between two nodes drops a message, because it cannot change a link.
+    /// True if dragging the mouse between two nodes drops a message, because it cannot change a
+    /// link.
     package var dragDropsMessage: Bool {
         allowedChanges.contains(.drops) && !allowedChanges.contains(.links)
     }
