@@ -35,6 +35,7 @@ enum WorkerPool {
         return Mutex([])
     }()
 
+    /// Ends the processes that are not answering a request right now.
     private static func endWaitingWorkers() {
         let allEntries = entries.withLock { $0 }
         for entry in allEntries { entry.worker.endIfWaiting() }
