@@ -6,6 +6,12 @@ import ProtocolFiles
 package func runGossipLab() { GossipLab.main() }
 
 /// The root command, which only lists the subcommands, such as `run` in `gossip-lab run heap`.
+///
+/// This is the entry to the module `GossipLab`, the laboratory. A command line goes in; reports,
+/// files and an exit status come out. Most subcommands have a folder of their own name, but
+/// `topology` is in `Graph`, `replay` in `Trace`, and `serve` in `Test`. They share the folders
+/// `Lines`, for sweep axes and stored runs, and `Text`, for the parts of reports. Read
+/// `RunCommand.swift` next.
 struct GossipLab: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gossip-lab",

@@ -7,7 +7,7 @@ import Files
 /// of the events that have led to it, which is 0 before the first event. A `Transition` is an event
 /// with the versions before and after it. The process is only a cache: if a slot has another
 /// version than the node that the engine passes, as after a rewind, the node is restored from its
-/// checkpoint and its history.
+/// checkpoint, and the events of its history are repeated with all output muted.
 ///
 /// A round trip costs more than most handlers, so events go to Python in batches of two kinds:
 ///

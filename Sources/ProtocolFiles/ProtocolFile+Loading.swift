@@ -8,6 +8,14 @@ import Text
 ///
 /// Its *sources* are the file itself and the user's files that it imports. It is loaded again only
 /// if one of them has changed.
+///
+/// This is the entry to the module `ProtocolFiles`. A path goes into `load`, and a `ProtocolFile`
+/// comes out. Its runner takes the events of the engine's nodes, and returns their effects. The
+/// Python side is the embedded package `gossip_lab`, in the folder `Kit`. Read `PythonRunner.swift`
+/// next, and then `LiveNodes.swift`.
+///
+/// Python is a child process, not a library. The programs thus stay one static binary, use the
+/// packages of the user's environment, and survive a handler that crashes or never returns.
 extension ProtocolFile {
     private struct LoadedFile {
         let file: ProtocolFile

@@ -7,6 +7,15 @@ import Synchronization
 ///
 /// Each *worker* is a thread that takes the next scenario whenever it has finished a run. Runs may
 /// finish in any order: if run 2 ends before run 1, its results wait until run 1 is delivered.
+///
+/// This is the entry to the module `Search`, which answers questions that need many runs. Scenarios
+/// and goals go in; reports, recommended settings and minimal failing scenarios come out. Read
+/// `SettingSearch.swift` next. The other parts are:
+///
+/// - `BackgroundRuns`: parallel runs for a caller that polls instead of waiting.
+/// - `SettingSearch`: the search for the cheapest settings that meet all goals.
+/// - `ShrinkStrategy.swift`: the search for a minimal failing scenario.
+/// - `MinimalRun`: a minimal failing run as text, with its `RunTimeline`.
 package struct RunPool: Sendable {
     /// The state of the runs at some moment.
     package struct Progress: Sendable {

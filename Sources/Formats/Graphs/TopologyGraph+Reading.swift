@@ -5,6 +5,11 @@ import Files
 /// `graph { a -- b }`.
 ///
 /// The parser of the format fills a `GraphBuilder`, which then makes the graph and its metadata.
+///
+/// This is the entry to the folder `Graphs`. Read `GraphBuilder.swift` next, and then a parser:
+/// `DOTParser`, `GraphJSONParser`, `GMLParser`, `GraphMLParser`, or `RowFileParser` for edge lists,
+/// neighbour lists and matrices. `LinkLatencyReader` derives the latencies of links from a graph's
+/// file, and `TopologyGraph+Writing.swift` writes graphs.
 extension TopologyGraph {
     /// Reads the graph in the file at `path`; `-` is standard input. Without `format`, the content
     /// decides the format.

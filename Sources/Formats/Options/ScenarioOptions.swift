@@ -10,6 +10,24 @@ package import Engine
 ///
 /// The parser thus sees ordinary options. A parser of our own would lose the library's manual pages
 /// and completions.
+///
+/// This is the entry to the module `Formats`, which turns what people type and store into the
+/// engine's values, and those values back into text. Here, arguments go in, and `scenario` returns
+/// a `Scenario`. Read `Setting.swift` next. The other folders are:
+///
+/// - `Settings`: the table of all settings (`Setting`).
+/// - `Commands`: the grammar of cluster commands, such as `kill n3` (`CommandSyntax`).
+/// - `Faults`: the values of `--fault` (`FaultStatement`).
+/// - `Conditions`: goals, and arithmetic on metrics (`TermParser`).
+/// - `Sessions`: a run with the user's commands, as a file or a command line (`Session`).
+/// - `Races`: the scenarios of a race (`Contenders`).
+/// - `Reports`: scenarios and reports as JSON, CSV and words (`RunReport+JSON.swift`).
+/// - `Traces`: the events of a run as lines of JSON (`TraceReader`).
+/// - `Graphs`: graph files (`TopologyGraph+Reading.swift`).
+/// - `LatencyMaps`: files with the latencies between groups of nodes (`LatencyMapParser`).
+/// - `Tables`: the splitting of all tables into rows and fields (`TableReader`).
+/// - `Compatibility`: the behaviour of earlier releases, for their files (`LegacyModel`).
+/// - `Text`: quoting, escaping, and the parsing of option values (`OptionText`).
 package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// The name of a setting, as the label of its option.
     private struct Label: CodingKey {

@@ -12,6 +12,10 @@ import Text
 /// 1. `MailMessage`, for saved e-mails;
 /// 2. `SubmissionTable`, for rows such as `Ada,a@x.org,link n0 n6` below a header;
 /// 3. `SubmissionListParser`, for lines such as `Ada: link n0 n6`, and for all other text.
+///
+/// This is the entry to the module `Homework`. A `Lesson` and the path of a file or a folder go in,
+/// and `Submission`s come out. The module only finds the solutions: `GradeTable`, in `GossipLab`,
+/// has them graded. Read `Submission.swift` next, and then `SolutionScanner.swift`.
 package struct SubmissionFile: Sendable {
     /// The columns that the teacher has chosen, each by its heading or its number.
     package struct Columns: Sendable {

@@ -4,6 +4,12 @@ import Formats
 import Text
 
 /// A lesson: the chapters of one Markdown file. A built-in lesson is called a course.
+///
+/// This is the entry to the module `Lessons`, which reads, runs and grades lessons without a
+/// screen. Markdown goes in, and `Lesson+Parsing.swift` turns it into `Chapter`s. Running a chapter
+/// gives a `ChapterResult`, whose measurements the chapter's text can quote. An attempt at a
+/// `Puzzle` gets a `Grade`. A `WorkBudget` limits the work, and `Course` provides the built-in
+/// lessons. Read `Chapter.swift` next.
 package struct Lesson: Hashable, Sendable {
     /// The name on a command line: that of a course, or the path of a file.
     package let name: String

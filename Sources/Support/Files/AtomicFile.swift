@@ -7,7 +7,10 @@ import SystemPackage
 ///     try file.write(svg)  // Appends to a.svg.part.
 ///     try file.finish()    // Renames a.svg.part to a.svg.
 ///
-/// It replaces only an empty file, a file of a given `FileKind`, or a file that the caller wrote.
+/// Regenerating a chart must be easy, but must never destroy another file. So it replaces only an
+/// empty file, a file of a given `FileKind`, or a file that the caller wrote and nobody has changed
+/// since. It never replaces a read-only file.
+///
 /// If the program is killed, the `.part` file remains, and the next write of the same path
 /// overwrites it.
 ///

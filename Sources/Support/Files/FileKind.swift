@@ -5,8 +5,10 @@ import SystemPackage
 /// A kind is recognized by a *prefix*, in which `%` stands for a number or a version. For example,
 /// `{"version":"%",` matches a file that begins with `{"version":"0.7.0",`.
 ///
-/// The prefix must be one that only our programs write. The first bytes of a format, such as
-/// `<svg `, are also those of the user's own files.
+/// The prefix must be one that only our programs write, such as all attributes of our `<svg>`
+/// element. The first bytes of a format, such as `<svg `, `sequenceDiagram` or `{"version"`, are
+/// also those of the user's own files. Sessions, screens, tables, Mermaid files and ShiViz logs are
+/// checked further. Unlike a special marker, this also recognizes the files of released versions.
 package struct FileKind: Sendable {
     /// Every file, whatever it contains.
     package static let anything = FileKind(prefix: "")

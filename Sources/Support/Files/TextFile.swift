@@ -2,6 +2,20 @@ import Synchronization
 import SystemPackage
 
 /// A file that a person wrote for the program to read, such as a lesson. It is read whole.
+///
+/// This is the entry to the module `Files`, which knows nothing of gossip. For reading, a path goes
+/// in, and text in UTF-8 comes out. Editors add byte-order marks and blank lines, and no format
+/// should need its own rules for them. So all input passes through `UTF8Transcoder`, and
+/// `LineReader` skips blank lines. Read `UTF8Transcoder.swift` next. The main parts are:
+///
+/// - `LineReader`: a file or a pipe, read one line at a time.
+/// - `AtomicFile`: an output file that appears only when it is complete.
+/// - `LineFile`: a file of whole lines, to which one program at a time appends.
+/// - `StandardOutput`, `StandardError`, `StatusLine`: results, messages and progress.
+/// - `FileIdentity`, `FileVersion`: tests for the same file, and for a changed file.
+/// - `Folder`: operations on folders and symbolic links.
+/// - `SystemFailure`, `InputFailure`: the reason for an error, and the message for the user.
+/// - `Environment`, `MonotonicClock`: the environment variables and the clock.
 package struct TextFile {
     /// The maximum size in bytes, which also stops the reading of an endless file.
     private static let maxSize = 16 << 20

@@ -2,6 +2,17 @@
 ///
 /// A terminal obeys some characters instead of showing them: ESC followed by `[2J` clears the
 /// screen. Once escaped, that text is shown as `\u{1b}[2J`.
+///
+/// This is the entry to the module `Text`, which extends the standard library's types and has no
+/// dependencies. Strings, numbers and lists go in, and mostly text for people comes out. Read
+/// `String+Layout.swift` next. The other files are:
+///
+/// - `String+Layout.swift`: padding, shortening and wrapping, in columns of the terminal.
+/// - `String+Scalars.swift`: searching and splitting by bytes or Unicode scalars.
+/// - `StringProtocol+NameKey.swift`: comparing names however the user spelled them.
+/// - `Int+Text.swift`, `Double+Text.swift`: numbers, such as `1,240 values` or `82.60 %`.
+/// - `Collection+Text.swift`: lists that are cut short, such as `n3 n4 n8 …`.
+/// - `Array+Hash.swift`: a hash that is the same in every process.
 extension String {
     /// The text with escapes for the characters that a terminal would interpret: control characters
     /// other than tabs and line breaks, and bidirectional overrides.

@@ -7,6 +7,11 @@ package func runGossipTUIWithTester() { runGossipTUI(tester: TestOptions.self) }
 /// Lets the dashboard test real nodes with the options of `gossip-lab test`, and replay such tests.
 ///
 /// A *paced* run follows the dashboard's playback speed, for which it needs virtual time.
+///
+/// This is the entry to the module `HarnessUI`, which puts `Harness` behind the dashboard's `test`
+/// and `--replay`. Options or the path of a recorded test go in, and a `RealRun` comes out. The
+/// dashboard only declares `NodeTester` and `RealRun`, so it builds without the tester. Read
+/// `WatchedTest.swift` next. The tests are in `HarnessTests`.
 extension TestOptions: NodeTester {
     package func check() throws { _ = try plan() }
 

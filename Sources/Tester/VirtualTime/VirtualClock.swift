@@ -10,6 +10,10 @@ package import CProgramTime
 ///
 /// Only the thread that created the clock may use it, and the programs must exit before it is
 /// deinitialized.
+///
+/// This is the only type of the module `VirtualTime`, and wraps the C code in `CProgramTime`.
+/// `LocalMachine` starts programs with its `handle`, waits for their output with `wait`, and reads
+/// the time from `microseconds`. Read `calls.c` next.
 @safe package final class VirtualClock {
     /// The handle to pass to `program_start`.
     @unsafe package let handle: OpaquePointer

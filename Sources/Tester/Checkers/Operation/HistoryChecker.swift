@@ -1,6 +1,16 @@
 /// A checker of the *history* of one run: the requests of the clients, and their outcomes.
 ///
 /// The caller adds the operations one at a time, and asks for `findings()` to get the verdict.
+///
+/// This is the entry to the module `Checkers`, which has our counterparts of Jepsen's checkers Elle
+/// and Knossos. `HistoryOperation`s go in, and `Findings` come out. The module does not depend on
+/// the engine. Read `HistoryOperation.swift` next. The other parts are:
+///
+/// - `RegisterChecker`: the linearizability of registers, as in Knossos.
+/// - `TransactionChecker`: the anomalies of transactions, as in Elle.
+/// - `DependencyGraph`: the graph of transactions, in which `CycleSearch` finds cycles.
+/// - `KafkaChecker`: lost, duplicated and reordered messages in logs.
+/// - `HistoryReader`: the operations in a file such as `history.edn`.
 package protocol HistoryChecker: Sendable {
     /// Adds an operation that has ended, or one that is still open when the run ends. Returns the
     /// mistake of a live node, if the reply alone shows one.

@@ -17,6 +17,14 @@ import Workloads
 /// People act on a cause, so a rule names it only if the relevant messages can be decoded, and none
 /// of them contradicts it. The cause must also explain the direction of the error. For example,
 /// double counting is never blamed for a sum that is too low.
+///
+/// A rule that models a node's logic must reproduce the node's replies. Each rule is tested on its
+/// bug, on a near miss, and on correct nodes of all workloads.
+///
+/// This is the entry to the folder `Diagnosis`. `ProcessRun+Causes.swift` passes in the
+/// `TrafficLog` and the checker's `Findings`. The diagnosis runs at the end, while the nodes are
+/// still alive, and has no influence on whether the run is valid. Read `TrafficLog.swift` next, and
+/// then `ResultRule.swift`.
 final class Diagnosis {
     typealias Message = TrafficLog.Message
 

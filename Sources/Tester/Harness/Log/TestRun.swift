@@ -16,6 +16,16 @@ import Workloads
 /// return the new notifications, such as events and mistakes, for the caller to show.
 ///
 /// In *virtual time*, the nodes are traced, so that the time in which all are idle can be skipped.
+///
+/// This is the entry to the module `Harness`. A `TestPlan` goes in, usually from `TestOptions`. A
+/// `TestRecord` comes out, and a `RunStore` keeps the run on disk. Read `ProcessRun.swift` next: it
+/// passes messages between the programs and a `LiveSimulation`. The `Machine` protocol hides the
+/// clock and the processes. The code above it therefore knows nothing about virtual time, and tests
+/// can use closures as programs.
+///
+/// `Diagnosis` explains a failure, and `TestShrinker` shrinks it. `TrafficAudit` and `CostAdvisor`
+/// explain the number of messages, and how to lower it. `TestPool` runs several tests at once, and
+/// `BackgroundTest` runs a test on its own thread.
 package final class TestRun {
     let processRun: ProcessRun
     package let store: RunStore

@@ -11,6 +11,12 @@ package import Engine
 ///
 /// To save memory in a long run, the checker regularly *settles* old operations: it frees the state
 /// that it needs only while other operations overlap with them.
+///
+/// This is the entry to the module `Workloads`. A workload from `Workloads.all` and the events or
+/// operations of a run go in, and a `Verdict` comes out. The module also has the clients of each
+/// workload, and the `Service`s that nodes may call. Small checkers are beside their clients, and
+/// the large checkers are in the module `Checkers`. Read `MaelstromWorkload.swift` next, and then
+/// `EchoWorkload.swift` as an example.
 package struct Judge: Sendable {
     /// The number of history entries after which `record` settles old operations again.
     private static var settlingInterval: Int { 1_024 }
