@@ -29,12 +29,13 @@ struct GaplessLatencies {
         let arcs = given.map(Self.arcs(inRow:))
 
         for from in groups.indices {
-            // Only a row with a gap needs the search for the fastest paths.
+            // Only a row with a gap needs Dijkstra's search, which gives the time of the fastest
+            // path to each group, or `.max` if there is no path.
             var pathTimes: [Int64] = []
             if given[from].contains(nil) {
                 pathTimes = RouteCache.times(from: NodeID(from), nodeCount: groups.count) {
-                    group, relax in
-                    for arc in arcs[group.index] { relax(arc.target, arc.milliseconds) }
+                    group, followArc in
+                    for arc in arcs[group.index] { followArc(arc.target, arc.milliseconds) }
                 }
             }
 

@@ -72,7 +72,7 @@ struct LatencyMapLine {
 
     // MARK: Splitting
 
-    /// Returns true for digits, capitals and some signs, such as the point. None of them separates
+    /// Returns true for digits, capitals and the signs `-./:<=>?@[\]^_`. None of them separates
     /// words or is stripped as Markdown.
     private static func isPlain(_ byte: UInt8) -> Bool {
         byte.ascii >= "-" && byte.ascii <= "_" && byte.ascii != ";"
@@ -87,7 +87,8 @@ struct LatencyMapLine {
     }
 
     /// Returns the words of a cell such as `n3, n4`, split at white space and at the other
-    /// separators. With `hasDecimalComma`, a number such as `80,2` stays one word.
+    /// separators. With `hasDecimalComma`, a number such as `80,2` stays one word: its comma is
+    /// replaced by a stand-in character, which `LatencyNumber` turns back.
     private static func words(of cell: Substring, hasDecimalComma: Bool) -> [Substring] {
         let parts = cell.split(atScalars: { $0 == "|" || ($0 != "," && isBetweenWords($0)) })
         guard cell.utf8.contains(UInt8(ascii: ",")) else { return parts }

@@ -14,9 +14,12 @@ import Text
 ///
 /// A line is a group with its nodes, or two groups and the mean latency from the first to the
 /// second. The latency applies in both directions unless another line gives the latency in the
-/// opposite direction. A `LatencyTable` may replace the latencies. Without lines for nodes, the
-/// groups share the nodes evenly. In both cases, a latency within a group may be missing, and is
-/// then 0. `GaplessLatencies` fills in the missing latencies between groups.
+/// opposite direction. A file may differ from the example in three ways:
+///
+/// - It has a `LatencyTable`, such as `ms,eu,us` above `eu,1,80`, in place of single latencies.
+/// - It has no lines for nodes. The groups then share the nodes evenly.
+/// - It lacks latencies. `GaplessLatencies` fills in those between groups. One within a group is 0
+///   if the file has a table or no lines for nodes, and is otherwise required.
 ///
 /// `readLines` reads groups and single latencies, and sets the lines of a table aside. `makeMap`
 /// then does what needs the whole file, such as reading that table.
@@ -123,6 +126,7 @@ struct LatencyMapParser {
             // A first line such as `0 45 116` may begin a matrix. Only the other lines can tell.
             let isAtStart = groups.isEmpty && means.isEmpty && tableLines.isEmpty
             if isAtStart && UnlabeledMatrix.canBegin(with: line) {
+                // This only looks ahead: `reader` does not advance.
                 let otherLines = try reader.rows(separatedBy: nil).map(makeLine(from:))
                 if let labeledLines = UnlabeledMatrix.addingLabels([line] + otherLines) {
                     for labeledLine in labeledLines { try read(labeledLine) }
@@ -297,8 +301,8 @@ struct LatencyMapParser {
     // MARK: Tables
 
     private mutating func appendToTable(_ line: LatencyMapLine) throws {
-        // Reject an oversized table early, before parsing all its rows. Allow for two columns of
-        // names and a title.
+        // Reject an oversized table early, by the width of its first lines, which may begin with a
+        // title. A row may have two columns of names besides its latencies.
         let isNearTop = tableLines.count < 10
         if isNearTop && line.filledCells.count > Self.maximumGroupCount + 2 {
             throw tooManyGroups(line: line.number)
