@@ -32,9 +32,10 @@ struct PeriodSearch {
         /// periods.
         fileprivate var badCost = 0.0
 
-        /// The period with the lowest `Trial.limitRatio` so far, which came closest to the goals.
+        /// The period that has come closest to the goals, by `closestLimitRatio`.
         fileprivate(set) var closestIndex = 0
-        /// The `Trial.limitRatio` at `closestIndex`.
+        /// The lowest `Trial.limitRatio` so far. That is the ratio of the worst metric to its
+        /// limit, so the goals are met at 1 or less.
         fileprivate(set) var closestLimitRatio = Double.infinity
 
         /// The step size while no period has met the goals.

@@ -71,6 +71,8 @@ package final class RunCache {
         let outcomes = RunPool(scenarios: scenarios).outcomes { [shouldContinue] progress in
             shouldContinue(countBefore + progress().finishedCount)
         }
+
+        // An outcome has only some metrics, so this may repeat runs. It gives nil if it is stopped.
         let measured = outcomes.adding(quantities, of: scenarios) { [shouldContinue] in
             shouldContinue(countBefore + scenarios.count)
         }

@@ -4,8 +4,9 @@ package import Engine
 /// such as: which settings send the fewest messages, and still meet `p99 <= 1s`?
 ///
 /// The *period* is the interval between a node's messages; a longer period makes every protocol
-/// slower and cheaper. A *trial* is a choice of settings with the results of its runs. The search
-/// has three phases, with ever fewer settings and more runs for each:
+/// slower and cheaper. A *trial* is a choice of settings with the results of its runs, and the
+/// *baseline* is the trial of the current settings. The search has three phases, with ever fewer
+/// settings and more runs for each:
 ///
 /// 1. A `PeriodSearch` finds the longest period that meets the goals for each choice of the other
 ///    settings, with quick trials. It drops a choice once it cannot beat the cheapest so far.
@@ -34,7 +35,7 @@ package struct SettingSearch: Sendable {
     }
 
     package private(set) var space: SearchSpace
-    /// The settings before the search, in the order of `space.axes`.
+    /// The settings before the search, in the order of `space.axes`: the period first.
     package private(set) var current: [SearchSpace.SettingChoice]
     /// True if the current settings win whenever they meet the goals, even at a higher cost.
     private let keepsCurrent: Bool
@@ -246,12 +247,17 @@ package struct SettingSearch: Sendable {
 
     // MARK: Current settings
 
+    private var currentPeriod: SearchSpace.SettingChoice { current[0] }
+
+    /// The current settings other than the period.
+    private var currentOthers: ArraySlice<SearchSpace.SettingChoice> { current.dropFirst() }
+
     /// Returns 0 if only the period differs from the current settings, and otherwise 1.
     ///
     /// For failure detection, it returns the difference between the suspicion multipliers instead,
     /// because a short suspicion time-out is as cheap as a long one, but kills paused nodes.
     private func distanceFromCurrent(_ finalist: Finalist) -> Int {
-        let changes = zip(finalist.others, current.dropFirst()).filter { new, old in new != old }
+        let changes = zip(finalist.others, currentOthers).filter { new, old in new != old }
         guard runner.isAboutFailureDetection else { return changes.isEmpty ? 0 : 1 }
 
         var distance = 0
@@ -272,11 +278,11 @@ package struct SettingSearch: Sendable {
             axis.values.contains(setting.text)
         }
         guard isCurrentInSpace,
-            let periodIndex = space.period.values.firstIndex(of: current[0].text)
+            let periodIndex = space.period.values.firstIndex(of: currentPeriod.text)
         else { return nil }
 
         var trials = try neighborTrials(
-            around: periodIndex, others: Array(current.dropFirst()), with: runs)
+            around: periodIndex, others: Array(currentOthers), with: runs)
         guard let index = trials.firstIndex(where: { $0.settings == current }) else { return nil }
 
         // The baseline may have needed more seeds to decide its verdict.
@@ -302,6 +308,9 @@ package struct SettingSearch: Sendable {
             let results = try runs.runs(
                 of: faulty.map { scenarioForRun(number, of: $0) }, measuring: [],
                 isAboutFailureDetection: true)
+
+            // A false positive is a live node that was declared dead. It has no duration if some
+            // nodes never considered it alive again.
             let falsePositives = results.compactMap(\.membershipReport).flatMap(\.falsePositives)
             let isAnyPermanent = falsePositives.contains { $0.duration == nil }
             if isAnyPermanent { return true }
