@@ -13,8 +13,9 @@ import Engine
 /// seeds and one of its combinations. A combination is known to belong to it in three cases:
 ///
 /// - A line with that combination names the sweep.
-/// - The hash of all stored combinations is the sweep's `id`.
-/// - It belongs to a sweep in the same file that has the same options with shorter lists.
+/// - The stored combinations are exactly the sweep's. The outline's `id`, a hash of the sweep's
+///   combinations, shows that.
+/// - It belongs to a smaller sweep in the same file, such as `--topology grid` for the sweep above.
 struct StoredSweep {
     /// The outline in the last line, which has the latest goals.
     private(set) var outline: SweepOutline
@@ -115,7 +116,7 @@ struct StoredSweep {
         }
         let candidates = combinationIndices.union(smallerSweeps.flatMap(\.combinationIndices))
 
-        // If these were all of the sweep's combinations, the id would have matched.
+        // Only a matching `id` may show that all combinations are known, and it has not matched.
         guard candidates.count < outline.combinationCount else { return }
 
         // The same options name other combinations once an input file has been edited.
@@ -125,13 +126,12 @@ struct StoredSweep {
         combinationIndices = candidates
     }
 
-    /// Returns true if the sweep has taken over the runs of `other`, and not made them all again.
-    /// No sweep continues itself.
+    /// Returns true if all runs of `other` belong to this sweep too, and it has kept at least one
+    /// of them without writing a line of its own for it. So no sweep continues itself.
     fileprivate func continues(_ other: StoredSweep) -> Bool {
         let otherRuns = other.ownRuns.keys
         guard otherRuns.allSatisfy(includes) else { return false }
-        let hasRepeatedAll = otherRuns.allSatisfy(ownRuns.keys.contains)
-        return !hasRepeatedAll
+        return otherRuns.contains { !ownRuns.keys.contains($0) }
     }
 }
 

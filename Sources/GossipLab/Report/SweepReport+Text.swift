@@ -13,7 +13,8 @@ import Text
 ///     seeds        2 for each, from 42 to 43
 ///
 /// Warnings follow these two lines. Their word "front" means the Pareto front: the combinations
-/// that no other beats on both axes of the chart.
+/// that no other beats on both axes of the chart. These are the latency and the messages per
+/// operation, unless the user or the kind of runs has given the report other axes, `chosenAxes`.
 extension SweepReport {
     /// The width of a report on standard output, in characters.
     static var outputColumnCount: Int {
@@ -49,9 +50,13 @@ extension SweepReport {
 
     private var hasTradeOffChart: Bool {
         if hasClients {
-            // A single value has no trade-off between latency and messages per operation.
+            // Runs that end at convergence spread a single value, which has no trade-off between
+            // latency and messages per operation.
             return chosenAxes != nil || !endsAtConvergence
         }
+
+        // Without clients, `axesWithoutClients` are the default. They get a chart only if x is an
+        // option; all other axes get one.
         let hasOptionOnXAxis = axes.x.metric.subject == .settings
         return hasOptionOnXAxis || axes != axesWithoutClients
     }
@@ -107,7 +112,8 @@ extension SweepReport {
     private func exclusionsFromFront(among runs: [RunOutcome]) -> [Fact] {
         var facts: [Fact] = []
 
-        // This has no name, because it continues the fact about runs that ended early.
+        // A value has *stopped* if a run ended early while some node lacked it, and no node spread
+        // it any more. This fact has no name, because it continues the one about such runs.
         if runs.contains(where: \.hasStoppedValues) {
             facts.append(Fact("", "combinations with such a value are not on the front"))
         }

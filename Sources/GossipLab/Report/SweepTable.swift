@@ -14,6 +14,10 @@ import Text
 ///
 /// This type chooses the rows, lays them out, and writes the notes; `SweepColumns` fills the cells.
 /// Rows that differ only in the numeric option along which the chart draws lines form a *series*.
+///
+/// The front is judged on the two axes of the chart. The standard axes are the latency and the
+/// messages per operation. *Chosen axes* replace them: the user gives them, as in `--y-axis bytes`,
+/// or they follow from the runs, for example from runs without clients.
 struct SweepTable {
     /// The maximum number of rows. A longer table shows only the Pareto front, or its first rows if
     /// there is no front.
@@ -37,9 +41,10 @@ struct SweepTable {
         self.evaluation = evaluation
         self.isUTF8 = isUTF8
 
-        // A Pareto front across cluster sizes is meaningless: the smallest always wins.
-        let hasFront =
-            report.chosenAxes != nil || (!names.isNodeCountSweep && !report.endsAtConvergence)
+        // The standard axes have no front across cluster sizes, where the smallest always wins, nor
+        // for runs that spread a single value until it converges, which have no trade-off.
+        let hasChosenAxes = report.chosenAxes != nil
+        let hasFront = hasChosenAxes || (!names.isNodeCountSweep && !report.endsAtConvergence)
         front = hasFront ? Set(report.paretoFronts(names).joined()) : []
     }
 
@@ -84,7 +89,8 @@ struct SweepTable {
     /// Returns the positions in `rows` after which another series begins; none if the table is
     /// shortened, or if the rows of some series are not together.
     private func rowsBeforeBlankLines(among rows: [SweepReport.Combination]) -> [Int] {
-        guard names.lineOption != nil, !isShortened else { return [] }
+        let hasSeries = names.lineOption != nil
+        guard hasSeries, !isShortened else { return [] }
 
         let seriesNames = rows.map { names.seriesName(of: $0) }
         let boundaries = rows.indices.dropLast().filter { seriesNames[$0] != seriesNames[$0 + 1] }
@@ -197,6 +203,7 @@ struct SweepTable {
             notes.append("runs without a lasting partition neither pass nor fail")
         }
 
+        // A cell shows `?` if its verdict has *gaps*: reasons why the runs cannot be judged.
         let notJudged = results.map(\.overallVerdict).first { !$0.gaps.isEmpty }
         if let notJudged, let reason = notJudged.reasons.first {
             notes.append("? \(notJudged.label): \(reason)")

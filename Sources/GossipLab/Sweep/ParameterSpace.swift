@@ -87,14 +87,18 @@ struct ParameterSpace {
             settings = settings.adding(settingsPerValue[index])
         }
 
+        func make(skipsInactive: Bool) throws -> Scenario {
+            try makeScenario(settings, skipsInactive)
+        }
+
         let scenario: Scenario
         var refusal: (any Error)?
         do {
-            scenario = try makeScenario(settings, false)
+            scenario = try make(skipsInactive: false)
         } catch {
             // Leave out options without an effect in this combination; they may matter in other
             // combinations.
-            guard let reduced = try? makeScenario(settings, true) else {
+            guard let reduced = try? make(skipsInactive: true) else {
                 throw locating(error, at: valueIndices)
             }
             scenario = reduced

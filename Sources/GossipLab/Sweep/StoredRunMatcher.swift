@@ -54,7 +54,9 @@ struct StoredRunMatcher {
     ///
     /// 1. The plan has the run's scenario.
     /// 2. The plan has it after adopting the run's legacy models.
-    /// 3. The plan has its counterpart, which differs only in the flags of the plan's models.
+    /// 3. The plan has it after adjusting its legacy flags, the options that select the models. For
+    ///    example, some releases stored `--legacy-memberlist` even for runs without probes, on
+    ///    which it has no effect.
     private mutating func findCombination(of run: RunLine) -> Int? {
         // The plan's combinations all have the first seed.
         let stored = run.scenario.seeded(plan.seeds[0]).asStored
@@ -66,6 +68,8 @@ struct StoredRunMatcher {
 
         let counterpart = plan.legacyModels.counterpart(of: stored, by: release)
         plan.hasRunsInLegacyForm = true
+
+        // If the adjusted flags give another run, that release continued the sweep without a model.
         if counterpart.isDifferent { plan.versionWithoutLegacyModels = run.origin.version }
         return combinationIndices[counterpart.scenario]
     }

@@ -9,7 +9,8 @@ import Search
 /// option can be varied, because the values go through the same parser as those of `run`.
 ///
 /// A sweep that an earlier release has begun continues with the behaviour of that release, its
-/// `legacyModels`. The plan keeps its arguments so that it can be made again with such models.
+/// `legacyModels`. Most models have a flag that selects them, such as `--legacy-memberlist`. The
+/// plan keeps its arguments so that it can be made again with such models.
 struct SweepPlan {
     private static let defaultSeedCount = 10
 
@@ -27,8 +28,8 @@ struct SweepPlan {
     let legacyModels: [LegacyModel]
     /// The version that has continued the file without those models; nil if none has.
     var versionWithoutLegacyModels: String?
-    /// True if the file has runs that match one of the `combinations` only after the flags of the
-    /// `legacyModels` are adjusted.
+    /// True if the file has runs that match one of the `combinations` only after a model's flag is
+    /// set or cleared, for example because their release stored a flag that had no effect.
     var hasRunsInLegacyForm = false
     /// The settings that any value of any option gives.
     let givenSettings: GivenSettings
@@ -60,14 +61,15 @@ struct SweepPlan {
         self.commands = commands
         legacyModels = models
 
-        // The seed is no part of a combination.
+        // 1. The seeds. `--seed` is no axis, because the seed is no part of a combination.
         var axes = try SweepAxis.axes(of: arguments)
         let seedValues = axes.first { $0.option == "--seed" }?.argumentsPerValue ?? []
         axes.removeAll { $0.option == "--seed" }
         let allSeeds = try Self.seeds(from: seedValues, count: seedCount)
         try Self.checkRunCount(of: axes, seedCount: allSeeds.count)
 
-        // Under an earlier model, values that differ today may give the same run.
+        // 2. The combinations, each as its run with the first seed. Under an earlier model, values
+        // that differ today may give the same run.
         let space = try ParameterSpace(axes)
         let found = try space.combinations(mayRepeat: !models.isEmpty) { settings, skipsInactive in
             try settings.firstRun(
@@ -82,12 +84,14 @@ struct SweepPlan {
             challenges[key] = combination.settings.challenge
         }
 
+        // 3. The warnings.
         givenSettings = space.settingsPerAxis.joined().reduce(GivenSettings()) { $0.adding($1) }
         let ineffective =
             commands == nil ? givenSettings.ineffectiveOptionWarnings(in: scenarios) : []
         let ambiguous = space.settingsPerAxis.flatMap { $0.firstAmbiguityWarnings(in: scenarios) }
         warnings = ineffective + ambiguous
 
+        // 4. Only the scenarios tell whether fewer seeds are enough.
         let hasDefaultSeedCount = seedCount == nil && seedValues.count <= 1
         let needsFewSeeds = hasDefaultSeedCount && scenarios.contains(where: Self.hasManyDeliveries)
         seeds = needsFewSeeds ? Array(allSeeds.prefix(Self.fewSeedCount)) : allSeeds
@@ -172,6 +176,7 @@ struct SweepPlan {
         if let commands { allArguments += ["--do", commands] }
 
         // A report cannot tell which runs are missing from a file with runs in a legacy form.
+        // In an outline, a count of 0 means "unknown".
         let combinationCount = hasRunsInLegacyForm ? 0 : combinations.count
         return SweepOutline(
             id: SweepOutline.id(of: combinations), combinationCount: combinationCount,
@@ -199,6 +204,7 @@ struct SweepPlan {
         }
 
         // A stored sweep is this sweep if the models of its first combination give us its ID.
+        // `.current` limits the models to those that a run of any release may have.
         for sweep in collection.namedSweeps {
             guard let firstIndex = sweep.combinationIndices.min() else { continue }
             let stored = collection.combinations[firstIndex]

@@ -7,6 +7,9 @@ import Formats
 /// It joins the `plan` with the runs that are already stored, in `--output` or in the files of
 /// `--skip`. With `--shard 3/20`, `sweep` has only that part of the plan's runs, so an index in
 /// `sweep` need not be the run's index in `plan`.
+///
+/// Stored runs may come from an earlier release. The plan then adopts that release's behaviour, its
+/// legacy *models*, such as `--legacy-memberlist`, so that old and new runs are comparable.
 struct SweepWork {
     /// The plan, with the models that its file was begun with.
     let plan: SweepPlan
@@ -14,13 +17,14 @@ struct SweepWork {
     let file: SweepFile?
     /// The runs of this command, with the outcomes of those that are complete.
     var sweep: Sweep
-    /// Returns the job of the run with an index in `sweep`.
+    /// Returns the *job* of the run with an index in `sweep`: the run's place in the whole sweep,
+    /// which is stored with its results.
     let jobForRun: @Sendable (Int) -> SweepJob
     /// `origins[i]` is the program that has made, or will make, run i of `sweep`.
     private let origins: [Provenance]
-    /// True if some runs were stored with other goals or axes, and the answer will come from
-    /// `gossip-lab report`, which takes them from the stored runs.
-    private let hasOtherGoals: Bool
+    /// True if some runs were stored with other *criteria*, the goals and the chart's axes, and the
+    /// answer will come from `gossip-lab report`, which takes the criteria from the stored runs.
+    private let hasOtherCriteria: Bool
     /// The file that has given the plan its models; nil if those of `--skip` have.
     private let pathWithModels: String?
 
@@ -28,13 +32,9 @@ struct SweepWork {
     /// of `--skip` count as made, and those files are never changed.
     init(_ command: SweepCommand, plan typedPlan: SweepPlan) throws {
         let outputPath = Self.outputPath(of: command)
+        let skipped = try Self.readSkipFiles(of: command, except: outputPath)
 
-        // A pattern for the other files may match the output, too.
-        let output = outputPath.map(FileIdentity.init(path:))
-        let skipPaths = command.skip.filter { FileIdentity(path: $0) != output }
-        let skipped = try RunCollection(reading: skipPaths)
-
-        // The skipped files, and then the output, may each add earlier models to the plan.
+        // 1. Settle the plan. The skipped files, and then the output, may each add models to it.
         let planOfSkipped = typedPlan.withLegacyModels(ofSweepIn: skipped)
         let use: LineFile.Use = command.listJobs ? .reading : .appending
         let file = try outputPath.map { try SweepFile(path: $0, plan: planOfSkipped, for: use) }
@@ -43,12 +43,14 @@ struct SweepWork {
         self.plan = plan
         pathWithModels = planOfSkipped.legacyModels.isEmpty ? outputPath : nil
 
+        // 2. Pick this command's runs from the plan.
         let criteria = command.axes.criteriaText
         let planIndices = plan.indices(in: command.shard)
         let jobInPlan = plan.jobFactory(comparing: criteria, in: command.shard)
         jobForRun = { jobInPlan(planIndices[$0]) }
-
         let runs = planIndices.map { plan[$0] }
+
+        // 3. Find their stored results. The outline, which identifies the sweep, is in every job.
         let skippedRuns = SkippedRuns(skipped, outline: jobInPlan(0).outline)
         let storedRuns = zip(planIndices, runs).map { index, run -> StoredRun? in
             if let own = file?.storedRuns[index] { return own }
@@ -58,7 +60,7 @@ struct SweepWork {
         origins = storedRuns.map { $0?.origin ?? .current }
 
         let leavesAnswerToReport = command.shard != nil || command.listJobs
-        hasOtherGoals =
+        hasOtherCriteria =
             leavesAnswerToReport && Self.hasCriteria(otherThan: criteria, in: storedRuns)
     }
 
@@ -67,6 +69,15 @@ struct SweepWork {
         guard let path = command.output else { return nil }
         if command.listJobs, !LineFile.exists(at: path) { return nil }
         return path
+    }
+
+    /// Reads the files of `--skip`, without the output, which a pattern for them may match too.
+    private static func readSkipFiles(
+        of command: SweepCommand, except outputPath: String?
+    ) throws -> RunCollection {
+        let output = outputPath.map(FileIdentity.init(path:))
+        let paths = command.skip.filter { FileIdentity(path: $0) != output }
+        return try RunCollection(reading: paths)
     }
 
     private static func hasCriteria(otherThan criteria: SweepCriteriaText, in runs: [StoredRun?])
@@ -88,7 +99,7 @@ struct SweepWork {
         if !missingIndices.isEmpty, let correction {
             warnings.append("\(correction) in the new runs")
         }
-        if hasOtherGoals {
+        if hasOtherCriteria {
             warnings.append(
                 "the stored runs keep their own goals and axes: give yours to 'gossip-lab report'")
         }

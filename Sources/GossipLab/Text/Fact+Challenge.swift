@@ -12,10 +12,15 @@ extension Fact {
 
     /// Creates the command that tests the nodes of `scenario` both with and without partitions; nil
     /// unless `result` lacks one of those runs.
+    ///
+    ///     whole test   gossip-lab test --challenge 3d --must-pass --protocol hub -- …
     init?(testCommandCompleting result: ChallengeResult?, of scenario: Scenario, preset: String?) {
         guard let result else { return nil }
-        let lacksRun = result.proviso != nil || result.overallVerdict.gaps == [.faults]
-        guard lacksRun else { return nil }
+
+        // The proviso of a pass is "without partitions". A gap is a reason why a run is not judged,
+        // here that it has faults, and the limits are for runs without any.
+        let lacksRunWithPartitions = result.proviso != nil
+        guard lacksRunWithPartitions || result.overallVerdict.gaps == [.faults] else { return nil }
 
         // The nodes' options describe only the design: the protocol and the topology.
         let preset = preset ?? NamedScenario.maelstromGrid.name

@@ -7,8 +7,14 @@ extension Scenario {
     /// The shell command that runs the scenario once.
     var command: String { command(extraOptions: []) }
 
-    /// Returns the shell command `gossip-lab name` with `options`, followed by those of the
-    /// scenario, or by its differences from a `preset`. It names the `challenge` of the run.
+    /// Returns the shell command `gossip-lab name` with `options`, followed by the scenario in one
+    /// of two forms. Both name the `challenge` of the run.
+    ///
+    /// - The *long form* lists the scenario's options.
+    /// - The *short form* has only the differences from a preset or from the defaults. It is tried
+    ///   for a `preset`, a `challenge` or an endless script, but not every scenario has one.
+    ///
+    /// A script, the run's timed commands, comes last: `--do 'kill n3@5s end@9s'`.
     func command(
         _ name: String = "run", extraOptions options: [String], preset: String? = nil,
         challenge: BroadcastChallenge? = nil
@@ -16,25 +22,27 @@ extension Scenario {
         let run = PlannedRun(self)
         let isEndless = script != nil && workload.timeLimit == nil
 
-        // The short form has only the differences from a preset or from the defaults.
         var shortArguments: [String]?
         if preset != nil || challenge != nil || isEndless {
             shortArguments = run.scenarioWithoutScript.shortestArguments(
                 preset: preset, challenge: challenge)
         }
-        let isShort = shortArguments != nil
+        let isLongForm = shortArguments == nil
 
         var words = usualSpelling(of: shortArguments ?? arguments(in: challenge))
         if !words.contains("--seed") { words += ["--seed", "\(seed)"] }
 
         if let script {
             // Without a preset, '--do' would begin with the dashboard's defaults.
-            if !isShort, challenge == nil {
+            if isLongForm, challenge == nil {
                 words += ["--preset", NamedScenario.maelstromGrid.name]
             }
 
+            // The script may need words before it: `version=0.14.0`, or `endless`, which lifts the
+            // time limit of a preset. The short form of an endless run has no limit to lift.
+            let mustLiftTimeLimit = isEndless && isLongForm
             let prefix = run.linePrefixWords(
-                hasEnd: script.end != nil, isEndless: isEndless && !isShort)
+                hasEnd: script.end != nil, isEndless: mustLiftTimeLimit)
             words += ["--do", (prefix + script.lines).joined(separator: " ")]
         }
 

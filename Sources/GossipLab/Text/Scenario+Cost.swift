@@ -53,7 +53,7 @@ extension Scenario {
     /// The largest cluster for which a run with many suspects takes only seconds.
     private static let maxNodesWithoutRemark = 500
 
-    /// The number of retries over one link from which they take seconds.
+    /// With more retries than this over one link, simulating them takes seconds.
     private static let maxRetriesWithoutRemark = 50_000.0
 
     /// A warning if the run's cost is quadratic; otherwise nil.
@@ -110,6 +110,7 @@ extension Scenario {
         else { return nil }
 
         // Estimate the longest outage. A fault of a command is taken to last for the whole run.
+        // A random fault, which the nemesis causes, lasts up to twice the mean interval.
         var outages = faults.map { ($0.end ?? timeLimit) - $0.start }
         if !nemesis.families.isEmpty { outages.append(min(timeLimit, nemesis.interval * 2)) }
         if !scriptedFaults.isEmpty { outages.append(timeLimit) }

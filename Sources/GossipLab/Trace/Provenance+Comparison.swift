@@ -22,13 +22,16 @@ extension Provenance {
     /// Returns `new` reshaped to the members of `stored`, a JSON object of this origin. The result
     /// equals `stored` if the runs agree in everything that can be compared.
     func comparableJSON(from new: JSONValue, like stored: String) -> JSONValue {
-        // Builds that name the same version have written reports without these members.
+        // Today's reports need no reshaping. But the version alone does not identify them: some
+        // builds with the same version number wrote reports without these members.
         let laterKeys = ["duplicates-per-node", "until-95-percent-of-nodes", "by-outcome"]
         let hasCurrentShape =
             self == .current && laterKeys.allSatisfy { stored.contains("\"\($0)\":") }
         if hasCurrentShape { return new }
 
         guard let storedJSON = try? JSONValue(parsing: Array(stored.utf8)[...]) else { return new }
+
+        // Some figures have been corrected since the stored release, and so may differ.
         let correctedKeys = ReportCorrection.keys(in: storedJSON, differingFrom: new)
         return storedJSON.updated(with: new, except: ignoredKeys.union(correctedKeys))
     }
@@ -45,8 +48,11 @@ extension Provenance {
         return Array("\(storedJSON.updated(with: newJSON, except: exceptions))\n".utf8)
     }
 
-    /// The members that may differ for the same run: another engine may compute digests
-    /// differently, count other events, or need fewer words in its commands.
+    /// The members that may differ for the same run. Besides `version` and `engine`, these are:
+    ///
+    /// - `do`, the timed commands, for which another engine may need fewer words.
+    /// - `digest`, if that engine computes digests differently.
+    /// - `events`, their number, if that engine gives other events.
     var ignoredKeys: Set<String> {
         if engine == .current { return ["version", "engine"] }
         if engine.hasSameDigests(as: .current) { return ["version", "engine", "do"] }

@@ -26,8 +26,9 @@ struct TraceFile: ~Copyable {
     let scenario: Scenario
     /// The program that wrote the trace.
     let origin: Provenance
-    /// The advice for a wrong file, with the command that writes it again.
-    private let advice: String
+    /// The advice for a wrong file, unless `mismatchCause` has a better one: the command that
+    /// writes it again or, for an engine with other events, the version that repeats it.
+    private let generalAdvice: String
     private var lines: NumberedLines
     /// The version of Python that ran the protocol file; nil if the trace names none.
     private let python: String?
@@ -55,7 +56,8 @@ struct TraceFile: ~Copyable {
         var lines = try NumberedLines(path: path)
         let first = try lines.readFirstEntry()
         var file = try TraceFile(first, followedBy: lines)
-        return try file.verify(while: { _ in !ProgressLine.isInterrupted }) != nil
+        let result = try file.verify(while: { _ in !ProgressLine.isInterrupted })
+        return result != nil
     }
 
     // MARK: The head
@@ -69,19 +71,21 @@ struct TraceFile: ~Copyable {
 
         let outputOption = lines.path == "-" ? [] : ["--output", lines.path]
         let command = head.scenario.command("trace", extraOptions: outputOption)
-        let advice = "write the trace again with '\(command)'"
+        let rewriteAdvice = "write the trace again with '\(command)'"
 
+        // The head is verified like any other line: it must be what `trace` writes for the scenario
+        // that was parsed from it.
         let newHead = Array(NDJSONTrace(head.scenario, python: head.python).header.utf8)
         let expected = origin.comparableLine(from: newHead, like: first, except: origin.ignoredKeys)
-        try lines.check(first, is: expected, advice: advice)
+        try lines.check(first, is: expected, advice: rewriteAdvice)
 
-        self.init(lines, head: head, advice: advice)
+        self.init(lines, head: head, rewriteAdvice: rewriteAdvice)
     }
 
-    private init(_ lines: consuming NumberedLines, head: Head, advice: String) {
+    private init(_ lines: consuming NumberedLines, head: Head, rewriteAdvice: String) {
         scenario = head.scenario
         origin = head.origin
-        self.advice = head.origin.engineMismatchCause?.advice ?? advice
+        generalAdvice = head.origin.engineMismatchCause?.advice ?? rewriteAdvice
         self.lines = lines
         python = head.python
         mismatchCause = head.origin.mismatchCause(in: head.scenario)
@@ -151,10 +155,12 @@ struct TraceFile: ~Copyable {
         }
 
         try checkNext(is: Array(encoder.footer(of: run).utf8), except: origin.ignoredKeys)
-        if try lines.next(maxLength: 0) != nil {
+
+        let hasExtraLine = try lines.next(maxLength: 0) != nil
+        if hasExtraLine {
             throw lines.failure(
                 "it comes after the end of the trace",
-                advice: "delete it and what follows, or \(advice)")
+                advice: "delete it and what follows, or \(generalAdvice)")
         }
         return (run.eventCount, run.digest)
     }
@@ -188,7 +194,7 @@ struct TraceFile: ~Copyable {
         // A line of this version must match byte for byte, so no more than that is read.
         let isCurrent = origin == .current
         guard let line = try isCurrent ? lines.next(maxLength: newLine.count) : lines.next() else {
-            throw missingEnd(advice)
+            throw missingEnd(advice: generalAdvice)
         }
 
         let expected =
@@ -196,10 +202,10 @@ struct TraceFile: ~Copyable {
             ? newLine : origin.comparableLine(from: newLine, like: line, except: exceptions)
         try lines.check(
             line, is: expected, cause: mismatchCause?.reason,
-            advice: mismatchCause?.advice ?? advice)
+            advice: mismatchCause?.advice ?? generalAdvice)
     }
 
-    private func missingEnd(_ advice: String) -> InputFailure {
+    private func missingEnd(advice: String) -> InputFailure {
         InputFailure(
             "'\(lines.path)' ends after line \(lines.lineNumber), and its trace does not: \(advice)."
         )
@@ -217,7 +223,9 @@ struct TraceFile: ~Copyable {
         var reader = TraceReader(
             nodeNames: (0..<scenario.nodeCount).map { "\(NodeID($0))" }, scenario: scenario)
         while shouldContinue(lines.lineNumber) {
-            guard let line = try lines.next() else { throw missingEnd(Self.malformedFileAdvice) }
+            guard let line = try lines.next() else {
+                throw missingEnd(advice: Self.malformedFileAdvice)
+            }
             do {
                 let json = try JSONValue(parsing: line.bytes[...])
                 if json.value(at: "event") == "end" { return }
