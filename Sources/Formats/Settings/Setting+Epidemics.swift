@@ -68,9 +68,7 @@ extension Setting {
             set: { $0.broadcastProtocol.antiEntropy?.hasStrictRounds = $1 },
             inactivity: { scenario in
                 guard scenario.broadcastProtocol.antiEntropy == nil else { return nil }
-                return Inactivity(
-                    reason: "no anti-entropy",
-                    advice: "needs anti-entropy: add '--gossip-mode push'.")
+                return noAntiEntropy
             }),
     ]
 

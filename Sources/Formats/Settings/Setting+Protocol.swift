@@ -246,6 +246,6 @@ extension Setting {
                 + "'--round-interval': leave one out.")
     }
 
-    private static let noAntiEntropy = Inactivity(
+    static let noAntiEntropy = Inactivity(
         reason: "no anti-entropy", advice: "needs anti-entropy: add '--gossip-mode push'.")
 }
