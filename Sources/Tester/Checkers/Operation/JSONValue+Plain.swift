@@ -24,6 +24,12 @@ extension JSONValue {
         guard case .number(let number) = self else { return nil }
         return number.integer ?? Double(number.text).flatMap { Int(exactly: $0) }
     }
+
+    /// Returns the strings in the array under `key`, as in `"nodes":["n0","n1"]`; none if there is
+    /// no such array.
+    package func stringElements(at key: String) -> [String] {
+        value(at: key)?.arrayOrEmpty.compactMap(\.string) ?? []
+    }
 }
 
 extension JSONObject {

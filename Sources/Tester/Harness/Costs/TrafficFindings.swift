@@ -81,8 +81,8 @@ extension TrafficFindings {
         }
 
         hasHiddenValues = json.value(at: "hidden-values") == .bool(true)
-        advice = json.value(at: "advice")?.arrayOrEmpty.compactMap(\.string) ?? []
-        valueFields = json.value(at: "value-fields")?.arrayOrEmpty.compactMap(\.string) ?? []
+        advice = json.stringElements(at: "advice")
+        valueFields = json.stringElements(at: "value-fields")
         if case .number(let cost) = json.value(at: "predicted-msgs-per-op") {
             predictedCost = Double(cost.text)
         }

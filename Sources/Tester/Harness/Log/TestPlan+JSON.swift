@@ -96,11 +96,3 @@ extension TestPlan {
         if !keys.isEmpty { valueKeys = Set(keys) }
     }
 }
-
-extension JSONValue {
-    /// Returns the strings in the array under `key`, as in `"nodes":["n0","n1"]`; none if a log
-    /// lacks that array.
-    func stringElements(at key: String) -> [String] {
-        value(at: key)?.arrayOrEmpty.compactMap(\.string) ?? []
-    }
-}
