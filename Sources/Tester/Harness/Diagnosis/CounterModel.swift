@@ -169,8 +169,7 @@ private struct EntryCollector {
 
         case .object(let object):
             let nearestOwner = firstNodeName(in: object.members.lazy.map(\.value)) ?? owner
-            for member in object.members where member.key != "msg_id" && member.key != "in_reply_to"
-            {
+            for member in object.members where !JSONObject.isMessageID(member.key) {
                 if nodeNames.contains(member.key) {
                     collect(from: member.value, field: field, owner: member.key)
                 } else {

@@ -196,7 +196,7 @@ extension TrafficLog.Message {
     /// The runs of digits in the values of the body, without message IDs. O(length).
     var digitRuns: Set<String> {
         var runs: Set<String> = []
-        for member in body.members where member.key != "msg_id" && member.key != "in_reply_to" {
+        for member in body.members where !JSONObject.isMessageID(member.key) {
             runs.formUnion("\(member.value)".digitRuns)
         }
         return runs

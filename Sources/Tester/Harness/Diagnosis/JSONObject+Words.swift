@@ -27,7 +27,7 @@ extension JSONObject {
 
     /// The values of the fields that make up the content, as text.
     private var fieldTexts: [String] {
-        let content = members.filter { !["type", "msg_id", "in_reply_to"].contains($0.key) }
+        let content = members.filter { !Self.isReserved($0.key) }
         return content.map { field in
             let text = Self.text(of: field.value)
             return text.count > Self.maxFieldLength ? text.prefix(Self.maxFieldLength) + "…" : text
@@ -45,6 +45,16 @@ extension JSONObject {
         let stepTexts = steps.map { $0.arrayOrEmpty.map(\.plainText).joined(separator: " ") }
         return stepTexts.joined(separator: ", ")
     }
+}
+
+// MARK: - Keys that are not content
+
+extension JSONObject {
+    /// Returns true for a key that Maelstrom's protocol defines for all bodies.
+    static func isReserved(_ key: String) -> Bool { key == "type" || isMessageID(key) }
+
+    /// Returns true for a key whose value is the ID of a message.
+    static func isMessageID(_ key: String) -> Bool { key == "msg_id" || key == "in_reply_to" }
 }
 
 // MARK: - Other words for reports

@@ -33,7 +33,7 @@ struct NumberFinder: Sendable {
     /// a list have the same key.
     func places(in body: JSONObject) -> [Place] {
         var places: [Place] = []
-        for member in body.members where !Self.isReserved(member.key) {
+        for member in body.members where !JSONObject.isReserved(member.key) {
             collect(member.value, at: [body.type, member.key], into: &places)
         }
         return places.filter { !$0.numbers.isEmpty }
@@ -76,11 +76,6 @@ struct NumberFinder: Sendable {
     /// Returns true for a key that looks like data rather than a field's name: `n1` or `batch-7`.
     private func isVariable(_ key: String) -> Bool {
         nodeNames.contains(key) || key.contains(where: \.isNumber)
-    }
-
-    /// Returns true for a key that Maelstrom's protocol defines for all bodies.
-    private static func isReserved(_ key: String) -> Bool {
-        key == "type" || key == "msg_id" || key == "in_reply_to"
     }
 
     private static func isListPunctuation(_ byte: UInt8) -> Bool { "[], ".utf8.contains(byte) }
