@@ -33,8 +33,7 @@ package struct MessageReader: Sendable {
         audit = TrafficAudit(plan)
         nodeNames = plan.nodeNames
         // The plan may have keys from `--value-keys`, even if the workload has no values.
-        let spreadsValues = !plan.workload.valueKeys.isEmpty
-        valueKeys = spreadsValues ? plan.valueKeys : []
+        valueKeys = plan.workload.spreadsValues ? plan.valueKeys : []
         decoder = fields.isEmpty ? nil : FieldDecoder(fields, nodeNames: plan.nodeNames)
         givenValues = Array(repeating: ValueSet(), count: plan.addresses.count)
     }

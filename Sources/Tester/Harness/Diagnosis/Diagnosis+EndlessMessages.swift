@@ -57,7 +57,7 @@ extension Diagnosis {
     ///   cause both.
     func findForwardingLoop() -> Mistake? {
         // Cheap tests come before the flow of values, since this rule is tried on valid runs.
-        guard !workload.valueKeys.isEmpty, let copies = retransmission?.copies,
+        guard workload.spreadsValues, let copies = retransmission?.copies,
             copies.count >= Self.minCopiesInLoop, let flow = valueFlow
         else { return nil }
 

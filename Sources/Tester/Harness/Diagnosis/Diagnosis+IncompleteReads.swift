@@ -16,9 +16,6 @@ extension Diagnosis {
         var node: String { read.node }
     }
 
-    /// True for a set workload. No other has keys under which messages carry values.
-    private var spreadsValues: Bool { !workload.valueKeys.isEmpty }
-
     /// The successful reads of a node, in order.
     func successfulReads(of node: String) -> [CompletedCall] {
         completedCalls("read", by: node).filter(\.answer.isOk)
@@ -26,7 +23,7 @@ extension Diagnosis {
 
     /// Returns the flow of values; nil for other workloads, or if the traffic log is incomplete.
     func traceValueFlow() -> ValueFlow? {
-        guard spreadsValues, trafficLog.isComplete else { return nil }
+        guard workload.spreadsValues, trafficLog.isComplete else { return nil }
 
         var shownValuesByNode: [String: ValueSet] = [:]
         for node in nodeNames {
@@ -42,7 +39,9 @@ extension Diagnosis {
 
     /// Returns the final reads that lack a value which was lost, or which another final read shows.
     func findIncompleteReads() -> [IncompleteRead] {
-        guard spreadsValues, let start = trafficLog.timing.finalReadsStart else { return [] }
+        guard workload.spreadsValues, let start = trafficLog.timing.finalReadsStart else {
+            return []
+        }
         let lastReads = nodeNames.compactMap { successfulReads(of: $0).last }
         let finalReads = lastReads.filter { $0.request.sentAt >= start }
 

@@ -30,8 +30,6 @@ package struct EventTranscriber: Sendable {
     private var exitedNodes = NodeSet()
     private var reader: MessageReader
 
-    private var spreadsValues: Bool { !workload.valueKeys.isEmpty }
-
     /// Creates the transcript of a new run, or of the finished run in the log at `path`.
     package init(_ plan: TestPlan, loggedAt path: String? = nil) {
         workload = plan.workload
@@ -68,7 +66,7 @@ package struct EventTranscriber: Sendable {
     /// Returns a summary of an event's message, such as `write "n" 3` or `error 20`; nil for
     /// workloads whose messages are shown as values.
     private func summary(of event: RunEvent, text: [UInt8]?, _ message: ClientMessage?) -> String? {
-        if spreadsValues { return nil }
+        if workload.spreadsValues { return nil }
 
         switch (event, message) {
         case (.invoked, .request(let body, _)?):
@@ -176,7 +174,7 @@ package struct EventTranscriber: Sendable {
         in reply: JSONObject, to operation: ClientOperation
     ) -> Recording.Answer? {
         if workload.hasKeys { return nil }
-        if !spreadsValues { return reply["value"]?.integer.map { .number($0) } }
+        if !workload.spreadsValues { return reply["value"]?.integer.map { .number($0) } }
 
         let listed = workload.values(shownBy: reply, to: operation.action)
         let nodeIndex = operation.node.index
@@ -224,7 +222,7 @@ extension TestPlan {
     package var initialRecording: Recording {
         Recording(
             scenario: scenario, names: NodeNames(nodeNames, services: Services.addresses),
-            hasTopology: workload.hasTopology, hasValues: !workload.valueKeys.isEmpty,
+            hasTopology: workload.hasTopology, hasValues: workload.spreadsValues,
             hasKeys: workload.hasKeys)
     }
 }

@@ -21,7 +21,7 @@ struct MessageDiagram {
     /// The number of messages in the whole run, including those that are not drawn.
     private var messageCount = 0
 
-    init(_ plan: TestPlan) { hasValues = !plan.workload.valueKeys.isEmpty }
+    init(_ plan: TestPlan) { hasValues = plan.workload.spreadsValues }
 
     /// Adds an event. `text` is the body of a message between nodes.
     mutating func record(_ entry: TimedEvent, text: [UInt8]?, _ message: ClientMessage?) {

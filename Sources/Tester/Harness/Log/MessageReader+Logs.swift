@@ -13,7 +13,7 @@ extension MessageReader {
     /// Creates the reader for the log at `path`, with the value fields from its last line. A pipe
     /// cannot be read ahead, so it has none.
     package init(_ plan: TestPlan, loggedAt path: String) {
-        let hasValues = !plan.workload.valueKeys.isEmpty
+        let hasValues = plan.workload.spreadsValues
         let mayHaveFields = hasValues && path != "-" && !TextFile.mayBlock(path: path)
 
         // The caller reads the whole log, and reports what is wrong with it.

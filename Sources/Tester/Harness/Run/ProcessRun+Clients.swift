@@ -185,7 +185,7 @@ extension ProcessRun {
     ///
     ///     {"src":"n0","dest":"c3","body":{"type":"read_ok","in_reply_to":7,"messages":[0,1,2,…]}}
     func receiveLongReadReply(_ line: ArraySlice<UInt8>, from nodeIndex: Int) -> Bool {
-        let canUseFastPath = !plan.workload.valueKeys.isEmpty && !plan.reportsClientMessages
+        let canUseFastPath = plan.workload.spreadsValues && !plan.reportsClientMessages
         guard canUseFastPath, line.count <= maxReplyLength else { return false }
 
         // 1. With its list emptied, the line is a message from this node to a client.

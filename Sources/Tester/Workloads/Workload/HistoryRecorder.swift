@@ -32,9 +32,6 @@ struct HistoryRecorder: Sendable {
     /// The history index of the oldest pending invocation; `entryCount` if there is none.
     var oldestPendingIndex: Int { pending.values.map(\.operation.begin.index).min() ?? entryCount }
 
-    /// True for a workload such as `broadcast`, whose nodes spread a set of values.
-    private var spreadsValues: Bool { !workload.valueKeys.isEmpty }
-
     init(_ workload: any MaelstromWorkload, clientCount: Int) {
         self.workload = workload
         self.clientCount = clientCount
@@ -115,7 +112,7 @@ struct HistoryRecorder: Sendable {
         // Unless a successful reply gives a result, the entry repeats the value of the request.
         var operation = ended.operation
         var result = operation.request
-        if case .values(let readValues, _, _)? = message, spreadsValues {
+        if case .values(let readValues, _, _)? = message, workload.spreadsValues {
             // A read of a set keeps its values compact, because a full list grows with the run.
             operation.compactReadValues = readValues
         } else if outcome == .ok {

@@ -140,6 +140,10 @@ extension MaelstromWorkload {
         let read: JSONObject = ["type": "read"]
         return historyValue(of: reply, to: read).arrayOrEmpty
     }
+
+    /// True for a workload such as `broadcast`, whose nodes spread a set of values.
+    /// No other has keys under which messages carry values.
+    package var spreadsValues: Bool { !valueKeys.isEmpty }
 }
 
 extension JSONValue {
