@@ -9,7 +9,7 @@
 ///
 /// - `String+Layout.swift`: padding, shortening and wrapping, in columns of the terminal.
 /// - `String+Scalars.swift`: searching and splitting by bytes or Unicode scalars.
-/// - `StringProtocol+NameKey.swift`: comparing names however the user spelled them.
+/// - `StringProtocol+NormalizedName.swift`: comparing names however the user spelled them.
 /// - `Int+Text.swift`, `Double+Text.swift`: numbers, such as `1,240 values` or `82.60 %`.
 /// - `Collection+Text.swift`: lists that are cut short, such as `n3 n4 n8 …`.
 /// - `Array+Hash.swift`: a hash that is the same in every process.
