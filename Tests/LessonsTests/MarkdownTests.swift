@@ -80,6 +80,21 @@ import Text
         #expect(Example.mistakes(in: Example.source(Self.flood, source)) == [])
     }
 
+    @Test func `An answer that the text below the choices replaces gets a remark`() throws {
+        let text = """
+            Watch.
+            ### Answer
+            First.
+            ### When?
+            - [ ] soon
+            - [x] after 800 ms `max = 800ms`
+
+            Second.
+            """
+        #expect(
+            try shown(text).remarks == ["8: the text in line 13 replaces this one: join the two"])
+    }
+
     @Test func `Underlined headings are the title and begin chapters`() throws {
         let body = "```gossip\n```\nText.\n\n"
         let lesson = try Lesson("Title\n===\n## One ##\n\(body)Two\n---\n\(body)", name: "a.md")

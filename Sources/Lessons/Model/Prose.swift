@@ -43,7 +43,7 @@ package struct Prose: Hashable, Sendable {
     /// The first line in the lesson; 0 if the text is empty.
     private(set) var line = 0
     /// The warnings to the author about parts of the source that are not shown as on GitHub.
-    private(set) var remarks: [LessonError] = []
+    var remarks: [LessonError] = []
 
     /// The line of the first paragraph with a hard line break; nil if there is none.
     private var firstHardBreakLine: Int?

@@ -49,9 +49,22 @@ extension Chapter {
                 heading, details: body[..<choices.lowerBound], choices: body[choices], fields)
             let belowChoices = body[choices.upperBound...]
             if !belowChoices.isEmpty {
-                explanation = try Prose(belowChoices, sceneNames: sceneNames, in: explanationRoom)
+                try readExplanation(belowChoices: belowChoices, in: explanationRoom)
             }
         }
+    }
+
+    /// Reads the explanation of a question. It replaces the text of an earlier `### Answer`. That
+    /// gets a remark and is no mistake, because released versions play such a lesson.
+    private mutating func readExplanation(belowChoices body: Blocks, in room: Prose.TextAreaSize)
+        throws(LessonError)
+    {
+        let replaced = explanation
+        explanation = try Prose(body, sceneNames: sceneNames, in: room)
+        guard !replaced.isEmpty else { return }
+
+        let remark = "the text in line \(explanation.line) replaces this one: join the two"
+        explanation.remarks.append(LessonError(line: replaced.line, remark))
     }
 
     /// Removes and returns the blocks before the next heading.
