@@ -116,6 +116,10 @@ import Testing
                 == ["A value never reaches some nodes. The time must be at most 3 s."])
     }
 
+    @Test func `A mean time is not called a number`() {
+        #expect(Quantity(Metric.meanDeliveryLatency).noun == "mean delivery latency")
+    }
+
     @Test func `A dropped message is that of the first on its link`() throws {
         let fields =
             Self.ring + "do: broadcast n0@0.3\nchange: drops\ngoal: unreached >= 1\nsolution: -"

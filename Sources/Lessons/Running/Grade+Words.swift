@@ -71,10 +71,11 @@ extension Quantity {
         let isExpression = operands != [self]
         if isExpression { return "value of \(title)" }
         if metric.unit == .bytes { return title.replacing("bytes", with: "traffic") }
+        if metric.isTime { return title }
         if title.hasPrefix("mean ") { return "mean number of " + title.dropFirst("mean ".count) }
 
         let hasPluralWord = metric.title.split(separator: " ").contains { $0.last == "s" }
-        guard hasPluralWord, !metric.isTime else { return title }
+        guard hasPluralWord else { return title }
         return metric.unit == .share ? "share of \(title)" : "number of \(title)"
     }
 
