@@ -80,8 +80,10 @@ package enum GoalText {
 
     /// Returns the usual limits in words; nil for others.
     private static func words(for metric: Metric, atMost limit: Double) -> String? {
-        // The limit of a time is in milliseconds. The cap keeps a huge limit within `Int64`.
-        let time = TimeSpan.microseconds(Int64(min(limit, 1e12) * 1_000)).spaced
+        // The limit of a time is in milliseconds. The limit of a number that a protocol file
+        // records may have any sign and size, so it is clamped to fit `Int64`.
+        let milliseconds = max(-1e12, min(limit, 1e12))
+        let time = TimeSpan.microseconds(Int64(milliseconds * 1_000)).spaced
 
         for share in Quantiles<Int>.shares {
             let percentage = Int((share * 100).rounded())

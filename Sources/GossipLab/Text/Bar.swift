@@ -42,7 +42,8 @@ struct Bar {
     }
 
     private func columnCount(for value: Double) -> Int {
-        let share = min(1, value / highest)
+        // A goal's limit may be negative, and of any size. Its column is then left of the bar.
+        let share = max(-1, min(1, value / highest))
         return Int((share * Double(width)).rounded())
     }
 }

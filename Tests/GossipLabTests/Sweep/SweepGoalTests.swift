@@ -39,6 +39,12 @@ struct SweepGoalTests {
         }
     }
 
+    @Test func `a hugely negative limit can be printed and drawn`() throws {
+        let goal = try #require(try GoalText.parse("x.mean <= -1e300").first)
+        #expect(GoalText.sentence(for: goal) == "x.mean <= -1e300")
+        #expect(Bar(upTo: 4, width: 4, limit: -1e300, isUTF8: false).text(2) == "++  ")
+    }
+
     @Test func `a latency at an instant does not let the lower reach win`() throws {
         let options = "--protocol infect-and-die --fanout 3,12 --rate 10 --time-limit 2"
         let plan = try SweepPlan(arguments: options.shellWords(), seedCount: 1)
