@@ -172,6 +172,13 @@ def test_a_file_races_a_topology(write):
     assert "A: p.py" in output("race", "p.py", "heap", *SHORT, "--seeds", "2")
 
 
+def test_a_race_has_one_setting_for_both_and_another_for_each(write):
+    write(FANOUT)
+    race = ["race", "p.py --set fanout=1", "p.py --set fanout=2", *SHORT, "--runs", "1"]
+    assert run(*race, "--set", "loud=on").stdout.count("--set loud=true") >= 2
+    refusal(*race, "--set", "fanout=4", says=["'--set' is for both"])
+
+
 @pytest.mark.parametrize(
     ("body", "parts"),
     [

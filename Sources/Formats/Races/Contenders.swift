@@ -1,5 +1,6 @@
 import ArgumentParser
 package import Engine
+import Text
 
 /// The scenarios of a race, with the same seed and the same client operations.
 ///
@@ -43,7 +44,7 @@ package struct Contenders: Hashable, Sendable {
         // A run with `--do` begins with the dashboard's defaults.
         let base = commands == nil ? Scenario() : .dashboardBase
         let readers = try Self.readContenders(in: arguments, base: base)
-        try Self.checkCommonOptionsApply(arguments.commonOptions, to: readers)
+        try Self.checkCommonOptionsApply(in: arguments, to: readers)
 
         scenarios = try Self.scenarios(of: readers, in: arguments, commands: commands)
         names = readers.map(\.name)
@@ -95,13 +96,26 @@ package struct Contenders: Hashable, Sendable {
         }
     }
 
-    /// Throws a `ValidationError` if every contender overrides one of the `common` options.
+    /// Throws a `ValidationError` if every contender overrides one of the common options.
     private static func checkCommonOptionsApply(
-        _ common: [RaceArguments.Option], to readers: [ContenderReader]
+        in arguments: RaceArguments, to readers: [ContenderReader]
     ) throws {
-        // Faults add up, so a contender's own do not override the common ones.
-        for option in common.map(\.name) where option != "--fault" {
-            guard readers.allSatisfy({ $0.ownOptions.contains(option) }) else { continue }
+        func isOverridden(_ option: String) -> Bool {
+            switch option {
+            case "--fault":
+                // Faults add up, so a contender's own do not override the common ones.
+                return false
+            case "--set":
+                // `--set a=1` overrides `--set a=2`, but not `--set b=2`.
+                return arguments.commonSettings.assignedNames.contains { name in
+                    readers.allSatisfy { $0.ownSettings.assignedNames.contains(name) }
+                }
+            default:
+                return readers.allSatisfy { $0.ownOptions.contains(option) }
+            }
+        }
+
+        for option in arguments.commonOptions.map(\.name) where isOverridden(option) {
             let all = readers.count == 2 ? "both" : "all"
             throw ValidationError(
                 "'\(option)' is for \(all) contenders, but each has its own: leave it out.")
@@ -180,5 +194,12 @@ package struct Contenders: Hashable, Sendable {
 
     private static func text(of value: SettingValue) -> String {
         value == .absent ? "none" : value.text
+    }
+}
+
+extension GivenSettings {
+    /// The names of the settings that `--set` changes: `fanout` for `--set fanout=4`.
+    fileprivate var assignedNames: [String] {
+        assignments.map { assignment in assignment.prefix { $0 != "=" }.normalizedName }
     }
 }
