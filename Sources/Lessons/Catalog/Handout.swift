@@ -97,18 +97,18 @@ package struct Handout {
 
     /// Removes the front matter and the comments, also those that are written as links to nowhere.
     private mutating func removeComments(of document: MarkdownDocument) {
-        // `[//]: # (a note)`
+        // Of `Push <!-- or pull -->`, the rest `Push` stays.
+        for comment in document.comments {
+            removeLines(comment.lines)
+            lines[comment.lines.lowerBound] = comment.rest
+        }
+
+        // `[//]: # (a note)`. These come second, because the rest of a line may be one.
         let linkToNowhere = #/\[[^\]]+\]: *(#|<>) /#
         let maxSearchedLength = 80
         for number in lines.indices {
             guard let start = lines[number]?.prefix(maxSearchedLength) else { continue }
             if start.starts(with: linkToNowhere) { lines[number] = nil }
-        }
-
-        // Of `Push <!-- or pull -->`, the rest `Push` stays.
-        for comment in document.comments {
-            removeLines(comment.lines)
-            lines[comment.lines.lowerBound] = comment.rest
         }
     }
 
