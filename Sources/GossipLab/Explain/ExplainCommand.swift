@@ -321,11 +321,16 @@ extension ExplainCommand {
         var journey = ValueJourney(of: value, nodeCount: plan.nodeNames.count)
         var reads = LastReads(of: value, nodeCount: plan.nodeNames.count)
         var controlMessageCount = 0
+        var usesServices = false
         let messages = try log.readValues(showing: line) { entry, clientMessage, outcome in
             if case .delivered(let message) = entry.event, outcome == .control,
                 message.content.carries(value)
             {
                 controlMessageCount += 1
+            }
+            // Services, such as `lin-kv`, are numbered after the nodes.
+            if case .sent(let message) = entry.event, message.source.index >= plan.nodeNames.count {
+                usesServices = true
             }
             journey.fold(entry.event, at: entry.instant)
             reads.record(entry, clientMessage, in: plan)
@@ -336,10 +341,11 @@ extension ExplainCommand {
         scenario.broadcastProtocol.rule = .antiEntropyOnly
         scenario.broadcastProtocol.antiEntropy = AntiEntropy(.push, every: .seconds(5), fanout: 1)
 
-        let hasDefaultNames = plan.nodeNames == plan.nodeNames.indices.map { "n\($0)" }
+        let names = usesServices ? plan.addresses : plan.nodeNames
+        let hasDefaultNames = names == names.indices.map { "n\($0)" }
         var explanation = Explanation(
             scenario: scenario, journey: journey, realRunSummary: plan.summary,
-            realNodeNames: hasDefaultNames ? [] : plan.nodeNames, lastReads: reads)
+            realNodeNames: hasDefaultNames ? [] : names, lastReads: reads)
         explanation.isValueHidden = messages.mayHideValue(value)
         explanation.controlMessageCount = controlMessageCount
         explanation.remarks = reads.findings(of: log.record)

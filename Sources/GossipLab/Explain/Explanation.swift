@@ -21,7 +21,7 @@ struct Explanation {
     let journey: ValueJourney
     /// The run in one line; nil for a simulated run of `scenario`.
     var realRunSummary: String?
-    /// The names of real nodes; empty if they are n0, n1 ….
+    /// The names of real nodes, and of services if they use any; empty if they are n0, n1 ….
     var realNodeNames: [String] = []
     /// The last reads of real nodes; nil for a simulated run, in which a node keeps what it gets.
     var lastReads: LastReads?

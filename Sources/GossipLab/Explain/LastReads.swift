@@ -49,6 +49,8 @@ struct LastReads {
             reads[operation.node.index] = Read(
                 askedAt: askedAt, showsValue: showsValue(message, in: run))
         case .sent(let peerMessage) where peerMessage.content.carries(value):
+            // A service, such as `lin-kv`, is numbered after the nodes, and has no last read.
+            guard reads.indices.contains(peerMessage.source.index) else { return }
             latestSendings[peerMessage.destination] = Sending(
                 sender: peerMessage.source, sentAt: entry.instant)
         case .timedOut(let operation), .failed(let operation, _):

@@ -21,15 +21,22 @@ extension ValueJourney {
             carrier.departure = departures.sendCarrier(message, under: scenario.broadcastProtocol)
         }
         carriers.countSent(carrier)
-        nodes[carrier.destination.index].underWayCount += 1
+        countUnderWay(1, to: carrier.destination)
         creditSender(of: carrier)
+    }
+
+    /// Adds `change` to the number of carriers in flight to `receiver`, if that is a node.
+    @inline(__always)
+    private mutating func countUnderWay(_ change: Int, to receiver: NodeID) {
+        if isNode(receiver) { nodes[receiver.index].underWayCount += change }
     }
 
     /// Counts `carrier` in its sender's latest *learning*: the event in which that node got the
     /// value. A node has several learnings if it loses the value in a crash and gets it again.
     @inline(__always)
     private mutating func creditSender(of carrier: Carrier) {
-        guard let index = nodes[carrier.source.index].latestLearningIndex else { return }
+        guard isNode(carrier.source), let index = nodes[carrier.source.index].latestLearningIndex
+        else { return }
         learnings[index].sentCount += 1
     }
 
@@ -48,7 +55,7 @@ extension ValueJourney {
     mutating func recordDuplication(of message: Message) {
         guard message.content.carries(value) else { return }
         carriers.duplicateCount += 1
-        nodes[message.destination.index].underWayCount += 1
+        countUnderWay(1, to: message.destination)
         duplicates.append(message.number)
     }
 
@@ -59,7 +66,7 @@ extension ValueJourney {
 
         guard message.content.carries(value) else { return }
         carriers.deliveredCount += 1
-        nodes[message.destination.index].underWayCount -= 1
+        countUnderWay(-1, to: message.destination)
         latestCarrier = endFlight(of: message)
     }
 
@@ -69,6 +76,8 @@ extension ValueJourney {
     /// together. If the value is among them, this *forerunner* may explain its delay.
     @inline(__always)
     private mutating func recordIfFirstAtThisInstant(_ message: Message) {
+        guard isNode(message.destination) else { return }
+
         let receiver = message.destination.index
         let isFirst = nodes[receiver].possibleForerunner?.at != now
         guard isFirst else { return }
@@ -82,8 +91,8 @@ extension ValueJourney {
         guard message.content.carries(value) else { return }
         let carrier = endFlight(of: message)
         carriers.countDropped(reason)
-        nodes[carrier.destination.index].underWayCount -= 1
-        if !isHeld(by: carrier.destination) {
+        countUnderWay(-1, to: carrier.destination)
+        if isNode(carrier.destination), !isHeld(by: carrier.destination) {
             mishaps.append(Mishap(carrier: carrier, reason: reason, at: now))
         }
     }

@@ -25,6 +25,11 @@ extension ValueJourney {
         let source: NodeID
     }
 
+    /// Returns false for a service that real nodes call, such as the key-value store `lin-kv`.
+    /// Services are numbered after the nodes. They hold no values, and have no `NodeRecord`.
+    @inline(__always)
+    func isNode(_ address: NodeID) -> Bool { address.index < nodes.count }
+
     // MARK: Learning the value
 
     /// Records that `node` has learned the value: from the node `source` or, if that is nil, from
@@ -57,7 +62,7 @@ extension ValueJourney {
     /// Returns the index of the last learning of `node` at or before `instant`. A node has several
     /// learnings if it loses the value in a crash and learns it again.
     private func learningIndex(of node: NodeID, asOf instant: Instant) -> Int? {
-        guard let latest = nodes[node.index].latestLearningIndex else { return nil }
+        guard isNode(node), let latest = nodes[node.index].latestLearningIndex else { return nil }
         if learnings[latest].at <= instant { return latest }
         return learnings[..<latest].lastIndex { $0.node == node && $0.at <= instant }
     }
