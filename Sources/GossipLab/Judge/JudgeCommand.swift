@@ -148,6 +148,11 @@ struct JudgeCommand: ParsableCommand {
     private func judgeEachLine(of file: inout HistoryFile, models: [ConsistencyModel]?) throws
         -> Validity
     {
+        if let explain {
+            StandardError.writeLine(
+                "Note: '--explain \(explain)' has no effect on a file with a history in each line.")
+        }
+
         var options = WorkloadOptions()
         setRules(of: &options, models: models ?? ConsistencyModel.commonModels)
 
