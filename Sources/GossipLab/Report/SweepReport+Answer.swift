@@ -64,7 +64,10 @@ extension SweepReport {
         if endsAtConvergence { return [] }
 
         guard let fastest = front.first, let cheapest = front.last else {
-            return [Fact("front", "empty: no combination has only valid runs")]
+            let reason =
+                combinations.contains(where: \.isValid)
+                ? "the valid combinations cannot be compared" : "no combination has only valid runs"
+            return [Fact("front", "empty: \(reason)")]
         }
         return [
             Fact("fastest", description(of: combinations[fastest], names)),

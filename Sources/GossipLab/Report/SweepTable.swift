@@ -149,8 +149,12 @@ struct SweepTable {
             return "* the Pareto front, \(front.count) of \(total): \(frontDefinition)"
         }
 
-        let isFrontExpected = !names.isNodeCountSweep && report.chosenAxes == nil
-        let reason = isFrontExpected ? ": none is valid in all runs, so there is no front" : ""
+        let isFrontExpected =
+            report.chosenAxes == nil && !names.isNodeCountSweep && !report.endsAtConvergence
+        let isNoneValid = !report.combinations.contains(where: \.isValid)
+        let reason =
+            isFrontExpected && isNoneValid
+            ? ": none is valid in all runs, so there is no front" : ""
         return "the first \(Self.maxRows) of \(total)\(reason)"
     }
 
