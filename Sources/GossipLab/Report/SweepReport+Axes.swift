@@ -163,7 +163,7 @@ extension Metric {
     fileprivate var isCost: Bool {
         let isOption = subject == .settings
         let isArbitraryNumber = unit == .real
-        let isReach = name.hasPrefix("reached")
+        let isReach = name.hasPrefix("reached") || name.hasPrefix(Metric.deliveredShare.name)
         return !isOption && !isArbitraryNumber && !isReach
     }
 }

@@ -88,6 +88,15 @@ struct SweepAxesTests {
         #expect(points.allSatisfy { $0.rank == .dominated })
     }
 
+    @Test(arguments: [("delivered-share", false), ("reached-share", false), ("bytes", true)])
+    func `an axis has a front only if less is better`(metric: String, hasFront: Bool) throws {
+        let report = try Self.report("--preset ethereum --d 4,8")
+            .choosingAxes(x: Quantity(.meanDeliveryLatency), y: Quantity(parsing: metric))
+        let fronts = report.paretoFronts(CombinationNames(report))
+        let expected: [[Int]] = hasFront ? [[1, 0]] : []
+        #expect(fronts == expected)
+    }
+
     @Test func `a default that is chosen for the other axis changes places`() throws {
         let report = try Self.report(Self.question).choosingAxes(x: Quantity(.meanDeliveryLatency))
         #expect(report.axes.y == Quantity(.duplicatesPerNode))
