@@ -3,6 +3,8 @@
 import json
 import pathlib
 
+import pytest
+
 import laboratory
 from laboratory import output, refusal
 
@@ -19,6 +21,20 @@ def test_a_report_draws_the_same_chart_as_the_sweep():
     assert pathlib.Path("report.svg").read_bytes() == pathlib.Path("sweep.svg").read_bytes()
     chosen = output("report", "runs.ndjson", "--x-axis", "d", "--y-axis", "ihave-bytes")
     assert "2kB: ihave bytes" in chosen
+
+
+@pytest.mark.parametrize("options, headings", [
+    (["--latency", "50,100", "--time-limit", "1", "--x-axis=--latency"],
+     "latency messages msgs/op ms ms ms"),
+    # Without dashes, it is the metric: the maximum latency.
+    (["--latency", "50,100", "--time-limit", "1", "--x-axis", "latency"],
+     "latency messages ms msgs/op ms ms"),
+    (["--preset", "epidemic", "--fanout", "2,3", "--x-axis", "fanout"],
+     "fanout rounds % messages per node"),
+])
+def test_an_axis_has_exactly_one_column(options, headings):
+    text = output("sweep", *options, "--y-axis", "messages", "--runs", "1", "--format", "text")
+    assert headings.split() in [line.split() for line in text.splitlines()]
 
 
 def test_only_a_sweep_measures_an_axis_that_reports_lack():

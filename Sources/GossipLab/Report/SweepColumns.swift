@@ -138,10 +138,7 @@ struct SweepColumns {
         if !report.hasClients { leadingAxes.removeAll { standardColumn(for: $0) != nil } }
 
         var leading: [SweepColumn] = []
-        for axis in leadingAxes {
-            let isAmongOptionColumns = names.shownOptions.contains(axis.metric.name)
-            if isAmongOptionColumns { continue }
-
+        for axis in leadingAxes where !isAmongOptionColumns(axis.metric) {
             var column = standardColumn(for: axis) ?? quantityColumn(axis)
             column.isOptional = false
             leading.append(column)
@@ -149,6 +146,19 @@ struct SweepColumns {
 
         let remaining = standard.filter { !leadingAxes.contains(where: $0.shows) }
         return leading + remaining
+    }
+
+    /// Returns true if `metric` is an option that has a column already, however it is spelled:
+    /// `--latency` is the option `latency`, and `fanout` may stand for `gossip-fanout`.
+    private func isAmongOptionColumns(_ metric: Metric) -> Bool {
+        // A metric of the run may have the name of an option, as `latency` does.
+        guard metric.subject == .settings else { return false }
+
+        let spelling = String(metric.name.trimmingPrefix("--"))
+        return rows.allSatisfy { row in
+            let options = Setting.canonicalNames(for: spelling, in: row.scenario)
+            return options.contains(where: names.shownOptions.contains)
+        }
     }
 
     private var costAndLatencyColumns: [SweepColumn] {
