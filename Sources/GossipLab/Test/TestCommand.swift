@@ -91,8 +91,15 @@ struct TestCommand: ParsableCommand {
     func validate() throws {
         _ = try options.plan()
         if isSeries || watch, let option = conflictingOption {
-            throw ValidationError("'\(option)' needs sequential runs: omit either it or '--runs'.")
+            throw ValidationError(
+                "'\(option)' needs sequential runs: omit either it or '\(repeatingOption)'.")
         }
+    }
+
+    /// The option that asks for the series or, without a series, for watch mode.
+    private var repeatingOption: String {
+        if runs != nil { return "--runs" }
+        return untilFailure ? "--until-failure" : "--watch"
     }
 
     /// The first given option that does not go with a series or with watch mode; nil for none.
