@@ -212,17 +212,21 @@ struct TableReader {
         // A field without quotes is not copied byte by byte. `field` only has the text up to the
         // last closing quote, and the plain text after that begins at `plainStart`.
         var field: [UInt8] = []
-        if peek() == "\"" || isAtPythonLiteral(from: "'", to: "'") { field = readQuoted() }
+        let mayBePython = dialect.hasPythonLiterals
+        let isPythonString = mayBePython && peek() == "'" && isClosedInLine(by: "'")
+        if peek() == "\"" || isPythonString { field = readQuoted() }
         var plainStart = position
 
         // networkx writes a tuple without quotes.
-        if isAtPythonLiteral(from: "(", to: ")") {
+        if mayBePython && peek() == "(" && isClosedInLine(by: ")") {
             while peek() != ")" { position += 1 }
         }
 
         while true {
             let next = peek()
-            if endsField(next) { break }
+            if next == "\n" || next == separator { break }
+            if separator == nil && next <= " " { break }
+            if next == "#" && isAtCommentInField { break }
 
             if next == "\"" && dialect.inlineQuoteTransform != nil {
                 field += bytes[plainStart..<position]
@@ -238,20 +242,7 @@ struct TableReader {
         return Self.trimmed(field[...])
     }
 
-    /// Returns true if `next`, the character at `position`, ends a field outside quotes.
-    @inline(__always)
-    private func endsField(_ next: Unicode.Scalar) -> Bool {
-        if next == "\n" || next == separator { return true }
-        if separator == nil && next <= " " { return true }
-        return next == "#" && isAtCommentInField
-    }
-
-    /// Returns true at the `opener` of a Python literal whose `closer` follows soon, in this line.
-    @inline(__always)
-    private func isAtPythonLiteral(from opener: Unicode.Scalar, to closer: Unicode.Scalar) -> Bool {
-        dialect.hasPythonLiterals && peek() == opener && isClosedInLine(by: closer)
-    }
-
+    /// Returns true if `closer` follows soon, in this line.
     private func isClosedInLine(by closer: Unicode.Scalar) -> Bool {
         let lookahead = bytes[(position + 1)...].prefix(100)
         let end = lookahead.first { $0.ascii == closer || $0 == .lineFeed }
