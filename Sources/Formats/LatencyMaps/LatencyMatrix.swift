@@ -33,8 +33,12 @@ struct LatencyMatrix {
     /// The index in `groups` for each name of a group.
     private let indexByName: [Substring: Int]
 
-    /// Reads the matrix in `rows`, of which `topRows` are the titles and headers.
-    init(_ rows: [LatencyTableRow], topRows: [LatencyTableRow], nameColumnCount: Int) throws {
+    /// Reads the matrix in `rows`, of which `topRows` are the titles and headers, and `unitRows`
+    /// are rows such as `unit,s,s`.
+    init(
+        _ rows: [LatencyTableRow], topRows: [LatencyTableRow], unitRows: [LatencyTableRow],
+        nameColumnCount: Int
+    ) throws {
         // The header has more names than a title.
         guard let header = topRows.max(by: { $0.nameCount < $1.nameCount }) else {
             throw LatencyMapError.unrecognizedLine(line: rows[0].line)
@@ -59,7 +63,7 @@ struct LatencyMatrix {
         indexByName = Self.indexByName(in: [receivers] + aliases)
 
         let senders = try body.compactMap(sender(in:))
-        try addEntries(of: senders, in: unit(in: topRows))
+        try addEntries(of: senders, units: columnUnits(topRows: topRows, unitRows: unitRows))
         try checkForMissingRows(among: senders)
     }
 
@@ -102,6 +106,29 @@ struct LatencyMatrix {
         return indexByName
     }
 
+    /// Returns the unit of each receiver's column, by the first rule that applies:
+    ///
+    /// 1. A title or header names a unit: `Latency (s),fra,iad`.
+    /// 2. A row has a unit for each column: `unit,s,ms`.
+    /// 3. A row has a single unit, and says so: `unit,s`. In `Source,us`, the `us` is no unit.
+    /// 4. The latencies are in milliseconds.
+    private func columnUnits(
+        topRows: [LatencyTableRow], unitRows: [LatencyTableRow]
+    ) -> [OptionText.Unit] {
+        if let unit = unit(in: topRows) { return Array(repeating: unit, count: groups.count) }
+
+        for row in unitRows {
+            let units = row.cells.compactMap(OptionText.Unit.init(ofLatency:))
+            if units.count >= groups.count { return Array(units.suffix(groups.count)) }
+
+            let isLabeled = ["unit", "units"].contains(row.cells[0].lowercased())
+            if isLabeled && units.count == 1 {
+                return Array(repeating: units[0], count: groups.count)
+            }
+        }
+        return Array(repeating: .milliseconds, count: groups.count)
+    }
+
     /// Returns the first unit that a cell such as `Latency (s)` names; nil if there is none. The
     /// name of a group, such as `us`, is not a unit.
     private func unit(in topRows: [LatencyTableRow]) -> OptionText.Unit? {
@@ -140,7 +167,7 @@ struct LatencyMatrix {
         indexByName[name] ?? indexByName[Substring(name.lowercased())]
     }
 
-    private mutating func addEntries(of senders: [Sender], in unit: OptionText.Unit?) throws {
+    private mutating func addEntries(of senders: [Sender], units: [OptionText.Unit]) throws {
         let isUpperTriangle = try isUpperTriangle(senders)
         for sender in senders {
             let firstReceiver = isUpperTriangle ? groups.count - sender.latencies.count : 0
@@ -149,7 +176,7 @@ struct LatencyMatrix {
                 entries.append(
                     LatencyTable.Entry(
                         from: groups[sender.index], to: groups[receiver],
-                        latency: cell.appendingUnit(unit), line: sender.line))
+                        latency: cell.appendingUnit(units[receiver]), line: sender.line))
             }
         }
     }

@@ -4,21 +4,27 @@
 ///     fra;iad;0,1%;45
 ///     fra;nrt;0%;116
 ///
-/// One column has the latencies. Their unit may be in its heading, or in the cell after each
-/// latency. A row with an empty cell in that column is skipped.
+/// One column has the latencies. Their unit may be in its heading, in a row below that, or in the
+/// cell after each latency. A row with an empty cell in that column is skipped.
 struct LatencyPairList {
     private struct LatencyColumn {
         let index: Int
-        /// The unit that the heading names; nil for none.
-        let unit: OptionText.Unit?
+        /// The unit that is named above the column; nil for none.
+        var unit: OptionText.Unit?
     }
 
     private(set) var entries: [LatencyTable.Entry] = []
 
-    /// Reads the pairs in `rows`. `topRows` are the titles and headers above them.
-    init(_ rows: ArraySlice<LatencyTableRow>, topRows: [LatencyTableRow]) throws {
+    /// Reads the pairs in `rows`. `topRows` are the titles and headers above them, and `unitRows`
+    /// are rows such as `,,s`.
+    init(
+        _ rows: ArraySlice<LatencyTableRow>, topRows: [LatencyTableRow], unitRows: [LatencyTableRow]
+    ) throws {
         guard let sample = rows.first(where: \.hasLatency) ?? rows.first else { return }
-        let column = try Self.latencyColumn(in: sample, topRows: topRows)
+        var column = try Self.latencyColumn(in: sample, topRows: topRows)
+        for row in unitRows where column.unit == nil && row.cells.count > column.index {
+            column.unit = OptionText.Unit(ofLatency: row.cells[column.index])
+        }
 
         // A top row that names a group, such as `nrt,iad` without a latency, is a malformed pair.
         // It must not pass as a title.

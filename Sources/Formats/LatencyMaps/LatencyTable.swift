@@ -10,7 +10,8 @@
 ///     nrt;;;1                 iad,nrt,78
 ///
 /// A title may precede the table, and one of the first rows may hold units. The *top rows* are the
-/// titles and headers above the first latency.
+/// titles and headers above the first latency. The *unit rows* among them, such as `unit,s,s`, are
+/// kept apart, and count only if no title or header names a unit.
 struct LatencyTable {
     /// A latency from one group to another, with the line that gives it.
     struct Entry {
@@ -35,8 +36,11 @@ struct LatencyTable {
             throw LatencyMapError.unrecognizedLine(line: lines[0].number)
         }
         let topRows = Self.topRows(among: rows[..<bodyStart])
+        let unitRows = rows[..<bodyStart].dropFirst().filter(\.hasOnlyUnits)
 
-        if let list = try Self.pairList(in: rows, bodyStart: bodyStart, topRows: topRows) {
+        if let list = try Self.pairList(
+            in: rows, bodyStart: bodyStart, topRows: topRows, unitRows: unitRows)
+        {
             entries = list.entries
             return
         }
@@ -45,7 +49,8 @@ struct LatencyTable {
         // counts, because the `slow` in `fra,slow,45,116` is a wrong latency, not a second name.
         let fewestNames = rows[bodyStart...].filter(\.hasLatency).map(\.leadingNames.count).min()
         let nameColumnCount = max(1, fewestNames ?? rows[bodyStart].leadingNames.count)
-        let matrix = try LatencyMatrix(rows, topRows: topRows, nameColumnCount: nameColumnCount)
+        let matrix = try LatencyMatrix(
+            rows, topRows: topRows, unitRows: unitRows, nameColumnCount: nameColumnCount)
         groups = matrix.groups
         entries = matrix.entries
     }
@@ -63,7 +68,8 @@ struct LatencyTable {
     /// A row of a list begins with two names, as in `fra,iad,45`. So does a row of a matrix with
     /// two columns of names, as in `Tokyo,nrt,116,78,1`, but then a top row has one of the names.
     private static func pairList(
-        in rows: [LatencyTableRow], bodyStart: Int, topRows: [LatencyTableRow]
+        in rows: [LatencyTableRow], bodyStart: Int, topRows: [LatencyTableRow],
+        unitRows: [LatencyTableRow]
     ) throws -> LatencyPairList? {
         let names = rows[bodyStart].leadingNames
         guard names.count == 2 else { return nil }
@@ -71,13 +77,13 @@ struct LatencyTable {
         // A pair with a wrong latency looks like a header. Begin there, so that it is reported.
         if let wrongPair = firstPairWithoutLatency(in: rows, before: bodyStart) {
             let rowsAbove = topRows.filter { $0.line < rows[wrongPair].line }
-            return try LatencyPairList(rows[wrongPair...], topRows: rowsAbove)
+            return try LatencyPairList(rows[wrongPair...], topRows: rowsAbove, unitRows: unitRows)
         }
 
         let topCells = Set(topRows.flatMap(\.cells).map { $0.lowercased() })
         let isMatrix = names.contains { topCells.contains($0.lowercased()) }
         if isMatrix { return nil }
-        return try LatencyPairList(rows[bodyStart...], topRows: topRows)
+        return try LatencyPairList(rows[bodyStart...], topRows: topRows, unitRows: unitRows)
     }
 
     /// Returns the index of the first row before `bodyStart` that has two groups, and text in place
