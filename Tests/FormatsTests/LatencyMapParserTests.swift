@@ -172,6 +172,14 @@ import Testing
         for part in parts { #expect("\(error)".contains(part), "\(error)") }
     }
 
+    @Test(arguments: ["a,b,45\n,b,50", "a,b,45\nb,,50"])
+    func aLatencyWithAnEmptyNameIsRefused(text: String) throws {
+        let error = try #require(throws: (any Error).self) {
+            try LatencyMapParser.parseMap(from: text, fileName: "w.map")
+        }
+        #expect("\(error)".contains("w.map:2: a line must be a group with its nodes"))
+    }
+
     @Test func aFilesMapReplacesTheMeanLatencyAndIsNamedByTheScenario() throws {
         let file = try File("all n0-n3\nall all 7\n")
         let scenario = try ScenarioOptions.parse(

@@ -173,7 +173,8 @@ struct LatencyMapParser {
             try appendToTable(line)
         } else {
             let cells = line.filledCells
-            guard line.separator != nil, cells.count == 3, cells[1].isNameCell else {
+            guard line.separator != nil, cells.count == 3, !cells[0].isEmpty, cells[1].isNameCell
+            else {
                 throw LatencyMapError.unrecognizedLine(line: line.number)
             }
             try readLatency(
@@ -248,7 +249,7 @@ struct LatencyMapParser {
     /// They are the words of `eu us 80`, or else the cells of `Sao Paulo;Dallas 1;146`.
     private static func latencyParts(of line: LatencyMapLine) -> [Substring]? {
         [line.words, line.filledCells].first { parts in
-            parts.count == 3 && !parts[0].isEmpty && parts[2].looksNumeric
+            parts.count == 3 && !parts[0].isEmpty && !parts[1].isEmpty && parts[2].looksNumeric
         }
     }
 
