@@ -55,9 +55,11 @@ extension LinkLatencies {
 
     /// Parses `8000-160000`.
     private static func parseRange(_ text: Substring) -> ClosedRange<TimeSpan>? {
-        let bounds = text.pieces(between: "-").compactMap(parseLatency)
-        guard bounds.count == 2, bounds[0] <= bounds[1] else { return nil }
-        return bounds[0]...bounds[1]
+        let bounds = text.pieces(between: "-")
+        guard bounds.count == 2, let shortest = parseLatency(bounds[0]),
+            let longest = parseLatency(bounds[1]), shortest <= longest
+        else { return nil }
+        return shortest...longest
     }
 
     private static func parseBasis(kind: Substring, entries: [Substring]) -> Basis? {
@@ -97,9 +99,11 @@ extension LinkLatencies {
     private static func parsePlaces(_ entries: [Substring]) -> [EarthPoint]? {
         var places: [EarthPoint] = []
         for entry in entries {
-            let coordinates = entry.pieces(between: ",").compactMap { Int32($0) }
-            guard coordinates.count == 3 else { return nil }
-            places.append(EarthPoint(coordinates: SIMD3(coordinates)))
+            let fields = entry.pieces(between: ",")
+            guard fields.count == 3, let x = Int32(fields[0]), let y = Int32(fields[1]),
+                let z = Int32(fields[2])
+            else { return nil }
+            places.append(EarthPoint(coordinates: SIMD3(x, y, z)))
         }
         return places
     }
