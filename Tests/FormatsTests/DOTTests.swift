@@ -24,6 +24,11 @@ import Testing
         #expect(try TopologyGraph(parsing: "graph { \(statements) }").labels == [label])
     }
 
+    @Test func anUnusableLocationGivesWayToThePosition() throws {
+        let graph = try TopologyGraph(parsing: #"graph { a [lon="1e20", lat=0, pos="1,2"] }"#)
+        #expect(graph.positions == [TopologyGraph.Position(x: 1, y: 2)])
+    }
+
     @Test func locationsAndNumbersOfLinksAreKept() throws {
         let text = #"graph { a [lon=8, lat=50]; edge [delay=5]; a -- b; b -- c [delay="7ms"] }"#
         let metadata = try TopologyGraph.read(text, called: "f").metadata

@@ -109,13 +109,14 @@ struct GraphBuilder {
     }
 
     /// Sets a position in degrees, from which the distances between nodes follow. Numbers that are
-    /// too large to be degrees only give a position for drawing.
-    mutating func setLocation(longitude: Double?, latitude: Double?, of node: Int) {
+    /// too large to be degrees only give a position for drawing. Returns false if they give none.
+    mutating func setLocation(longitude: Double?, latitude: Double?, of node: Int) -> Bool {
         guard setPosition(x: longitude, y: latitude, of: node), let position = positions[node]
-        else { return }
+        else { return false }
 
         let isInDegrees = abs(position.x) <= 360 && abs(position.y) <= 90
         if isInDegrees { locations[node] = position }
+        return true
     }
 
     // MARK: Links

@@ -74,10 +74,7 @@ struct NodeAttributes {
     /// The best is `longitude` and `latitude`, then `pos`, then `x` and `y`, and last `center`.
     @discardableResult
     func applyPosition(_ node: Int, in builder: inout GraphBuilder) -> Bool {
-        if let longitude, let latitude {
-            builder.setLocation(longitude: longitude, latitude: latitude, of: node)
-            return true
-        }
+        if builder.setLocation(longitude: longitude, latitude: latitude, of: node) { return true }
         if coordinates.count >= 2,
             builder.setPosition(x: coordinates[0], y: coordinates[1], of: node)
         {
