@@ -61,6 +61,14 @@ import Testing
         #expect(chosen.graph.linkCount == 8 && chosen.metadata.warnings.isEmpty)
     }
 
+    @Test func theAdviceOnADoubtfulSquareNamesOnlyAFormatThatReadsIt() throws {
+        let text = "[[1, 2, 3, 4], [5, 6, 7, 8], [2, 3, 4, 5], [9, 8, 7, 6]]"
+        let error = try #require(throws: GraphFileError.self) { try TopologyGraph(parsing: text) }
+        #expect(error.problem.contains("'--topology-format matrix'"))
+        #expect(!error.problem.contains("edge-list"))
+        #expect(try TopologyGraph.read(text, called: "f", format: .matrix).graph.nodeCount == 4)
+    }
+
     @Test func theUserCanSayThatEveryKeyIsANeighbor() throws {
         let text = #"{"a": {"b": 1}, "c": {"b": 2}}"#
         let error = #expect(throws: GraphFileError.self) { try TopologyGraph(parsing: text) }

@@ -131,7 +131,7 @@ extension GraphJSONParser {
 
         // An edge list is allowed unless a key such as 'adjacency' gives each row to a node. If it
         // is allowed, another format needs more evidence than being the only one that fits.
-        var fitting = evidence.fittingFormats
+        let fitting = evidence.fittingFormats
         if allowsEdgeList {
             // Lists must contain the numbers of rows, unlike `[["a"], ["b", "c"]]`.
             if fitting == [.neighborList] && !evidence.areListsOfIndices {
@@ -140,8 +140,13 @@ extension GraphJSONParser {
                         + "\(evidence.rowCount - 1), nor a square matrix: write "
                         + #"[["a", "b"], ["b", "c"]] or {"a": ["b"], "b": ["a"]}"#, at: table)
             }
-            // A square that is not a proven matrix is left to the user's choice, below.
-            if fitting == [.matrix] { fitting = [.edgeList, .matrix] }
+            // A square that is not a proven matrix is left to the user's choice.
+            if fitting == [.matrix] {
+                throw makeError(
+                    "the rows are no links of two nodes, and no typical matrix: write "
+                        + #"[["a", "b"], ["b", "c"]], or give '--topology-format matrix'"#,
+                    at: table)
+            }
         }
         if fitting.count == 1 { return fitting[0] }
 
