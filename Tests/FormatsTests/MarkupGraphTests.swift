@@ -134,6 +134,12 @@ import Testing
         #expect(error?.description.contains(message) == true, "\(error?.description ?? "")")
     }
 
+    @Test func anUnknownEntityIsReportedInItsOwnLine() {
+        let text = Self.graphML("<desc>&amp;\n\n&foo;\n</desc>")
+        let error = #expect(throws: GraphFileError.self) { try TopologyGraph(parsing: text) }
+        #expect(error?.line == 3)
+    }
+
     @Test(arguments: samples)
     func aFileThatIsCutOffIsRefused(text: String) throws {
         let format: GraphFormat = text.hasPrefix("<") ? .graphML : .gml

@@ -273,10 +273,11 @@ struct XMLScanner {
 
         if let unknownEntity {
             let reference = "&\(unknownEntity);"
-            let beforeFirstAmpersand = bytes[start..<position].prefix { $0.ascii != "&" }
+            let referenceStart = bytes[start..<position].firstRange(of: reference.utf8)?.lowerBound
+            let textBefore = bytes[start..<(referenceStart ?? start)]
             throw GraphFileError(
                 "the entity \(reference.quotedExcerpt) is not expanded: write its text in its place",
-                line: startLine + beforeFirstAmpersand.count { $0.ascii == "\n" })
+                line: startLine + textBefore.count { $0.ascii == "\n" })
         }
         return text
     }
