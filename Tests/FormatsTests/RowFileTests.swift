@@ -75,6 +75,16 @@ import Testing
     }
 
     @Test(arguments: [
+        ("a = {b: 3}\nb = {a: 3}", "a-b"), ("a = {b: 3, c: 1}\nb = {a: 3}\nc = {a: 1}", "a-b a-c"),
+        ("a = 1\nb = 2\ng = {a: [b], b: [a]}", "a-b"), ("0 = {1: 3}\n1 = {2: 3}", "0-1 1-2"),
+    ])
+    func aDictionaryInTheLastLineIsOneListIfItContinuesThoseAbove(text: String, links: String)
+        throws
+    {
+        #expect(try GraphFileTests.links(in: text) == links)
+    }
+
+    @Test(arguments: [
         ("1 2 3\n2 3 4\n3 4 1\n4 1 2", "may be neighbour lists: say which with '--topology-format"),
         ("0 1 2\n1 3 4\n2 5 6", "may be an edge list"),
         ("0 3 16 4\n1 4 10 17\n4 2 3 8\n3 4 14 4", "may be an adjacency matrix"),

@@ -38,7 +38,9 @@ struct KeyedEntry {
         var hasBlock = false
         while let line = scanner.nextLine() {
             let isNearTop = entries.count < RowFileParser.maximumTitleRowCount
-            if isNearTop, let members = members(ofDictionary: line[...]) {
+            if isNearTop, let members = members(ofDictionary: line[...]),
+                entries.isEmpty || !Self.entry(ofLine: line[...]).continuesLists(entries)
+            {
                 var lookahead = scanner
                 guard let nextLine = lookahead.nextLine() else { return members }
 
@@ -95,6 +97,29 @@ struct KeyedEntry {
             let key = tokens[keyIndex]
             let items = Array(tokens[(keyIndex + 2)..<valueEnd])
             return KeyedEntry(key: key.text, sign: ":", items: items, line: key.line, indent: 0)
+        }
+    }
+
+    /// Returns true if this line, a dictionary, is one more list like those `above`, as
+    /// `b = {a: 3}` is below `a = {b: 3}`. Otherwise it may be a whole graph below other code.
+    ///
+    /// It is a list if its key is a number, which names no variable, or if every neighbour in
+    /// these lines has a line of its own.
+    private func continuesLists(_ above: [KeyedEntry]) -> Bool {
+        let lists = above.filter { $0.sign == sign }
+        let neighborsAbove = lists.flatMap(\.bracketedNames)
+        guard let key, !neighborsAbove.isEmpty else { return false }
+        if Int(key) != nil { return true }
+
+        let keys = Set(lists.compactMap(\.key) + [key])
+        return keys.isSuperset(of: neighborsAbove) && keys.isSuperset(of: bracketedNames)
+    }
+
+    /// The names within the outermost brackets: `b` and `c` for `[b, c]` or `{b: 3, c: 5}`.
+    private var bracketedNames: [String] {
+        zip(items, items.dropFirst()).compactMap { previous, token in
+            let isName = token.kind == .word && token.depth == 1 && !previous.isMemberSign
+            return isName ? token.text : nil
         }
     }
 
