@@ -69,6 +69,15 @@ import Testing
         #expect(try Self.links(in: text) == links)
     }
 
+    @Test(arguments: [
+        ("Node 1 -> Node 2\nNode 2 -> Node 3", "Node 1>Node 2 Node 2>Node 3"),
+        ("New York -- San Jose\nSan Jose -- Boston", "Boston-San Jose New York-San Jose"),
+        ("0 1 -> 5\n1 2 -> 6", "0-1 1-2"),
+    ])
+    func namesBesideAnArrowMayHaveSeveralWords(text: String, links: String) throws {
+        #expect(try Self.links(in: text) == links)
+    }
+
     @Test func numberedNodesGetTheirOwnIndex() throws {
         let lists = [[2], [2], [0, 1]].map { $0.map { NodeID($0) } }
         #expect(try TopologyGraph(parsing: "n2 n1\nn0 n2") == TopologyGraph(neighbors: lists))

@@ -44,7 +44,7 @@ struct EdgeListParser {
     private mutating func read() throws(GraphFileError) {
         splitSingleFields()
         splitCoordinates()
-        if hasArrows {
+        if hasArrows || hasArrowsBetweenLongNames {
             try readArrowRows()
             return
         }
@@ -133,6 +133,40 @@ struct EdgeListParser {
         let beginsWithArrows = rows.prefix(3).contains { $0.fields.count > 2 && hasArrow($0) }
         guard beginsWithArrows, let last = rows.last else { return false }
         return separator == nil || hasArrow(last)
+    }
+
+    /// True for rows such as `Node 1 -> Node 2`, whose names have several words.
+    ///
+    /// The sign could also be a column, as in `a b - 5`, or follow other text, as in `INFO a -> b`.
+    /// So each of the first rows needs an arrow, and some name of several words after an arrow must
+    /// also begin a row, or have the same first word and length as the name before that arrow.
+    private var hasArrowsBetweenLongNames: Bool {
+        guard separator == nil else { return false }
+
+        let sampleRowCount = 100
+        var sources: [ArraySlice<String>] = []
+        var targets: [ArraySlice<String>] = []
+        for row in rows.prefix(sampleRowCount) {
+            let names = row.fields.split { Self.arrows[$0] != nil }
+            guard names.count > 1 else { return false }
+            sources.append(names[0])
+            targets.append(names[1])
+        }
+
+        // A name may be followed by further neighbours, as in `Node 1 -> Node 2 Node 3`.
+        let mayBeLists = targets.contains { target in
+            !sources.contains(target)
+                && sources.contains { $0.count > 1 && target.starts(with: $0) }
+        }
+        if mayBeLists { return false }
+
+        return zip(sources, targets).contains { source, target in
+            guard target.count > 1, let word = target.first, !word.looksLikeNumber else {
+                return false
+            }
+            let isLikeSource = word == source.first && target.count == source.count
+            return isLikeSource || sources.contains(target)
+        }
     }
 
     /// Reads rows such as `a -> b -> c`, with an optional weight at the end.
