@@ -204,14 +204,15 @@ package struct RunTimeline: Sendable {
             guard let instant = line.instant else { return false }
             return instant <= focus.upperBound
         }
-        let start = firstInFocus ?? 0
         let end = lastInFocus ?? 0
+        // The focus may have no line of its own, as when its request is merged into an earlier one.
+        let start = min(firstInFocus ?? 0, end)
         let tailStart = max(start + 1, end + 1 - maxLines)
 
         var excerpt = omission(ofLineCount: start)
         excerpt.append(lines[start])
         excerpt += omission(ofLineCount: tailStart - start - 1)
-        excerpt += lines[tailStart...end]
+        excerpt += lines[tailStart..<(end + 1)]
         excerpt += omission(ofLineCount: lines.count - end - 1)
         return excerpt
     }

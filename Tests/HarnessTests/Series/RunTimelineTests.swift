@@ -73,6 +73,26 @@ import Workloads
         #expect(timeline.abridgedEntries.contains { $0.text.contains("asks \(mistake.node): add") })
     }
 
+    @Test func `A long timeline shows a request that was answered wrongly at once`() throws {
+        let plan = TestPlan.short(EchoWorkload()) { $0.workload.timeLimit = .seconds(6) }
+        let run = try ScriptedRun(plan) { node in
+            var count = 0
+            node.on("echo") { request in
+                count += 1
+                let echo: JSONValue = count == 25 ? .string("wrong") : request["echo"]
+                node.reply(to: request, ["echo": echo])
+            }
+        }
+        let lines = try run.log.split(separator: "\n").map {
+            try JSONValue(parsing: Array($0.utf8)[...])
+        }
+        let entries = try RunTimeline.read(lines).timeline.abridgedEntries
+        try #require(entries.count == 3)
+        #expect(entries[0].time == "…")
+        #expect(entries[1].text.hasSuffix(#"→ "wrong""#))
+        #expect(entries[2].time == "…")
+    }
+
     @Test func aCrashHasALineWithItsReason() throws {
         let plan = TestPlan.short(BroadcastWorkload())
         let run = try ScriptedRun(plan) { node in
