@@ -184,4 +184,14 @@ import Testing
         #expect(history.operations.map(\.begin.nanoseconds) == [0, 15_000_000])
         #expect(history.operations.map(\.outcome) == [.ok, .open])
     }
+
+    @Test func `A time in milliseconds that overflows is clamped`() throws {
+        let text = #"""
+            {"history":[[0,"invoke","read",null,-9223372036855],[0,"ok","read",1,9223372036855]]}
+            """#
+        let history = try RecordedHistory(json: Array(text.utf8)[...])
+        let operation = try #require(history.operations.first)
+        #expect(operation.begin.nanoseconds == 0)
+        #expect(operation.end?.nanoseconds == Int64.max / 2)
+    }
 }

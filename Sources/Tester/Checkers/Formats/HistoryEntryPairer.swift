@@ -47,7 +47,9 @@ struct HistoryEntryPairer {
 
             let optionalFields = fields.dropFirst(4)
             let milliseconds = optionalFields.first?.integer ?? index * 10
-            nanoseconds = Int64(milliseconds &* 1_000_000)
+            // The product must not overflow.
+            let clampedMilliseconds = min(max(Int64(milliseconds), 0), Int64.max / 1_000_000)
+            nanoseconds = clampedMilliseconds * 1_000_000
             isFinal = optionalFields.contains("final")
         }
 
