@@ -42,6 +42,19 @@ import Testing
             ])
     }
 
+    @Test(arguments: [
+        (#"{"8":[[0,3]]}"#, "Polls may only return what was sent to their key."),
+        (#"{"7":[[0,"3"]]}"#, "Return each message unchanged: a number must stay a number."),
+    ])
+    func `A change of type is suspected only within one key`(poll: String, advice: String) throws {
+        let entries = #"""
+            [0,"invoke","send",[["send","7",3]]],[0,"ok","send",[["send","7",[0,3]]]],
+            [1,"invoke","poll",[["poll"]]],[1,"ok","poll",[["poll",\#(poll)]]]
+            """#
+        let findings = VerdictTests.findings(on: try Self.history(entries), KafkaChecker())
+        #expect(findings.anomalies.first?.advice == advice)
+    }
+
     /// Two messages also share an offset, but that matters less.
     @Test func pollsThatNeverShowAnything() throws {
         let lines = try Self.counterexample(

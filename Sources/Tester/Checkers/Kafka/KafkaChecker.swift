@@ -80,9 +80,10 @@ extension KafkaHistory {
         guard let firstIndex = unsentIndices.first else { return nil }
         let unsent = messages[firstIndex]
 
-        // A sent value with the same text suggests a change of type, as from 3 to "3".
-        let wasSameTextSent = messages.contains {
-            $0.sendOperation != nil && $0.value.plainText == unsent.value.plainText
+        // The same text, sent to the same key, suggests a change of type, as from 3 to "3".
+        let wasSameTextSent = messages.contains { message in
+            guard message.sendOperation != nil, message.key == unsent.key else { return false }
+            return message.value.plainText == unsent.value.plainText
         }
         let advice =
             wasSameTextSent
