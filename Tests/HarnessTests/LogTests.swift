@@ -108,6 +108,24 @@ import Workloads
         #expect(text.hasPrefix("start\nxxxx\n… lines are left out here"))
     }
 
+    /// The 65,536th byte is the `X`, or the first byte of the `é`.
+    @Test(arguments: ["XYZ", "éYZ"])
+    func `A long line of errors is shown in pieces that lose nothing`(ending: String) throws {
+        let store = NSTemporaryDirectory() + "tail-" + UUID().uuidString
+        let folder = NodeLogs.folder(in: store)
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(atPath: store) }
+        let start = String(repeating: "a", count: 65_535)
+        try "\(start)\(ending)\n".write(
+            toFile: NodeLogs.path(of: "n0", in: folder), atomically: false, encoding: .utf8)
+
+        var tail = StderrTail(of: ["n0"], in: store)
+        let first = tail.readNewLines()
+        let second = tail.readNewLines()
+        #expect(first == ["n0: \(start)"])
+        #expect(second == ["n0: \(ending)"])
+    }
+
     @Test func theLogGivesTheSameResults() throws {
         let run = try run(seed: 7)
         #expect(try run.part(until: Instant(microseconds: .max)).json == run.record.json)

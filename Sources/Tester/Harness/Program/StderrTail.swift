@@ -32,17 +32,22 @@ package struct StderrTail {
             positions[node] = part.offset
             return []
         }
-        positions[node] = part.offset + Int64(end + 1)
+        let endsAtLineBreak = part.bytes[end] == UInt8(ascii: "\n")
+        positions[node] = part.offset + Int64(endsAtLineBreak ? end + 1 : end)
 
         let lines = part.bytes[..<end].split(
             separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
         return lines.map { "\(node): \(String(decoding: $0, as: UTF8.self))" }
     }
 
-    /// Returns the index of the byte that ends the last line; nil if no line is complete.
+    /// Returns the index after the text of the last line or piece; nil if neither is complete.
     private static func endOfLastLine(in bytes: [UInt8]) -> Int? {
         if let lineBreak = bytes.lastIndex(of: UInt8(ascii: "\n")) { return lineBreak }
-        // A line that fills the buffer is taken in pieces.
-        return bytes.count == pieceSize ? bytes.count - 1 : nil
+        guard bytes.count == pieceSize else { return nil }
+
+        // A line that fills the buffer is taken in pieces. The last character, of up to four bytes,
+        // may be incomplete, so it is left for the next piece.
+        let lastCharacterStart = bytes.suffix(4).lastIndex { !UTF8.isContinuation($0) }
+        return lastCharacterStart ?? bytes.count - 1
     }
 }
