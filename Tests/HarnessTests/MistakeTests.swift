@@ -66,6 +66,11 @@ import Workloads
         expect(run, status: 255, "did not answer init", "has not read its input yet")
     }
 
+    @Test func `The first of several nodes that do not answer init is blamed`() throws {
+        let run = try ScriptedRun(.short(EchoWorkload(), nodeCount: 9)) { node in node.hang() }
+        expect(run, status: 255, "n0 did not answer init")
+    }
+
     @Test func aNodeForgetsToFlush() throws {
         let run = try judge { node in node.on("init") { _ in } }
         expect(run, status: 255, "did not answer init", "has not printed anything yet")

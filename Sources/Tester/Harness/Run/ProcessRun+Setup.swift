@@ -17,7 +17,8 @@ extension ProcessRun {
 
     /// Takes the next step of the setup, once all nodes have replied to the current request.
     func advanceSetup() {
-        let pendingCalls = clientTracker.pendingSetupCalls
+        // Sorted, so that every run blames the same one of several silent nodes.
+        let pendingCalls = clientTracker.pendingSetupCalls.sorted { $0.node < $1.node }
         if let firstCall = pendingCalls.first {
             let isOverdue = machine.time > setupDeadline
             if let unanswerableCall = pendingCalls.first(where: { !canAnswer($0.node) }) {
