@@ -64,6 +64,16 @@ import Workloads
         #expect(run.findings.validity == .unknown)
     }
 
+    @Test func `The reason counts the values that were added after the last read`() {
+        var run = Run(BroadcastWorkload())
+        run.record("broadcast", 0)
+        run.read(from: 10, [0])
+        run.record("broadcast", 1, from: 20, to: 20)
+        #expect(run.findings.reason.hasSuffix("; 1 value was never read"))
+        run.record("broadcast", 2, from: 30, to: 30)
+        #expect(run.findings.reason.hasSuffix("; 2 values were never read"))
+    }
+
     @Test func aRefusedValueThatReadsShowCountsAsStable() {
         var run = Run(BroadcastWorkload())
         run.record("broadcast", 0, .failed)

@@ -265,9 +265,10 @@ struct SetChecker: HistoryChecker {
             findings.failureKind = "no value in any read"
             findings.reason = "no read showed a value, so there is nothing to judge"
         } else if knownButUnreadCount > 0 {
+            let verb = knownButUnreadCount == 1 ? "was" : "were"
             findings.reason =
                 "no value was lost, as far as reads succeeded; "
-                + "\(knownButUnreadCount.withNoun("value")) were never read"
+                + "\(knownButUnreadCount.withNoun("value")) \(verb) never read"
         }
 
         if duplicateReadCount > 0 {
