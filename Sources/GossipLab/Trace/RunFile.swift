@@ -131,6 +131,7 @@ struct RunFile: ~Copyable {
 
     /// Reads a report, such as `{"version":"0.14.0","engine":4,"scenario":{…},…}`; nil at the end.
     private mutating func readEntry() throws(InputFailure) -> Entry? {
+        let isFirstEntry = firstLine != nil
         guard let line = try readLine() else { return nil }
         let text = line.text
         let isPretty = line.spansSeveralLines
@@ -141,9 +142,15 @@ struct RunFile: ~Copyable {
             run = try RunLine(parsing: text, with: scenarioReader)
         } catch {
             let lacksLineBreak = line.end == .endOfFile
-            let isOnlyStartOfPrettyReport = text == "{"
-            if lacksLineBreak || isOnlyStartOfPrettyReport {
+            let beginsPrettyReport = text == "{"
+            // A first `{` comes joined with the rest of the file, so alone it has nothing after it.
+            if lacksLineBreak || (beginsPrettyReport && isFirstEntry) {
                 throw lines.failure("it is cut off", advice: NumberedLines.wrongFileAdvice)
+            }
+            if beginsPrettyReport {
+                throw lines.failure(
+                    "it begins an indented report, which cannot follow another report",
+                    advice: "move it into a file of its own")
             }
             throw lines.failure("\(error)", line: lineNumber, advice: advice(for: error))
         }

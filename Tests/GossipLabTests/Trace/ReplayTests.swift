@@ -67,6 +67,13 @@ import Testing
         #expect(try Self.failure(edited[..<2].joined()).contains(", line 2: it is cut off"))
     }
 
+    @Test func `an indented report after another report is not called cut off`() throws {
+        let report = Self.report(seed: 3)
+        let words = try Self.failure("\(report.line)\n\(report.json.prettyDescription)\n")
+        #expect(words.contains(", line 2: it begins an indented report, which cannot follow"))
+        #expect(try Self.failure("\(report.line)\n{").contains(", line 2: it is cut off"))
+    }
+
     @Test func aLineOfALongReportThatIsWrongIsNamed() throws {
         let lines = Self.report(seed: 3).json.prettyDescription.split(separator: "\n")
         let index = try #require(lines.firstIndex { $0.contains("lost-count") })
