@@ -31,6 +31,8 @@ struct TimelineNarrator: Sendable {
     private var replyNumbers: Set<Int> = []
     /// The outcomes of clients' requests, such as `ok`, by the numbers of their operations.
     private var outcomes: [Int: String] = [:]
+    /// The numbers of the operations that succeeded.
+    private var successfulOperations: Set<Int> = []
 
     init(
         of steps: [RunTimeline.Step], about value: ValueID?, nodeNames: [String],
@@ -47,7 +49,10 @@ struct TimelineNarrator: Sendable {
             case .sent(let message):
                 guard let body = step.body else { continue }
                 matchReply(message, body: body, messageNumbers: &messageNumbers)
-            case .completed(let operation), .failed(let operation, _):
+            case .completed(let operation):
+                successfulOperations.insert(operation.number)
+                outcomes[operation.number] = step.body?.replySummary ?? "ok"
+            case .failed(let operation, _):
                 outcomes[operation.number] = step.body?.replySummary ?? "ok"
             case .timedOut(let operation): outcomes[operation.number] = "no answer"
             default: break
@@ -117,8 +122,9 @@ struct TimelineNarrator: Sendable {
             return "a client asks \(node): \(request)"
         }
 
-        // The reply to a transaction repeats the request.
-        let shownRequest = body?.type == "txn" ? "txn" : request
+        // The reply to a successful transaction repeats the request.
+        let isRepeated = body?.type == "txn" && successfulOperations.contains(operation.number)
+        let shownRequest = isRepeated ? "txn" : request
         return "a client asks \(node): \(shownRequest) → \(outcome)"
     }
 

@@ -93,6 +93,18 @@ import Workloads
         #expect(entries[2].time == "…")
     }
 
+    @Test(arguments: ["no answer", #"error 13 "not now""#])
+    func `A transaction that does not succeed shows its steps`(outcome: String) throws {
+        let run = try ScriptedRun(TestPlan.short(TransactionWorkload.registers)) { node in
+            node.on("txn") { request in
+                if outcome != "no answer" { node.fail(request, 13) }
+            }
+        }
+        let lines = try timeline(run)
+        let line = try #require(lines.first { $0.contains("→ \(outcome)") })
+        #expect(line.contains("asks n0: txn r ") || line.contains("asks n0: txn w "))
+    }
+
     @Test func aCrashHasALineWithItsReason() throws {
         let plan = TestPlan.short(BroadcastWorkload())
         let run = try ScriptedRun(plan) { node in
