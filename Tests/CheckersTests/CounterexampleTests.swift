@@ -55,6 +55,17 @@ import Testing
         #expect(findings.anomalies.first?.advice == advice)
     }
 
+    @Test func `The advice on interleaved sends says that they are allowed`() throws {
+        let entries = #"""
+            [0,"invoke","txn",[["send","7",1],["send","7",3]]],
+            [1,"invoke","send",[["send","7",2]]],[1,"ok","send",[["send","7",[1,2]]]],
+            [0,"ok","txn",[["send","7",[0,1]],["send","7",[2,3]]]]
+            """#
+        let findings = VerdictTests.findings(on: try Self.history(entries), KafkaChecker())
+        let anomaly = try #require(findings.anomalies.first { $0.type == "int-send-skip" })
+        #expect(anomaly.advice == "Other sends may come between those of one transaction.")
+    }
+
     /// Two messages also share an offset, but that matters less.
     @Test func pollsThatNeverShowAnything() throws {
         let lines = try Self.counterexample(

@@ -28,7 +28,7 @@ struct KafkaAnalysis {
         "G1c": orderOfTime,
         "G1c-realtime": orderOfTime,
         "unseen": "Polls must eventually return every acknowledged message.",
-        "int-send-skip": orderOfTime,
+        "int-send-skip": "Other sends may come between those of one transaction.",
     ]
     private static let orderOfPolls =
         "A poll returns messages in the order of their offsets, and each only once."
