@@ -130,6 +130,28 @@ import Workloads
         #expect(run.findings.validity == validity)
     }
 
+    @Test func `A repeated identifier with a fraction is reported as a number`() throws {
+        let id = try JSONValue(parsing: Array("1.5".utf8)[...])
+        var run = Run(UniqueIDsWorkload())
+        run.record("generate", nil, .ok, id)
+        run.record("generate", nil, .ok, id)
+        #expect(run.findings.reason == "1 identifier occurred more than once, such as 1.5")
+    }
+
+    @Test(arguments: [
+        (#"[[0, 1], [2, 1], [1, 1.5], [1, "1.5f"]]"#, Validity.valid),
+        ("[1e999, 2e999]", .invalid), ("[1e999, -1e999]", .valid),
+    ])
+    func `Floats are compared as doubles, and equal no string`(ids: String, validity: Validity)
+        throws
+    {
+        var run = Run(UniqueIDsWorkload())
+        for id in try JSONValue(parsing: Array(ids.utf8)[...]).arrayOrEmpty {
+            run.record("generate", nil, .ok, id)
+        }
+        #expect(run.findings.validity == validity)
+    }
+
     // MARK: Counters
 
     @Test func anIndeterminateAdditionAllowsTwoSums() {

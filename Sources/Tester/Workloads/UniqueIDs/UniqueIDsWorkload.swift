@@ -149,8 +149,10 @@ extension JSONValue {
         case .number(let number):
             let isInteger = number.text.allSatisfy { $0 == "-" || $0.isWholeNumber }
             guard !isInteger, let double = Double(number.text) else { return self }
-            // A string with a suffix, such as "1.0f", cannot be mistaken for the integer.
-            return .string("\(double)f")
+            // The text of a `Double` has a point or an exponent, so it differs from any integer's.
+            if let canonical = JSONNumber(double) { return .number(canonical) }
+            // JSON has no infinity, so one number that overflows stands for all of its sign.
+            return .number(JSONNumber(validated: double < 0 ? "-1e999" : "1e999"))
         case .array(let elements):
             return .array(elements.map(\.normalized))
         case .object(let object):
