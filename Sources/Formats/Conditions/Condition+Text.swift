@@ -206,7 +206,7 @@ private struct WrittenComparison {
     /// Returns an error such as `'max <= 5' must end with a value with its unit, as in
     /// 'max <= 800ms'`.
     private func missingValueError(for quantity: Quantity) -> ValidationError {
-        let isNegativeOrNoNumber = (Double(right) ?? -1) < 0
+        let isNegativeOrNoNumber = Double(right).map { $0 < 0 } ?? true
         let hint = isNegativeOrNoNumber ? "" : " with its unit"
         let example = "\(quantity.text) \(relation.rawValue) \(quantity.metric.unit.example)"
         return ValidationError("'\(text)' must end with a value\(hint), as in '\(example)'")

@@ -22,12 +22,16 @@ struct LinkLatencyReader {
     let graph: TopologyGraph
     /// The name of the graph's file.
     let file: String
+    /// The topology as it was read, without later edits.
     private let overlay: Overlay
     var metadata: GraphMetadata { overlay.metadata }
 
     /// Creates the reader; nil unless the topology was read from a file.
     init?(_ overlay: Overlay) {
-        guard let given = overlay.givenGraph, overlay.metadata.format != nil else { return nil }
+        guard let given = overlay.givenGraph else { return nil }
+        let wasReadFromFile = overlay.metadata.format != nil
+        guard wasReadFromFile else { return nil }
+
         graph = given.graph
         file = given.name
         self.overlay = overlay.base

@@ -65,6 +65,8 @@ extension CommandHints {
         for (option, value) in zip(arguments, arguments.dropFirst())
         where ["--topology", "--protocol", "--preset"].contains(option) {
             let mistake = "'\(value)' is not a \(option.dropFirst(2))"
+
+            // A program such as 'consul' gets the advice to simulate it with a preset.
             if MemberlistNames.isMemberlistProgram(value),
                 let restOfSentence = BareWord.advice(for: value)
             {

@@ -21,6 +21,7 @@ struct MistakenOption {
         option = parts[0]
 
         let isFollowedByBareWord = index < rest.count && !rest[index].hasPrefix("-")
+        // `--csv` takes no value, so the word after it remains an argument.
         let isFlag = option == "--csv"
         if parts.count > 1 {
             value = parts[1]

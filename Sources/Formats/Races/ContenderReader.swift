@@ -14,9 +14,11 @@ struct ContenderReader {
     /// The name of the preset, protocol or topology; nil for options or a file with a scenario.
     private(set) var name: String?
     let scenario: Scenario
-    /// The names of the contender's own options, such as `--topology`.
+    /// The options that the word gives or stands for, such as `--topology` for `heap`. They show
+    /// if a common option has no effect, because every contender overrides it.
     private(set) var ownOptions: Set<String> = []
-    /// The settings in its quotes, or its named topology.
+    /// The settings in its quotes, or its named topology, with their values. They are checked for
+    /// ambiguous values, and join the common settings when the commands of `--do` are parsed.
     private(set) var ownSettings = GivenSettings()
     /// The number of commands in the file, which are ignored; 0 if it is not a session.
     private(set) var commandCount = 0
@@ -39,6 +41,7 @@ struct ContenderReader {
         switch WordKind(of: word) {
         case .arguments:
             let ownWords = try BareWord.insertingOptions(word.shellWords())
+            // The set also gets the values, but only names of options are looked up in it.
             ownOptions = Set(ownWords.map { RaceArguments.Option(words: [$0]).name })
             ownSettings = try Self.settings(inQuotes: ownWords)
             scenario = try base.applying(commonWords + ownWords)

@@ -147,6 +147,7 @@ extension Metric {
     fileprivate var limitName: String {
         switch self {
         case .messagesPerOperation: "msgs/op"
+        // The quantile 1 is the maximum.
         case .stableLatency(1): "max"
         default: "median"
         }

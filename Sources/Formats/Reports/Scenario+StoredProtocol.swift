@@ -21,7 +21,8 @@ extension Scenario {
         }
         guard isFileGiven else { throw Self.missingCodeFailure(for: stored) }
 
-        // Applying `--protocol` alone to a default scenario loads the file.
+        // Applying `--protocol` alone to a default scenario loads the file. It is loaded for this
+        // run's seed, so that the run need not load it again.
         let loaded = try given.protocolOnly.scenario(base: Scenario().seeded(seed))
         guard let file = loaded.protocolFile else { throw Self.missingCodeFailure(for: stored) }
         return swappingProtocolFile(stored, with: file)
@@ -32,7 +33,8 @@ extension Scenario {
     package func withProtocolCode(from files: [ProtocolFile]) throws(InputFailure) -> Scenario {
         guard let stored = protocolFile else { return self }
 
-        // The hash also depends on `hasLegacyCopying`, which `keepingSettings` takes from `stored`.
+        // A file's hash also depends on the setting `--legacy-copying`, so each file gets the
+        // stored settings before it is compared.
         let match = files.first { $0.keepingSettings(of: stored).hash == stored.hash }
         guard var file = match else { throw Self.mismatchFailure(for: stored, among: files) }
 
@@ -46,11 +48,9 @@ extension Scenario {
         var scenario = self
         scenario.broadcastProtocol.rule = DisseminationRule(file.keepingSettings(of: stored))
 
-        // The commands of a script name the file, too.
-        guard let script, let rescripted = try? scenario.withScript(script.text) else {
-            return scenario
-        }
-        return rescripted
+        // The commands of a script refer to the file too, so parse them again with the new one.
+        guard let script else { return scenario }
+        return (try? scenario.withScript(script.text)) ?? scenario
     }
 
     /// Returns the error that explains why none of `files` is the `stored` file.

@@ -17,8 +17,8 @@ extension Scenario {
     /// The interactive default: like `dashboardBase`, but each value is sent after the previous
     /// value has reached all nodes.
     ///
-    /// The options of stored commands still apply to `dashboardBase`, so that they repeat the same
-    /// run.
+    /// A command line with `--do` starts from `dashboardBase` instead, so that a stored line still
+    /// repeats the same run.
     package static var interactiveDefault: Scenario {
         var scenario = dashboardBase
         scenario.workload.pauseAfterSpread = .milliseconds(250)
@@ -62,11 +62,13 @@ extension Scenario {
             return false
         }
 
-        // Without clients, a protocol file that ignores values gets none, except with the legacy
-        // model of version 0.8.0.
+        // `--legacy-copying` runs a protocol file as version 0.8.0 did, which made the broadcast
+        // even if nothing had a use for the value.
+        if hasLegacyCopying { return true }
+
+        // A protocol file may ignore values. It then gets one only with clients or anti-entropy.
         let spreadsValues = protocolFile?.declarations?.spreadsValues ?? true
-        let hasUseForValue = hasClients || broadcastProtocol.antiEntropy != nil || spreadsValues
-        return hasUseForValue || hasLegacyCopying
+        return spreadsValues || hasClients || broadcastProtocol.antiEntropy != nil
     }
 
     /// The broadcast that starts an endless run; nil if the run begins without one. It goes to the
@@ -82,7 +84,8 @@ extension Scenario {
     /// The broadcast that starts a new run on the dashboard. If values follow the links of a grid,
     /// one at a time, the first starts in a corner, because the middle is the grid's best case.
     ///
-    /// A `--do` line keeps the `firstBroadcast` unless it names another origin.
+    /// A run that is repeated with `--do` begins with the `firstBroadcast` instead, unless its
+    /// commands name another origin.
     package var firstBroadcastOnDashboard: LiveCommand? {
         guard let firstBroadcast else { return nil }
 

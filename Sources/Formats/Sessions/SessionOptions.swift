@@ -68,18 +68,20 @@ package struct SessionOptions: ParsableArguments {
             : options.given.warnings(in: [scenario])
     }
 
-    /// Checks a replay of `session` by its digest, the hash of a run's events, and returns the
-    /// session to run in its place, if any:
+    /// Returns the session to run in place of `session` if its replay differs from the saved run.
+    /// The two are compared by their digests, the hashes of their events.
     ///
-    /// 1. The digests are equal, none was saved, or the engines' digests are not comparable: nil.
-    /// 2. The version that saved the session may have run it differently: an approximation, with
-    ///    the same commands at the same times.
-    /// 3. Otherwise, the file is not to be trusted: throws a `ValidationError`.
+    /// Returns nil if no difference is known. Throws a `ValidationError` if there is one that no
+    /// change of version explains.
     package func fallbackSession(for session: Session, replayDigest digest: UInt64?) throws
         -> Session?
     {
         guard let savedDigest = session.digest, savedDigest != digest else { return nil }
-        guard session.engine.hasSameDigests(as: .current) else { return nil }
+        let areDigestsComparable = session.engine.hasSameDigests(as: .current)
+        guard areDigestsComparable else { return nil }
+
+        // Another version may have run the protocol differently. The closest replay then gives the
+        // same commands at the same times.
         if let approximation = session.approximateReplay { return approximation }
 
         var causes = "was edited"
@@ -114,6 +116,8 @@ package struct SessionOptions: ParsableArguments {
     /// Reads the session at `path`. Throws a `ValidationError` if other options would change it.
     private func storedSession(at path: String, with options: ScenarioOptions) throws -> Session {
         let session = try Session(fileAt: path, loading: options.given)
+
+        // A preset or `--do` is always refused, and other options only if they change the scenario.
         guard !options.presetWasGiven, !hasCommands,
             try options.scenario(base: session.scenario) == session.scenario
         else {

@@ -124,7 +124,7 @@ extension GivenSettings {
         else { return }
 
         // The period depends on the interval of anti-entropy exchanges. The base keeps its own
-        // period unless the exchanges have changed.
+        // period unless a preset has replaced the base, or the exchanges have changed.
         let hasSameExchanges =
             !contains("preset") && base.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults
             && base.recoveryForExchanges == scenario.recoveryForExchanges

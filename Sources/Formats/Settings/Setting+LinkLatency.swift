@@ -33,7 +33,8 @@ extension Setting {
             return hasSource ? nil : noGraphFile
         }
     ).parsingFirst { text in
-        // A command that repeats a run may carry the latencies: `inline:NAME:CONTENTS`.
+        // A command that repeats a run may carry the latencies: `inline:NAME:CONTENTS`. Any other
+        // text is parsed as usual.
         guard let file = InlineFile(word: text) else { return nil }
         return GivenSetting(try LinkLatencies(file.contents, called: file.name))
     }

@@ -6,6 +6,7 @@ import Engine
 /// with a mean for each pair of groups of nodes (`--latency-map`), or the links in the topology's
 /// file (`--link-latency`).
 extension Setting {
+    /// Most of these settings. `roundTrip` and `tcp` have their own places in `Setting.all`.
     static let network = [
         Setting(
             "latency", .network,

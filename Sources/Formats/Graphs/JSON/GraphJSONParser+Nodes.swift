@@ -5,13 +5,12 @@ import JSON
 ///     "nodes": [{"id": "a", "label": "Bern", "x": 1, "y": 2}, {"id": "b"}]
 ///
 /// Links refer to a node by its *id*, which becomes its name, or else by its index.
-/// `nodeNameWithinLimit` is a JSON value as such a name, or nil if it is none or is too long.
-/// `isYUpwards` is true if the file's y grows upwards, as in networkx; otherwise y is negated.
+/// A subscript with several keys, as in `entry["id", "key"]`, gives the first that is present.
 extension GraphJSONParser {
     // MARK: Telling the nodes and their ids from the links
 
-    /// Adds the nodes in an array. `ends` are the sources and targets of all links, which show
-    /// which entries are only frames, and which key holds the ids.
+    /// Finds out which `entries` of an array are nodes, and which key holds their ids, and then
+    /// adds them. The evidence is in `ends`, the sources and targets of all links.
     mutating func readNodes(
         _ entries: [Element], referredToBy ends: [Element], isYUpwards: Bool
     ) throws(GraphFileError) {
@@ -51,6 +50,9 @@ extension GraphJSONParser {
     ///
     /// The key must have a different value for each node. Among such keys, the winner has the most
     /// values in `linkedNames`, which are the names in `ends`.
+    ///
+    /// If all `ends` could be indices, as in `{"source": 0, "target": 1}`, a number such as d3's
+    /// `group` may match them by chance. The key must then sound like an id, and match all ends.
     private static func customIDs(
         of nodes: [Element], ends: [Element], linkedNames: Set<String>
     ) -> [String]? {
@@ -72,7 +74,6 @@ extension GraphJSONParser {
             let matchCount = ids.count(where: linkedNames.contains)
             guard Set(ids).count == nodes.count, matchCount > bestMatchCount else { continue }
 
-            // A number such as d3's `group` may match an index by chance.
             if couldEndsBeIndices {
                 let soundsLikeID =
                     key.hasSuffix("id") || ["name", "label", "node", "v"].contains(key)
@@ -97,7 +98,7 @@ extension GraphJSONParser {
 
         func ownName(of entry: Element, at index: Int) -> String? {
             guard entry.isObject else { return entry.nodeName }
-            let id = entry["id", "key"] ?? entry.fields["id"]
+            let id = entry["id", "key"] ?? entry.attributeObject["id"]
             if let name = id?.nodeName { return name }
             return areTitlesUnique ? titles[index] : "\(index)"
         }
@@ -116,19 +117,21 @@ extension GraphJSONParser {
 
     /// Sets the label and the position of a node from an entry such as
     /// `{"label": "Bern", "location": {"latitude": 47, "longitude": 7}}` or `{"pos": [1, 2]}`.
+    ///
+    /// `isYUpwards` is true if the file's y grows upwards, as in networkx; otherwise y is negated.
     mutating func setNodeAttributes(_ node: Int, from entry: Element, isYUpwards: Bool) {
         guard entry.isObject else { return }
-        let fields = entry.fields
+        let attributeObject = entry.attributeObject
 
         let labelKeys = ["label", "name", "hostname"]
-        if let label = entry[labelKeys]?.nodeName ?? fields[labelKeys]?.nodeName {
+        if let label = entry[labelKeys]?.nodeName ?? attributeObject[labelKeys]?.nodeName {
             builder.setLabel(label, of: node)
         }
 
         // A later object overrides the coordinates of an earlier object.
         var attributes = NodeAttributes()
         let position = entry["pos", "position"]
-        for object in [fields, entry, entry["location", "coordinates"], position] {
+        for object in [attributeObject, entry, entry["location", "coordinates"], position] {
             for member in object?.scalarMembers ?? [] {
                 attributes.set(member.key, to: member.text)
             }
@@ -163,7 +166,7 @@ extension GraphJSONParser {
 
 extension JSONElement {
     /// The object with a node's attributes: a member such as `data`, or else the entry itself.
-    fileprivate var fields: JSONElement {
+    fileprivate var attributeObject: JSONElement {
         guard let nested = self["data", "attributes", "properties"], nested.isObject else {
             return self
         }

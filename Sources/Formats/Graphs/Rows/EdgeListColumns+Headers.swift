@@ -14,7 +14,9 @@ extension EdgeListColumns {
     // MARK: Named headers
 
     /// Returns the index of the header that names the two ends of a link; nil if there is none.
-    /// Unless it `isExpected`, a header far down must have a plain heading, such as `source`.
+    ///
+    /// Below the first `headerSearchRowCount` rows, a header counts only with a plain heading, such
+    /// as `source`, or if it `isExpected` because the file begins with a table of nodes.
     static func headerIndex(in rows: [TableRow], isExpected: Bool) -> Int? {
         var rejectedCount = 0
         for index in rows.indices {
@@ -52,13 +54,14 @@ extension EdgeListColumns {
         let linkWidth = rows[rows.count - 1].fields.count
         if row.separator == nil && row.fields.count > linkWidth + 2 { return false }
 
-        // `source target` is a link if another row is `source a`. The rows above may be titles, so
-        // they are searched only if both names occur in them.
+        // `source target` is a link if another row is `source a`. A title such as `data source`
+        // looks like such a row, so the rows above count only if both names occur in them.
         let names = [row[ends.source], row[ends.target]]
         let areBothAbove = names.allSatisfy { name in
             rows[..<index].contains { $0.fields.contains(name) }
         }
-        return !areNodes(names, in: areBothAbove ? rows[...] : rows[(index + 1)...])
+        let searchedRows = areBothAbove ? rows[...] : rows[(index + 1)...]
+        return !areNodes(names, in: searchedRows)
     }
 
     /// Returns true if one of the two `names` occurs in a row without the other: it is a node then,

@@ -35,19 +35,20 @@ extension RowFileParser {
     static func areNeighborLists(
         _ keyed: KeyedLists, graph: NeighborListGraph
     ) throws(GraphFileError) -> Bool {
-        // 1. Each link is at both ends, and some node has several: `a: b c / b: a / c: a`.
+        // 1. Lists, if each link is at both ends and a node has several: `a: b c / b: a / c: a`.
         if graph.isSymmetric && graph.maximumDegree > 1 && !graph.hasRepetitions { return true }
 
-        // 2. The lines may be links (`a -> b`) or paths (`a -> b -> c`), or a key is `edges` or
-        // `links`.
+        // 2. A table, if the lines may be single links (`a -> b`) or paths (`a -> b -> c`), or if a
+        // key is `edges` or `links`.
+        let mayBeSingleLinks = !keyed.hasListNotation
         let mayBePaths = keyed.hasChainedArrows && !keyed.hasColonAfterNodes
-        guard keyed.hasListNotation, !mayBePaths, !hasLinkSection(graph.lists) else { return false }
+        if mayBeSingleLinks || mayBePaths || hasLinkSection(graph.lists) { return false }
 
-        // Only an arrow states a direction.
+        // An arrow states the direction of the links. With any other sign, it has to be inferred.
         let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
 
-        // 3. All names are evidently nodes: `a: b / b: c / c: a`, or `n0: n1, n2`. But lines with
-        // arrows that repeat a node are a table: `a -> b, c / a -> d`.
+        // 3. Lists, if all names are evidently nodes: `a: b / b: c / c: a`, or `n0: n1, n2`. But
+        // lines with arrows that repeat a node are a table: `a -> b, c / a -> d`.
         let areAllNodes =
             (graph.hasListForEveryNode && graph.linkCount > 0) || graph.hasConsecutiveNames
         if areAllNodes && !keyed.hasChainedArrows {
@@ -55,11 +56,11 @@ extension RowFileParser {
             return !isTableWithArrows
         }
 
-        // 4. The names may well be nodes: `ams: fra, lon`.
+        // 4. Lists, if the names may well be nodes: `ams: fra, lon`.
         let hasColonOrArrow = keyed.hasColonAfterNodes || hasArrowAfterNodes
         if hasColonOrArrow && isPlausibleGraph(keyed, graph: graph) { return true }
 
-        // 5. No edge list has colons after its nodes, so `port: 80` is an error.
+        // 5. Otherwise a table. But no edge list has colons after its nodes: `port: 80` is refused.
         if keyed.hasColonAfterNodes { throw refusal(of: graph.lists) }
         return false
     }

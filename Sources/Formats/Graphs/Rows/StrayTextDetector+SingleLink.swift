@@ -16,10 +16,13 @@ extension StrayTextDetector {
         let headingCount = columns.header?.fields.count ?? 0
 
         for row in rows.dropFirst(columns.firstLinkRowIndex).prefix(sampleSize) {
-            // Headings or an arrow already say what the fields are.
             let fields = row.nonEmptyIndices.map { row[$0] }
+            guard fields.count > 1 else { continue }
+
+            // Headings or an arrow already say what the fields are.
+            let hasHeadingForEachField = row.fields.count <= headingCount
             let hasArrow = fields.contains(where: EdgeListParser.arrows.keys.contains)
-            guard row.fields.count > headingCount, fields.count > 1, !hasArrow else { continue }
+            if hasHeadingForEachField || hasArrow { continue }
 
             if arePiecesOfList(fields) {
                 throw refusal("there is more than one link here, or other text", line: row.line)
@@ -53,7 +56,8 @@ extension StrayTextDetector {
         if nestedListCount == 1 { return true }
 
         // a b; b c; c a
-        // Two pairs may be coordinates, but a third of the same form is no attribute.
+        // Two such pairs may be nodes that are named by their coordinates. A third pair with the
+        // same punctuation is too much like them to be an attribute of their link.
         let punctuations = fields.map { field in field.filter { !$0.isLetter && !$0.isNumber } }
         let haveSameForm = Set(punctuations).count == 1
         return fields.count > 2 && haveSameForm && fields.allSatisfy(isPairOfNames)
@@ -88,9 +92,12 @@ extension StrayTextDetector {
         let rest = fields.dropFirst(2)
         let columns = rest.prefix { !$0.hasPrefix("{") }
 
-        // Nested lists may be a graph: a b {'path': [[1, 2], [3, 4]]}
+        // A dictionary with one plain list opens two brackets. With more, it may hold a graph:
+        // a b {'path': [[1, 2], [3, 4]]}
         let dictionary = rest.dropFirst(columns.count).joined() + row.pythonDictionary
         if dictionary.utf8.count(where: openingBrackets.contains) > 2 { return true }
+
+        // So may a column that is neither a number nor a unit, if it has nested brackets.
         let texts = columns.filter { Double($0) == nil && !LinkLatencyReader.isUnit($0) }
         if texts.contains(where: hasNestedBrackets) { return true }
 
