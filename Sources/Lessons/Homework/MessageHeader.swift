@@ -77,7 +77,8 @@ struct MessageHeader {
         text = labeled?.text ?? ""
 
         // A notice, such as `Ada joined`, has neither a colon nor the look of a name.
-        let isNotice = label == rest && !sender.mayBeStudentName
+        let hasNoColon = label == rest
+        let isNotice = hasNoColon && !sender.mayBeStudentName
         if isNotice { sender = "" }
         return true
     }
@@ -108,7 +109,8 @@ struct MessageHeader {
         }
         guard hasDigitAfterColon else { return nil }
 
-        // In this order: an optional date, the time of day, and an optional time zone.
+        // In this order: an optional date (`20/12/2026, ` or `Today at `), the time of day
+        // (`10:02:11` or `10:02 AM`), and an optional time zone (`Z`, `+01:00` or ` PST`).
         return text.firstRange(
             of:
                 #/

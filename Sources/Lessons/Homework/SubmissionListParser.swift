@@ -17,7 +17,7 @@ struct SubmissionListParser {
     private typealias Match = SolutionScanner.Match
 
     private struct Owner {
-        enum Kind {
+        enum Kind: Equatable {
             /// A name on a line of its own.
             case heading
             /// A name before a solution, or before other text.
@@ -33,8 +33,6 @@ struct SubmissionListParser {
         var puzzles: Set<String> = []
 
         var hasSolution: Bool { !puzzles.isEmpty }
-
-        var isLabel: Bool { if case .label = kind { true } else { false } }
 
         var isSender: Bool { if case .message = kind { true } else { false } }
 
@@ -160,7 +158,7 @@ struct SubmissionListParser {
         // Any text before a solution is taken for its student. But if a heading such as `Ada`
         // awaits the solution, the text must look like a name, and not like a sentence.
         let name = nameBeside(matches)
-        let isBelowHeading = isSolutionAwaited && !isOwnerLabel
+        let isBelowHeading = isSolutionAwaited && owner?.kind == .heading
         let namesNewOwner = isBelowHeading ? name.mayBeStudentName : !name.isEmpty
         if namesNewOwner {
             replaceOwner(with: Owner(kind: .label, row: emptyRow(of: name, in: line)))
@@ -191,9 +189,9 @@ struct SubmissionListParser {
 
         // A second solution of one puzzle is more likely that of a student without a name.
         let repeatsPuzzle = matches.contains { owner.puzzles.contains($0.solution.puzzleName) }
-        if owner.isLabel, repeatsPuzzle {
+        if owner.kind == .label, repeatsPuzzle {
             replaceOwner(with: nil)
-        } else if owner.isLabel || repeatsPuzzle {
+        } else if owner.kind == .label || repeatsPuzzle {
             let student = "\(owner.row.student.excerpt) of line \(owner.row.line)"
             file.warn(line.number, "has no name, and counts for \(student)")
         }
@@ -270,14 +268,7 @@ struct SubmissionListParser {
             return
         }
 
-        // In `Name: Ada`, the text after the colon is the name itself.
-        var row = emptyRow(of: scanner.studentName(in: line.text), in: line)
-        if let labeled {
-            if !heading.isName { row.textInsteadOfSolution = labeled.text }
-        } else if !row.student.mayBeStudentName, !heading.isTitle {
-            row = rowFromCells(of: line) ?? row
-        }
-
+        let row = candidateRow(in: line, labeled: labeled, heading: heading)
         if row.student.mayBeStudentName {
             let kind: Owner.Kind = row.textInsteadOfSolution.isEmpty ? .heading : .label
             replaceOwner(with: Owner(kind: kind, row: row))
@@ -287,6 +278,22 @@ struct SubmissionListParser {
             let remark = line.text.withoutQuotesAndBullets.terminalEscaped
             file.submissions.append(Submission(line: line.number, student: remark, isRemark: true))
         }
+    }
+
+    /// Returns the row of the student whom `line` may name, as `Ada` and `Ada: too hard` do.
+    private func candidateRow(in line: Line, labeled: LabeledText?, heading: ColumnHeading)
+        -> Submission
+    {
+        var row = emptyRow(of: scanner.studentName(in: line.text), in: line)
+        if let labeled {
+            // In `Name: Ada`, the text after the colon is the name itself.
+            if !heading.isName { row.textInsteadOfSolution = labeled.text }
+            return row
+        }
+
+        // A title such as `Name, Solution` is not split into a student and a text.
+        if row.student.mayBeStudentName || heading.isTitle { return row }
+        return rowFromCells(of: line) ?? row
     }
 
     /// Splits `Ada,it is too hard` into a name and a text; nil if the line has no separator.
@@ -310,14 +317,13 @@ struct SubmissionListParser {
 
     /// Reads a line that is no solution, but may have moves among its words: `I added link n0 n6`.
     ///
-    /// If it mentions a move, the program or a node, it becomes the owner's text in place of a
-    /// solution, unless the owner has a solution or a sentence with moves already.
+    /// A line that mentions a move, the program or a node (`n6`) is kept in place of a solution.
+    /// If the owner has moves already, it is dropped, with a warning if it has moves too.
     private mutating func readSentence(_ line: Line) {
         guard let owner else { return }
 
         let text = line.text
         let hasMoves = scanner.solution(inSentence: text) != nil
-        // A node, such as `n6`.
         let nodeName = #/\bn\d+\b/#
         guard hasMoves || text.containsBytes("gossip-tui") || text.contains(nodeName) else {
             return
@@ -338,8 +344,6 @@ struct SubmissionListParser {
     private var isInMessage: Bool { owner?.isSender ?? false }
 
     private var isInMail: Bool { owner?.isSenderOfMail ?? false }
-
-    private var isOwnerLabel: Bool { owner?.isLabel ?? false }
 
     /// True if there is an owner, who has no solution yet.
     private var isSolutionAwaited: Bool { owner?.puzzles.isEmpty ?? false }

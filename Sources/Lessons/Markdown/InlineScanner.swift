@@ -80,6 +80,7 @@ struct InlineScanner {
         var codeEnd = codeStart
         position = codeStart
         repeat {
+            // Skip the next run of backticks, which then spans `codeEnd..<position`.
             codeEnd = end(from: position) { $0 != "`" }
             position = end(ofRunAt: codeEnd)
         } while position - codeEnd != backtickCount

@@ -164,7 +164,7 @@ extension Prose {
         if headerAlignments == nil, case .table(let rowsAbove, let alignmentsAbove)? = blocks.last {
             rows = rowsAbove
             alignments = alignmentsAbove
-            // The rows must have one owner, or each further row would copy them.
+            // Removing the table leaves `rows` uniquely referenced, so appending copies nothing.
             blocks.removeLast()
         }
 

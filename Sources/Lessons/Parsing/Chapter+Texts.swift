@@ -25,12 +25,14 @@ extension Chapter {
 
     private var sceneNames: [String] { scenes.map(\.name) }
 
-    /// The room for a text that has the text area to itself.
+    /// The room for a text that has the text area to itself. A puzzle's goal and score take some of
+    /// its rows.
     private var fullRoom: Prose.TextAreaSize {
         Prose.TextAreaSize(rows: puzzle == nil ? Self.textRows : Self.taskRows)
     }
 
-    /// Reads all texts. The `scenes` and the `puzzle` must be set already.
+    /// Reads all texts. `fields` are the chapter's lines such as `ask: 0.5`. The `scenes` and the
+    /// `puzzle` must be set already.
     mutating func readTexts(in blocks: [MarkdownBlock], _ fields: ChapterFields) throws(LessonError)
     {
         var explanationRoom = fullRoom

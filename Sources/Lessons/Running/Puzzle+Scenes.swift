@@ -50,7 +50,8 @@ extension Puzzle {
         }
         guard !scenes.isEmpty else { throw ValidationError("leave a node to get the value") }
 
-        // Each run will build its links. Such work may exceed the budget by `otherWorkFactor`.
+        // Each run will build its links. The budget is for events, and allows `otherWorkFactor`
+        // times as much for other work, such as this.
         if scenes.count > 1 {
             let workForLinks = attempt.scenario.overlay.work(nodeCount: nodeCount)
             try budget.checkCanAfford(scenes.count * workForLinks / budget.otherWorkFactor)

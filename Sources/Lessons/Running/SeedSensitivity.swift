@@ -227,7 +227,7 @@ extension Condition {
         let boundText =
             switch bound {
             case .quantity(let other): other.text
-            // Beside a number that is nearly the same, the limit has all its digits.
+            // Telling the limit from an almost equal number keeps it from being rounded as usual.
             case .number(let limit): quantity.metric.text(of: limit, distinctFrom: limit + 1e-8)
             }
         return "\(quantity.text) \(relation.rawValue) \(boundText)"
