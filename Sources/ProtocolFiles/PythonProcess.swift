@@ -104,7 +104,8 @@ struct PythonProcess: Sendable {
 
     // MARK: Requests
 
-    /// Sends frames, of which only the last has a reply, and returns that.
+    /// Sends `frames`, which are encoded requests, and returns the reply to the last. The others
+    /// must be of kinds that get no reply.
     ///
     /// Throws an `InputFailure`, and ends the process, if there is no reply.
     mutating func exchange(_ frames: [UInt8]) throws(InputFailure) -> PythonReply {
