@@ -25,10 +25,11 @@ extension LegacyModel {
             // Only sweeps over several protocols ran the hub without the given anti-entropy.
             if case .noAntiEntropy = model.effect, hasOneProtocol { return false }
 
-            // A flawed model is never chosen for its own sake. So even in a run of a later release,
-            // it shows that an old sweep was continued.
-            let isFlawed = model.flaw != nil
+            // The files of early releases have the model without saying so.
             let isImpliedByRelease = release <= model.lastImplyingRelease
+            // Nobody wants a flaw in a new sweep. So even in a run of a later release, a flawed
+            // model shows that an old sweep was continued.
+            let isFlawed = model.flaw != nil
             let isPossible = isFlawed || isImpliedByRelease
             return isPossible && model.isSelected(in: PlannedRun(stored))
         }
@@ -56,7 +57,8 @@ extension [LegacyModel] {
 
             // 1. Clear a flag that has no effect.
             guard model.affects(run) else {
-                model.withInvertedFlag.apply(to: &scenario)
+                let todaysBehavior = model.withInvertedFlag
+                todaysBehavior.apply(to: &scenario)
                 continue
             }
 
@@ -88,18 +90,22 @@ extension GivenSettings {
     package func firstRun(
         seed: UInt64, commandText commands: String?, models: [LegacyModel], skipsInactive: Bool
     ) throws -> Scenario {
+        // 1. Apply the settings. With commands, the run is a session, so the settings apply to the
+        // dashboard's defaults.
         let base: Scenario = commands == nil ? Scenario() : .dashboardBase
         var run = try scenario(base: base, skipsInactive: skipsInactive)
 
-        // The seed decides which nodes a percentage in the commands stands for.
+        // 2. Add the commands. The seed decides which nodes a percentage in them stands for.
         let commonSeed = models.seedOfCommands(firstSeed: seed)
         run.seed = commonSeed ?? seed
         if let commands { run = try session(commandText: commands, in: run).scriptedScenario() }
 
+        // 3. Adopt the models that make a difference to this run.
         let planned = PlannedRun(run)
         run = try run.adopting(models.filter { $0.affects(planned) })
 
-        // With the nodes written out, the commands stay the same under every other seed.
+        // 4. If all runs share the commands of one seed, write out their nodes, so that they stay
+        // the same under every other seed.
         if commonSeed != nil, let script = run.script {
             run = try run.session(scriptText: script.text).scenarioWithExplicitNodes()
         }

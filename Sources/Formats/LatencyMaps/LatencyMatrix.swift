@@ -43,6 +43,7 @@ struct LatencyMatrix {
         guard let header = topRows.max(by: { $0.nameCount < $1.nameCount }) else {
             throw LatencyMapError.unrecognizedLine(line: rows[0].line)
         }
+        // Any other top row is a title, unless it has more names than there are name columns.
         let aliasRows = topRows.filter { $0.line != header.line && $0.nameCount > nameColumnCount }
         let body = rows.filter { row in
             row.line > header.line && !aliasRows.contains { $0.line == row.line }

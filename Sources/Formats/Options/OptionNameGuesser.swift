@@ -115,7 +115,8 @@ struct OptionNameGuesser {
     /// The answer to a word that no single option replaces. The command is recognized by its
     /// options.
     private var answerToCommonWish: String? {
-        if entries.contains(where: { $0.label == "<\(word)>" }) {
+        let isPositionalArgument = entries.contains { $0.label == "<\(word)>" }
+        if isPositionalArgument {
             return "Give the \(word) without an option."
         }
         if word == "size", shownNames.contains("value-size") {

@@ -4,13 +4,6 @@ package import Engine
 /// The options that describe a scenario, such as `--topology heap --loss 0.1`, the same for all
 /// programs.
 ///
-/// The argument parser finds options in the mirror of a type, and decodes their values by the same
-/// labels. Instead of a property for each option, `customMirror` and `init(from:)` both go through
-/// the table of all `Setting`s.
-///
-/// The parser thus sees ordinary options. A parser of our own would lose the library's manual pages
-/// and completions.
-///
 /// This is the entry to the module `Formats`, which turns what people type and store into the
 /// engine's values, and those values back into text. Here, arguments go in, and `scenario` returns
 /// a `Scenario`. Read `Setting.swift` next. The other folders are:
@@ -46,10 +39,29 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// Creates an empty set of options.
     package init() {}
 
+    // MARK: Declaring and decoding the options
+
+    // The argument parser finds options in the mirror of a type, and decodes their values by the
+    // same labels. Instead of a property for each option, `customMirror` and `init(from:)` both go
+    // through the table of all `Setting`s.
+    //
+    // The parser thus sees ordinary options. A parser of our own would lose the library's manual
+    // pages and completions.
+
+    /// A mirror with a child for each option, as if it were an `@Option` or `@Flag` property.
+    package var customMirror: Mirror {
+        Mirror(self, children: Self.declarations.map { (label: $0.name, value: $0.wrapper as Any) })
+    }
+
+    private static let declarations: [(name: String, wrapper: any Sendable)] =
+        Setting.bySubject.flatMap(\.settings).map { ($0.name, $0.declaration) }
+
     /// Creates the options that the argument parser has read.
     package init(from decoder: any Decoder) throws {
         let values = try decoder.container(keyedBy: Label.self)
         let settings = try Setting.allOptions.flatMap { try Self.decode($0, from: values) }
+
+        // A built-in protocol is parsed as the setting `dissemination`, whichever option names it.
         let protocolCount = settings.count { $0.name == "dissemination" }
         guard protocolCount < 2 else { throw GivenSettings.twoProtocolsError }
         given = GivenSettings(settings).markedAsTyped(true)
@@ -93,8 +105,10 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
         return kinds.isEmpty ? "none" : kinds.joined(separator: ",")
     }
 
-    /// Adds the option for which the user has typed a bare word, `value`. Throws a
-    /// `ValidationError` if it is there already, which suggests the command `race`.
+    // MARK: Bare words
+
+    /// Adds an `option`, such as `--topology`, for which the user has typed only the `value`, such
+    /// as `heap`. If it is there already, throws a `ValidationError` that suggests a race.
     package mutating func addBareWord(
         _ option: String, _ value: String, raceCommand race: String = "race"
     ) throws {
@@ -124,13 +138,7 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
             "'\(earlier.text)' and '\(word)' both choose the \(subject): \(advice).")
     }
 
-    /// A synthesized mirror that declares the options, instead of a property for each.
-    package var customMirror: Mirror {
-        Mirror(self, children: Self.declarations.map { (label: $0.name, value: $0.wrapper as Any) })
-    }
-
-    private static let declarations: [(name: String, wrapper: any Sendable)] =
-        Setting.bySubject.flatMap(\.settings).map { ($0.name, $0.declaration) }
+    // MARK: The scenario
 
     /// True if the command line names a preset.
     package var presetWasGiven: Bool { given.contains("preset") }
@@ -140,6 +148,9 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
 
     /// Returns the scenario that the options describe: the preset, or else `base`, with the other
     /// options applied to it. Throws the errors of `GivenSettings.scenario`.
+    ///
+    /// `knowsNodeCount` is false if the options do not determine the size of the cluster, as for a
+    /// node under Maelstrom. The checks that need the size are then skipped.
     package func scenario(
         base: Scenario = Scenario(), knowsNodeCount: Bool = true
     ) throws -> Scenario {
@@ -147,8 +158,10 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     }
 
     /// Parses `arguments` like `parse`, but throws a `ValidationError`, so that the help and usage
-    /// of these options alone are not shown. They may start a protocol file only if `isTyped` says
-    /// that the user has typed them.
+    /// of these options alone are not shown.
+    ///
+    /// `--protocol mine.py` runs the code in that file. That is allowed only if `isTyped` says that
+    /// the user has typed the arguments.
     package static func parse(
         reading arguments: [String], isTyped: Bool = false
     ) throws -> ScenarioOptions {
@@ -185,6 +198,7 @@ extension Setting {
                 wrappedValue: [], name: .customLong(name), parsing: .unconditionalSingleValue,
                 help: help, completion: shellCompletion, transform: parse)
         }
+        // `.unconditional` takes the next argument as the value even if it begins with a dash.
         return Option<GivenSetting?>(
             name: .customLong(name), parsing: choices.isEmpty ? .unconditional : .next, help: help,
             completion: shellCompletion, transform: { try parse($0) })

@@ -17,7 +17,7 @@ extension Scenario {
     /// …. If `isBrief`, they have only the number of faults.
     package func phrases(isBrief: Bool) -> [ScenarioPhrase] {
         let protocolPhrases = [
-            ScenarioPhrase(hasOwnPeers ? .other : .topology, linksPhrase),
+            ScenarioPhrase(hasOwnPeers ? .other : .topology, topologyPhrase),
             ScenarioPhrase(.dissemination, disseminationPhrase),
             repairPhrase(isForHeader: true),
         ]
@@ -108,12 +108,14 @@ extension Scenario {
 
         let title = overlay.title
         let isSimpleName = !title.contains(" ") && overlay.givenGraph == nil
-        if isSimpleName && linksPhrase == title { return "\(title) of \(nodeCount)" }
-        return "\(nodeCount) nodes, \(linksPhrase)"
+        if isSimpleName && topologyPhrase == title { return "\(title) of \(nodeCount)" }
+        return "\(nodeCount) nodes, \(topologyPhrase)"
     }
 
     /// The name of the topology, or of the protocol if it `hasOwnPeers`.
-    private var linksPhrase: String { hasOwnPeers ? broadcastProtocol.traits.name : overlay.title }
+    private var topologyPhrase: String {
+        hasOwnPeers ? broadcastProtocol.traits.name : overlay.title
+    }
 
     /// True if the protocol picks random peers regardless of the topology.
     private var hasOwnPeers: Bool {
@@ -123,18 +125,23 @@ extension Scenario {
 
     // MARK: Protocol
 
-    /// The way in which new values spread: `flood`, `fan-out 3`, `batches every 50 ms`.
+    /// The way in which new values spread: `flood`, `fan-out 3`, `batches every 50 ms`,
+    /// `rumor with k = 2 among neighbours in rounds of 250 ms`.
     private var disseminationPhrase: String {
         let rule = broadcastProtocol.rule
         if rule.sendsNothing {
             return broadcastProtocol.antiEntropy == nil ? "no dissemination" : "gossip only"
         }
 
+        // The rule, and its own settings, such as ` with k = 2`.
         var rulePhrase = rule.fanout.map { "fan-out \($0)" } ?? rule.name
         rulePhrase += rule.traits.wording.settingsPhrase(rule)
+
+        // Only `--gossip-peers neighbors` overrides the routing that the rule itself has.
         let drawsPeersFromNeighbors = broadcastProtocol.routing != rule.traits.routing
         if drawsPeersFromNeighbors { rulePhrase += " among neighbours" }
 
+        // The timing. The batches of a flood stand for the whole rule.
         if let round = rule.roundInterval { return "\(rulePhrase) in rounds of \(round.spaced)" }
         guard let batchingPhrase else { return rulePhrase }
         return rule.floods ? batchingPhrase : "\(rulePhrase), \(batchingPhrase)"
@@ -155,8 +162,12 @@ extension Scenario {
         return sendsEmpty ? "\(phrase), empty ones too" : phrase
     }
 
-    /// Returns the first that applies: the anti-entropy, the rule's own words for its repair, the
-    /// name of its repair, or `no anti-entropy`.
+    /// Returns the first that applies:
+    ///
+    /// 1. The anti-entropy: `push to 2 peers every 1 s`.
+    /// 2. The rule's own words in place of an anti-entropy: `compare vectors with the hub`.
+    /// 3. The name of a repair that is built into the rule: `repair by retries`.
+    /// 4. `no anti-entropy`.
     private func repairPhrase(isForHeader: Bool) -> ScenarioPhrase {
         if let antiEntropy = broadcastProtocol.antiEntropy {
             // The header says "gossip" for "push", because the dashboard's statistics use "push"

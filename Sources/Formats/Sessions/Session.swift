@@ -19,8 +19,8 @@ package struct Session: Equatable {
     package let digest: UInt64?
     /// The engine of the run. Another engine may differ in details.
     package let engine: EngineVersion
-    /// The commands as they were typed in `--do`, where `entries` has the nodes that this run chose
-    /// for them; nil for a session of the dashboard.
+    /// The commands as they were typed in `--do`; nil for a session of the dashboard. This has
+    /// `kill 30%` where `entries` has the nodes that this run chose.
     package var scriptAsTyped: Script?
     /// True if the run was over at `end`, and nobody stopped it there.
     var isFinished = false
@@ -34,6 +34,7 @@ package struct Session: Equatable {
     var assumedLegacyModel: LegacyModel?
     /// The challenge in which the run is judged; nil if there is none.
     package var challenge: BroadcastChallenge?
+    /// The state of the dashboard's comparison of the cluster with and without a change.
     package var comparisonFacts = ComparisonFacts()
     /// A warning that the protocol does not run as it did when the session was saved.
     var protocolWarning: String?
@@ -59,9 +60,11 @@ package struct Session: Equatable {
         let hasAdvanced = (end ?? .start) > .start
         let typedSteps = scriptAsTyped?.steps ?? []
         let hasCommands = !entries.isEmpty || !typedSteps.isEmpty
-        return hasAdvanced || hasCommands || comparisonFacts.predecessor != nil
+        let replacesEarlierRun = comparisonFacts.predecessor != nil
+        return hasAdvanced || hasCommands || replacesEarlierRun
     }
 
+    /// The scenario with the commands, but without their times.
     var plannedRun: PlannedRun { PlannedRun(scenario, commands: entries.map(\.liveCommand)) }
 
     /// The repeated run, at the end of the session.
@@ -91,6 +94,9 @@ package struct Session: Equatable {
 
 extension Session {
     /// Returns the session with the moments and the digest that its run had in `report`.
+    ///
+    /// A report is *interrupted* if the caller stopped the run. It is *partial* if the run was
+    /// interrupted, or was cut short by a command such as `end@9`.
     package func recorded(by report: RunReport) -> Session {
         let end = WatchedRun.Moment(instant: .zero + report.duration, eventCount: report.eventCount)
         var session = Session(
@@ -122,7 +128,7 @@ extension Session {
             recorded.append(RunHistory.Entry(moment: moment, command: entry.liveCommand))
         }
 
-        // The commands after the end of a whole run have no effect, and are kept at its end.
+        // The commands after the end of an uninterrupted run have no effect. They stay at its end.
         if !report.isInterrupted {
             for entry in entries.dropFirst(recorded.count) {
                 recorded.append(RunHistory.Entry(moment: end, command: entry.liveCommand))

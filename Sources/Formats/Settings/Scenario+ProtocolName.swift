@@ -9,7 +9,10 @@ extension Scenario {
     /// The value of `--protocol`: a name, or the path of a file.
     package var protocolName: String {
         if let textbookGossipName { return textbookGossipName }
-        return text(of: protocolFile == nil ? "dissemination" : "protocol")
+
+        // The setting `dissemination` holds a built-in rule, and `protocol` the path of a file.
+        let settingName = protocolFile == nil ? "dissemination" : "protocol"
+        return text(of: settingName)
     }
 
     /// `push`, `pull` or `push-pull` if nodes spread values only by that gossip, in strict rounds;
@@ -64,6 +67,7 @@ extension Scenario {
                 after.removeSubrange(range)
             }
             if value != setting.value(implied) {
+                // `--fanout` sets the fan-out of the protocol in use, here `--gossip-fanout`.
                 let optionName = setting.isFanout ? Setting.fanout.name : setting.name
                 protocolArguments += value.arguments(of: optionName)
             }

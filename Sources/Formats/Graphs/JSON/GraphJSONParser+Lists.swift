@@ -35,7 +35,8 @@ extension GraphJSONParser {
     static func isKeyedByNode(_ links: Element) -> Bool {
         guard let keys = links.keys, !keys.isEmpty else { return false }
 
-        // The evidence for a node is that its key also occurs in some list.
+        // The evidence for a node is that its key also occurs in some list. Names are compared as
+        // bytes: `==` would equate different spellings, and is slow with many combining marks.
         let entries = links.children
         let lists = entries.map { $0.keys ?? $0.children.compactMap(\.nodeNameWithinLimit) }
         let mentionedNames = Set(lists.joined().map { Array($0.utf8) })
@@ -133,6 +134,7 @@ extension GraphJSONParser {
             for (index, item) in list.children.enumerated() {
                 if isMatrix && item.meansNoLink { continue }
 
+                // In an object, the key is the name, and the item describes the link.
                 let neighbor =
                     list.isObject ? Neighbor(node: item, linkAttributes: item) : neighbor(in: item)
                 let name = keys?[index] ?? neighbor.node.nodeName

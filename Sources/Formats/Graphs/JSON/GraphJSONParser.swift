@@ -41,6 +41,7 @@ struct GraphJSONParser {
     static func parse(
         _ bytes: [UInt8], rowFormat: GraphFormat? = nil
     ) throws(GraphFileError) -> GraphBuilder {
+        // The comments have the same forms as in DOT: `# note`, `// note` and `/* note */`.
         var scanner = DOTScanner(bytes)
         try scanner.skipBlanks()
 

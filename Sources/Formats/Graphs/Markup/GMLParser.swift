@@ -96,6 +96,7 @@ struct GMLParser {
             case ("graph", nil): try readGraph()
             case ("creator", let text?): setCreator(text)
             case ("directed", _?) where isOutermost: graph.isDirected = try Self.boolean(in: entry)
+            // The coordinate reference system, such as "epsg:4326".
             case ("crs", let text?): graph.isGeographic = text.isGeographicCRS
             default: try skip(entry)
             }

@@ -95,13 +95,15 @@ struct EdgeListColumns {
 
     // MARK: Attributes
 
-    /// Returns the other fields of `row`, named by their heading or else by their number, and the
-    /// members of its dictionary. `a b 8 {'loss': 1}` has the attributes `3` and `loss`.
+    /// Returns the fields of `row` other than its two nodes, named by their heading or else by
+    /// their column number. The members of a Python dictionary at its end follow, as networkx
+    /// writes them. `a b 8 {'loss': 1}` has the attributes `3` (with the value 8) and `loss`.
     func attributes(in row: TableRow) -> [NeighborList.Attribute] {
         let hasMembers = row.pythonDictionary.utf8.count > "{}".utf8.count
         guard row.fields.count > 2 || hasMembers else { return [] }
 
-        // With a separator, the dictionary has been split like the rest of the line.
+        // Between spaces, the dictionary is in `pythonDictionary`. With a separator, as in
+        // `a,b,{'loss': 1, 'km': 5}`, it has been split into fields, which are joined again.
         let dictionaryStart =
             row.fields.dropFirst(2).firstIndex { $0.hasPrefix("{") } ?? row.fields.count
         let dictionary =
@@ -117,18 +119,20 @@ struct EdgeListColumns {
         return attributes
     }
 
-    /// Returns a field, together with the rest of its number if that is in another field.
+    /// Returns a field. If it is a number whose unit or further digits are in another field,
+    /// returns both, as in `2000 km`.
     private func quantity(at column: Int, in row: TableRow) -> String {
         let text = row[column]
         guard let lastByte = text.utf8.last, lastByte.isASCIIDigit else { return text }
         let next = row[column + 1]
 
         // `a,b,5,570` below `source,target,km`: a comma without quotes has cut off some digits.
+        // The text `5, 570` is no latency, so the user gets an error instead of 5 km.
         let isLastHeading = column + 1 == header?.fields.count
         if row.separator == ",", isLastHeading, next.looksLikeNumber { return "\(text), \(next)" }
 
-        // `a,b,0.01,s` below `source,target,delay,unit`. The column of units follows its numbers,
-        // unless it follows the nodes.
+        // A unit belongs to the column before it (`source,target,delay,unit`). Directly after the
+        // nodes, it belongs to the column after it (`source,target,unit,delay`).
         if let unitColumn {
             let followsNodes = unitColumn - 1 == max(source, target)
             let numberColumn = followsNodes ? unitColumn + 1 : unitColumn - 1
@@ -148,7 +152,8 @@ struct EdgeListColumns {
         let heading = header[column]
         guard !heading.isEmpty, !heading.lowercased().contains("unit") else { return false }
 
-        // Between spaces, a unit is an extra field, which shifts the later fields.
+        // Between spaces, a unit is an extra field, which shifts the later fields. In
+        // `a b 5 ms 0.1` below `source target delay loss`, the heading `loss` is not that of `ms`.
         return row.separator != nil || row.fields.count <= header.fields.count
     }
 }

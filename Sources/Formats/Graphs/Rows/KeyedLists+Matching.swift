@@ -59,7 +59,7 @@ extension KeyedLists {
     }
 
     /// Returns the length of the start that all `texts` share. It ends before any digit, and before
-    /// the last character of any text.
+    /// the last character of any text: for `Node 10` and `Node 11`, it is that of `Node `.
     private static func commonPrefixLength(of texts: [[Unicode.Scalar]]) -> Int {
         let lengths = texts.map { text in
             let shared = zip(text.dropLast(), texts[0]).prefix { own, other in

@@ -23,7 +23,7 @@ struct NeighborListInterpretation {
 
     let graph: NeighborListGraph
     var evidence: Evidence
-    /// The rows above the first list, without a header.
+    /// The rows above the first list, except for a header such as `node,neighbors`.
     var titleRows: [TableRow] = []
     /// True if a sign, such as a colon, follows each node.
     var hasSeparatorAfterNodes = false
@@ -39,8 +39,9 @@ struct NeighborListInterpretation {
 
     /// Creates the best reading of lists that begin with their nodes.
     ///
-    /// The best layout lists each link at both ends. The next best has plausible nodes: each has a
-    /// list, or their names are consecutive. Neither may have repetitions.
+    /// The best layout is *symmetric*: it lists each link at both ends. The next best has plausible
+    /// nodes: each has a list, or their names are consecutive. Neither may have *repetitions*: a
+    /// node with two lists, or twice in one list. The *plain* layout takes the lists as they are.
     init(keyed lists: [NeighborList]) {
         let plain = NeighborListGraph(lists)
         // Lists with weights are known as such, so they have no other layout.
@@ -88,7 +89,10 @@ struct NeighborListInterpretation {
 
         // 2. The rows have only neighbours, for nodes that are numbered from 0 or from 1.
         for firstNumber in [0, 1] {
+            // This is nil if some row does not begin with a number.
             guard let numbered = lists.numbered(from: firstNumber) else { break }
+
+            // The layout is chosen as in step 1, but the evidence has rules of its own.
             let graph = Self(keyed: numbered).graph
             let evidence = evidence(forRowsWithoutNodes: graph, areAllPairs: areAllPairs)
             let reading = Self(graph, evidence, firstNumber: firstNumber)

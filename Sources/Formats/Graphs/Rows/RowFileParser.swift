@@ -64,14 +64,15 @@ struct RowFileParser {
     /// 2. A table that is evidently a matrix.
     /// 3. A table of links or of neighbour lists, perhaps with a table of nodes.
     private mutating func read() throws(GraphFileError) -> GraphFormat {
-        // 1. Keyed lines. 'a -> b c' may be a list or a single link, so that waits for step 3.
+        // 1. Keyed lines. They may be the rows of a matrix too. 'a -> b c' may be a list or a
+        // single link, so that waits for step 3.
         var undecidedLists: NeighborListInterpretation?
         if givenFormat != .edgeList, let keyed = try KeyedLists(bytes) {
             if let matrix = evidentMatrix(in: keyed.titleRows + keyed.lists.map(\.row)) {
                 return try add(matrix)
             }
             let lists = Self.listReading(of: keyed)
-            if let format = try addIfEvident(keyed, lists: lists) { return format }
+            if let format = try addKeyedLinesIfEvident(keyed, lists: lists) { return format }
 
             let mayBeSingleLinks = !keyed.hasChainedArrows && !keyed.hasListNotation
             if mayBeSingleLinks && lists.graph.maximumDegree > 1 { undecidedLists = lists }
@@ -119,7 +120,7 @@ struct RowFileParser {
         var rows = table
         var lists = listReading(of: rows)
         let areCertainlyLists = lists?.evidence == .conclusive
-        if !areCertainlyLists, let section = NodeSection(in: rows), try addIfEvident(section) {
+        if !areCertainlyLists, let section = NodeSection(in: rows), try addNodesIfEvident(section) {
             rows = section.remainingRows
             lists = listReading(of: rows)
         }
@@ -144,6 +145,7 @@ struct RowFileParser {
     private mutating func readLinks(
         _ rows: [TableRow], or lists: NeighborListInterpretation?
     ) throws(GraphFileError) -> GraphFormat {
+        // 1. Lists, if they are at least likely.
         if let lists, lists.evidence == .conclusive || givenFormat == .neighborList {
             return try add(lists)
         }
@@ -152,6 +154,7 @@ struct RowFileParser {
             return try add(lists)
         }
 
+        // 2. A matrix that was not evident, but whose rows would make a strange edge list.
         let matrix = isGuessing ? AdjacencyMatrix(in: rows) : nil
         if let matrix, !matrix.couldBeEdgeList, matrix.nodeCount > 3 {
             warn(readAs: .matrix, not: .edgeList)
@@ -161,6 +164,7 @@ struct RowFileParser {
             throw AdjacencyMatrix.formatError(in: rows)
         }
 
+        // 3. An edge list.
         let mayBeLists = lists?.evidence == .possible
         do {
             builder = try EdgeListParser.parse(rows, into: builder, isFormatGiven: !isGuessing)
@@ -259,8 +263,11 @@ struct RowFileParser {
 
     /// Returns true if a long table shows at once that it has no lists, as most edge lists do.
     ///
-    /// If lists begin with their nodes, no name opens two rows. If row i has only the neighbours of
-    /// node i, the largest number is near the number of rows.
+    /// Both kinds of lists must be ruled out:
+    ///
+    /// - Lists that begin with their nodes, by a name that opens two rows.
+    /// - Lists in which row i has only the neighbours of node i, by numbers that all stay far below
+    ///   the number of rows.
     private static func isClearlyEdgeList(_ rows: [TableRow]) -> Bool {
         let body = rows.dropFirst(maximumTitleRowCount)
         let firstNames = body.prefix(1_000).map { $0[0].prefix(100) }
@@ -273,13 +280,15 @@ struct RowFileParser {
 
     /// Adds keyed lines as weighted links or as neighbour lists, and returns the format; nil if the
     /// evidence is for neither.
-    private mutating func addIfEvident(
+    private mutating func addKeyedLinesIfEvident(
         _ keyed: KeyedLists, lists: NeighborListInterpretation
     ) throws(GraphFileError) -> GraphFormat? {
         if givenFormat == .neighborList { return try add(lists) }
         guard isGuessing else { return nil }
 
         if try addWeightedLinks(keyed, evidenceForLists: lists.evidence) { return .edgeList }
+
+        // The rules for this are in `RowFileParser+KeyedLists.swift`.
         if try Self.areNeighborLists(keyed, graph: lists.graph) { return try add(lists) }
         return nil
     }
@@ -289,6 +298,7 @@ struct RowFileParser {
     private mutating func addWeightedLinks(
         _ keyed: KeyedLists, evidenceForLists: NeighborListInterpretation.Evidence
     ) throws(GraphFileError) -> Bool {
+        // Only an arrow states a direction.
         let hasArrowAfterNodes = keyed.direction != .inferredFromConnectivity
         guard hasArrowAfterNodes, keyed.hasListNotation,
             keyed.lists.allSatisfy({ $0.neighbors.count == 2 }),
@@ -337,7 +347,7 @@ struct RowFileParser {
     // MARK: Nodes above the links
 
     /// Adds the nodes, and returns true, unless the rows are better taken for links.
-    private mutating func addIfEvident(_ section: NodeSection) throws(GraphFileError) -> Bool {
+    private mutating func addNodesIfEvident(_ section: NodeSection) throws(GraphFileError) -> Bool {
         if section.evidence == .conclusive {
             try NodeSection.add(section.nodeRows, to: &builder)
             return true

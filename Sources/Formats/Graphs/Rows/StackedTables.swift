@@ -38,7 +38,9 @@ struct StackedTables {
         let columns = EdgeListColumns(of: linkRows)
         let linkedNames = Self.linkedNames(in: linkRows, columns: columns)
 
-        if !readNodeTable(in: otherRows, linkedNames: linkedNames) {
+        // The other rows are a table of nodes with a header. Failing that, we must guess.
+        let hasReadNodeTable = readNodeTable(in: otherRows, linkedNames: linkedNames)
+        if !hasReadNodeTable {
             // A title fills one cell, and is no node.
             let titles = otherRows.prefix {
                 $0.nonEmptyIndices.count == 1 && !Self.isName($0[0], in: linkedNames)
@@ -93,8 +95,12 @@ struct StackedTables {
     }
 
     /// Returns the index at which links follow a table of nodes, if the links have no header that
-    /// names their columns. The first link is the first row that repeats a name: `a,b` in
-    /// `id,x,y`, `a,0,0`, `b,0,9`, `a,b`.
+    /// names their columns. The first link is the first row that repeats a name:
+    ///
+    ///     id,x,y
+    ///     a,0,0
+    ///     b,0,9
+    ///     a,b       the first link, because `a` has begun a row before
     private static func endOfNodes(in table: ArraySlice<TableRow>) -> Int? {
         guard let header = table.first, describesNodes(header),
             !NodeAttributes.isCoordinate(header[0])
@@ -169,14 +175,15 @@ struct StackedTables {
             && !ends.contains("")
             && (linkedNames.isEmpty || ends.contains { Self.isName($0, in: linkedNames) })
 
-        // If both fit, the rows are nodes if they begin with every linked name. The exception is
-        // links such as 'a,b', 'b,c', 'c,a', which do so too.
+        // If both fit, the rows are nodes if each linked name begins one of them. But that is also
+        // true of the links 'a,b', 'b,c' and 'c,a', so the second ends must not all be nodes too.
         let listsAllNodes =
             firstNames.isSuperset(of: linkedNames) && !Self.areLinks(pairs, among: firstNames)
 
         if canBeNodes && (listsAllNodes || !canBeLinks) {
             nodeRows = rows
         } else if canBeLinks {
+            // The header stays first.
             linkRows.insert(contentsOf: rows, at: 1)
             warnings.append(
                 GraphFileError(

@@ -1,0 +1,239 @@
+import ArgumentParser
+import Engine
+import Text
+
+/// Builds a `Session` from a line, the text of `--do`, such as `heap@2s kill n3@5s end@9s`.
+///
+/// A line of an earlier release runs with that release's *models*: the behaviour that has since
+/// been corrected (see `LegacyModel`). So there are two steps: `session(in:given:mayBePrinted:)`
+/// chooses the models, and `session(in:with:)` reads the commands under them.
+extension SessionLine {
+    /// The release that `version=` names, or else the only one that had the line's `engine=`.
+    private var namedRelease: ReleaseNumber? {
+        release ?? engine.flatMap(ReleaseNumber.init(having:))
+    }
+
+    /// Returns the session, under the models of the first release that applies:
+    ///
+    /// 1. The release that the line names.
+    /// 2. An earlier release that seems to have printed the line. This is tried only if
+    ///    `mayBePrinted` is true, which says that the line may have been copied from a report.
+    /// 3. Today's release.
+    ///
+    /// The `given` settings may overrule a model. Throws a `ValidationError`.
+    func session(in scenario: Scenario, given: GivenSettings, mayBePrinted: Bool) throws -> Session
+    {
+        let todaysSession = try session(in: scenario, with: [])
+
+        // 1. A named release.
+        if let namedRelease {
+            let models = Self.models(of: namedRelease, for: todaysSession, given: given)
+            var result = models.isEmpty ? todaysSession : try session(in: scenario, with: models)
+            result.protocolWarning = namedRelease.correctionNotice(for: todaysSession.plannedRun)
+            return result
+        }
+
+        // 2. A guessed release.
+        if mayBePrinted {
+            let detector = LegacyLineDetector(line: self, given: given, session: todaysSession)
+            if let guessedRelease = detector.printingRelease {
+                let models = Self.models(of: guessedRelease, for: todaysSession, given: given)
+                var result =
+                    models.isEmpty ? todaysSession : try session(in: scenario, with: models)
+                result.assumedLegacyModel = models.first
+                return result
+            }
+        }
+
+        // 3. Today's release.
+        return todaysSession
+    }
+
+    /// Returns the models with which `release` ran `session`, except those that `given` overrules.
+    private static func models(
+        of release: ReleaseNumber, for session: Session, given: GivenSettings
+    ) -> [LegacyModel] {
+        LegacyModel.modelsForLine(from: release, in: session.plannedRun)
+            .filter { !$0.isOverruled(by: given) }
+    }
+
+    /// Returns the session of `scenario` under `models`. Without an `end`, it is open-ended.
+    ///
+    /// Throws a `ValidationError` that says what is wrong.
+    func session(in scenario: Scenario, with models: [LegacyModel]) throws -> Session {
+        var scenario = scenario
+        if isEndless { scenario.workload.timeLimit = nil }
+        for model in models { model.apply(to: &scenario) }
+
+        let origin = try originNode(in: scenario)
+        var writer = Self.makeWriter(for: scenario, origin: origin, models: models)
+        var end: WatchedRun.Moment?
+        var previousInstant = Instant.zero
+        for timed in timedCommands {
+            let commandText = timed.command
+            let instant = try Self.instant(of: timed, in: writer.currentScenario)
+            guard end == nil else {
+                throw ValidationError(
+                    "'\(commandText)' comes after the end: nothing can follow that")
+            }
+            guard instant >= previousInstant else {
+                throw ValidationError(
+                    "'\(commandText)' is at \(instant.secondsText) s, after a later time: "
+                        + "write commands in the order of their times")
+            }
+            previousInstant = instant
+
+            if commandText == "end" {
+                // The run ends after all events of that instant.
+                end = WatchedRun.Moment(instant: instant, eventCount: .max)
+                continue
+            }
+            let outcome = try writer.add(commandText, at: instant, with: models)
+            if case .beginAgain(let resized) = outcome {
+                writer = Self.makeWriter(for: resized, origin: origin, models: models)
+            }
+        }
+
+        var session = Session(
+            scenario: writer.initialScenario, entries: writer.entries, end: end,
+            engine: engine ?? .current)
+        session.scriptAsTyped = writer.script(endingAt: end?.instant)
+        return session
+    }
+
+    /// Returns an empty script for `scenario`. It ignores an `origin` that is no longer in the
+    /// cluster, as may happen after `remove-node`.
+    private static func makeWriter(
+        for scenario: Scenario, origin: NodeID?, models: [LegacyModel]
+    ) -> ScriptWriter {
+        if let origin, origin.index < scenario.nodeCount {
+            return ScriptWriter(scenario, origin: origin)
+        }
+        return ScriptWriter(scenario, origin: models.origin(in: scenario))
+    }
+
+    /// Returns the node that a word such as `origin=n0` names; nil if there is no such word.
+    private func originNode(in scenario: Scenario) throws -> NodeID? {
+        guard let originWord else { return nil }
+        guard scenario.firstBroadcast != nil else {
+            throw ValidationError(
+                "'\(originWord)' needs a run that begins with a value: write 'broadcast n0@0' instead"
+            )
+        }
+
+        let name = originWord.dropFirst(Self.originPrefix.count)
+        guard name.first == "n", let index = Int(digits: name.dropFirst()),
+            index < scenario.nodeCount
+        else {
+            throw ValidationError(
+                "'\(originWord)' must name a node from n0 to n\(scenario.nodeCount - 1), such as origin=n0"
+            )
+        }
+        return NodeID(index)
+    }
+
+    // MARK: Times
+
+    /// Returns the time of a command. Throws a `ValidationError` if it has none, or a duration.
+    ///
+    /// Only `--fault` takes a duration. Here, `for` would have to become a later `heal` or
+    /// `restart`. That would change its meaning, because these commands also end other faults on
+    /// the same links or nodes.
+    private static func instant(of timed: TimedCommandText, in scenario: Scenario) throws -> Instant
+    {
+        let commandText = timed.command
+        if let word = commandText.split(separator: " ").first, word.hasPrefix(versionPrefix) {
+            throw ValidationError("'\(word)' must stand once, before the first command")
+        }
+        guard let time = timed.time else { throw missingTimeError(for: commandText, in: scenario) }
+
+        let start = Instant.zero + time.start
+        if let end = time.end {
+            let commands = try separateCommands(
+                for: commandText, from: start, to: .zero + end, in: scenario)
+            throw ValidationError("only '--fault' takes 'for' and 'until': write \(commands)")
+        }
+        return start
+    }
+
+    private static func missingTimeError(for commandText: String, in scenario: Scenario)
+        -> ValidationError
+    {
+        // The suggested time has a unit. No release has printed that form, so a user who follows
+        // the advice does not get the models of an earlier release by accident.
+        let isOneCommand =
+            (try? CommandEffect(line: commandText, in: scenario)) != nil || commandText == "end"
+        let advice =
+            isOneCommand
+            ? "add one, as in '\(commandText)@3.2s'" : "end each command with '@' and a time"
+        return ValidationError("'\(commandText)' has no time: \(advice)")
+    }
+
+    /// Returns the commands to suggest in place of one with a duration. For `kill n3@2s for 4s`,
+    /// they are `'kill n3@2s' and 'restart n3@6s'`.
+    private static func separateCommands(
+        for commandText: String, from start: Instant, to end: Instant, in scenario: Scenario
+    ) throws -> String {
+        let beginning = "'\(commandText)@\(start.secondsText)s'"
+        guard case .fault(let command) = try Command(commandText),
+            case .begin(let fault) = try command.resolvedChange(NodeResolver(scenario))
+        else { return beginning }
+
+        // Nodes that were chosen at random cannot be named.
+        let exactEnd = FaultEnd(of: fault)
+        let canNameTarget = (try? FaultChange.end(exactEnd).scriptCommand(share: nil)) != nil
+        let faultEnd = canNameTarget ? exactEnd : exactEnd.withoutTarget
+
+        let ending = scenario.disambiguatingNodeNames("\(faultEnd)")
+        return "\(beginning) and '\(ending)@\(end.secondsText)s'"
+    }
+}
+
+extension ScriptWriter {
+    /// The result of giving the writer the text of a command.
+    fileprivate enum Outcome {
+        case added
+        /// The command adds or removes a node before anything has happened. It is not added:
+        /// instead, the run must begin with this scenario.
+        case beginAgain(with: Scenario)
+    }
+
+    /// Adds the command in `commandText`, with its meaning under `models`.
+    ///
+    /// Throws a `ValidationError` that says what is wrong.
+    fileprivate mutating func add(
+        _ commandText: String, at instant: Instant, with models: [LegacyModel]
+    ) throws -> Outcome {
+        if let command = try ScriptCommand(runDependentLine: commandText, in: currentScenario) {
+            add(command, at: instant)
+            return .added
+        }
+
+        let effect = try CommandEffect(line: commandText, in: currentScenario)
+        if case .edit(let edited) = effect, edited.nodeCount != currentScenario.nodeCount,
+            instant == .zero, hasOnlyChangedTopology
+        {
+            return .beginAgain(with: edited)
+        }
+
+        let typedSettings = models.settingNames(typedAs: effect.namedSettings.map(\.name))
+        for typed in try LiveCommand.commands(with: effect, of: commandText, over: currentScenario)
+        {
+            let command = models.reinterpreting(command: typed, in: currentScenario)
+            add(.fixed(command), at: instant, typedSettings: typedSettings)
+        }
+        return .added
+    }
+
+    /// True if the user's commands so far, if any, are all changes of the topology.
+    private var hasOnlyChangedTopology: Bool {
+        entries.dropFirst(initialScenario.firstBroadcastCount)
+            .allSatisfy(\.liveCommand.changesTopology)
+    }
+}
+
+extension LiveCommand {
+    fileprivate var changesTopology: Bool {
+        if case .change(let change) = self { change.overlay != nil } else { false }
+    }
+}
