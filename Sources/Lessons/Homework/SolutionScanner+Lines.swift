@@ -97,6 +97,7 @@ extension SolutionScanner {
         if let labeled = LabeledText(text) {
             let isNameAfterColon = ColumnHeading(labeled.label).isName && !labeled.text.isEmpty
             if isNameAfterColon {
+                // `Name: Ada`, or `Name: Ada: too hard`.
                 name = LabeledText(labeled.text)?.label ?? labeled.text
             } else {
                 name = labeled.label

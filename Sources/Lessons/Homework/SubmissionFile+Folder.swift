@@ -5,7 +5,8 @@ import Text
 /// Reading a folder with a file or a folder for each student, as learning platforms export it.
 ///
 /// Each item at the top, such as `Ada.txt` or `Bob_13_assignsubmission_file/`, is an *entry*. Its
-/// name identifies its *author*, the student to whom its solutions belong.
+/// name identifies its *author*, the student to whom its solutions belong. A *row* is a
+/// `Submission`, and an author is passed around as a row that has no solution yet.
 extension SubmissionFile {
     /// The result of reading the files of one entry.
     private struct EntryContents {
@@ -52,11 +53,11 @@ extension SubmissionFile {
         // Keep all solutions, and the rows of other students that a mail or a table names. The
         // author's files without a solution matter only if nothing else is left.
         let keptRows = contents.rows.filter { $0.solution != nil || $0.student != author.student }
+        submissions += keptRows
+
         // A file that yields neither rows nor failures, such as the lesson itself, is no student's.
         let isFromStudent = isFolder || !contents.rows.isEmpty || !contents.failures.isEmpty
-        if !keptRows.isEmpty {
-            submissions += keptRows
-        } else if isFromStudent {
+        if keptRows.isEmpty && isFromStudent {
             var row = contents.rows.first ?? author.placed(in: entry.terminalEscaped)
             row.readFailure = contents.failures.first
             submissions.append(row)
@@ -74,9 +75,9 @@ extension SubmissionFile {
         of entry: String, in root: String, by author: Submission, scanner: SolutionScanner
     ) -> EntryContents {
         var contents = EntryContents()
-        // The start index of the slice is the number of names taken so far.
         var queue: ArraySlice = [entry]
-        while queue.startIndex < Self.maxFileCount, let name = queue.popFirst() {
+        for _ in 0..<Self.maxFileCount {
+            guard let name = queue.popFirst() else { break }
             let path = "\(root)/\(name)"
             let shownName = name.terminalEscaped
             // A student's link could lead to the solution of another student.
@@ -127,8 +128,8 @@ extension SubmissionFile {
         }
     }
 
-    /// Gives the solutions of one other name within the file to the author, however the file is
-    /// called. With several other names, each keeps its solutions.
+    /// Gives the solutions of one other name within the file to the author: in `ada99.txt`, the
+    /// line `Ada: link n0 n6` counts for `ada99`. With several other names, each keeps its own.
     private mutating func replaceOnlyOtherName(with author: Submission) {
         let namedSolutions = submissions.filter { $0.solution != nil && !$0.student.isEmpty }
         let otherNames = Set(namedSolutions.map(\.student)).subtracting([author.student])

@@ -15,7 +15,8 @@ extension SubmissionTable {
 
     /// Returns the submissions. Throws a `ValidationError` if a chosen column does not exist.
     func makeSubmissionFile(with chosen: SubmissionFile.Columns) throws -> SubmissionFile {
-        // Joining a split name shifts the cells after it, so the columns are then found again.
+        // A comma may have split a name into two cells: `Lovelace, Ada`. Joining them shifts the
+        // cells after them, so the columns are then found again.
         var repaired = self
         if let nameColumn = try SubmissionColumns(of: self, chosen: chosen).nameColumns.first {
             repaired = rejoiningNames(inColumn: nameColumn)
