@@ -5,6 +5,9 @@ package import Engine
 ///
 /// A model is *flawed* if it has a known mistake, as memberlist had up to 0.6.0. Reports warn of
 /// such models, and offer the same run without them.
+///
+/// A model *is selected* in a run that has its effect, such as its `--legacy-…` flag. It *affects*
+/// a run to which it would make a difference, whether it is selected or not.
 extension Scenario {
     /// A phrase for the oldest flawed model that the settings select, such as `model of 0.6.0`; nil
     /// if there is none.
@@ -14,10 +17,12 @@ extension Scenario {
         return oldest.map { "model of \($0.lastRelease)" }
     }
 
-    /// The same run without any flawed model; nil if its commands have no text.
+    /// The same run without any flawed model. Its script must be parsed again for that, so the
+    /// result is nil if the script has no text.
     package var withoutLegacyModels: Scenario? {
         if let script, script.text.isEmpty { return nil }
         let flawedModels = PlannedRun(self).flawedLegacyModels
+        // Adopting a model with the opposite value of its flag undoes the model.
         return try? adopting(flawedModels.map(\.withInvertedFlag))
     }
 
@@ -64,9 +69,11 @@ extension [LegacyModel] {
 
     /// Returns the node at which a `--do` line begins under these models; nil for the usual node.
     func origin(in scenario: Scenario) -> NodeID? {
-        for case .firstBroadcastInTheMiddle in map(\.effect) {
-            if case .broadcast(let node)? = scenario.broadcastAtMiddleNode { return node }
+        let beginsInTheMiddle = contains { model in
+            if case .firstBroadcastInTheMiddle = model.effect { true } else { false }
         }
-        return nil
+        guard beginsInTheMiddle, case .broadcast(let node)? = scenario.broadcastAtMiddleNode
+        else { return nil }
+        return node
     }
 }

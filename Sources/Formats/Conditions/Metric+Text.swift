@@ -1,109 +1,10 @@
-import ArgumentParser
 package import Engine
 import Platform
 import Text
 
-/// Metrics and their values as people read and write them: names such as `p99` or `--latency`, and
-/// values such as `800 ms` or `18 %`.
+/// The values of metrics as people read and write them, such as `800 ms` or `18 %`. A `Metric`
+/// writes a value, and its `MetricUnit` reads one.
 extension Metric {
-    // MARK: Names
-
-    private static let byName = Dictionary(zip(all.map(\.name), all)) { first, _ in first }
-
-    /// Returns the metric or the numeric setting called `name`; nil if there is none. `--latency`
-    /// is the setting, and `latency` the metric.
-    static func find(_ name: some StringProtocol) -> Metric? {
-        let word = name.lowercased()
-        // Tables call the median p50.
-        if let metric = byName[word.replacing("p50", with: "median")] { return metric }
-        // The maximum is the quantile 1.
-        if word == "latency-max" { return .latency(1) }
-        return numericSetting(called: word)
-    }
-
-    /// Returns the metric that reads a setting such as `loss` or `--latency`; nil if there is no
-    /// such setting, or if its value is no number.
-    private static func numericSetting(called word: String) -> Metric? {
-        let spelling = String(word.trimmingPrefix("--"))
-        guard !spelling.hasPrefix("no-"),
-            let canonicalName = Setting.canonicalNames(for: spelling).first,
-            let unit = Setting.named(canonicalName)?.unit
-        else { return nil }
-
-        // The dashes stay only where they tell the setting from a metric.
-        let name = byName[spelling] == nil ? spelling : word
-        return .setting(name, unit) { scenario in
-            // The scenario decides which setting `fanout` stands for.
-            let activeName = Setting.canonicalNames(for: spelling, in: scenario)[0]
-            return switch Setting.requireNamed(activeName).value(scenario) {
-            case .duration(let span): span.inMilliseconds
-            case .integer(let integer): Double(integer)
-            // A time without a unit of its own is in seconds.
-            case .number(let number): unit == .milliseconds ? number * 1_000 : number
-            case .text, .flag, .texts, .absent: nil
-            }
-        }
-    }
-
-    /// Like `find`, but also knows what a protocol file records, such as `estimate.mean`. Throws a
-    /// `ValidationError` that suggests a name, or lists all metrics.
-    static func named(_ name: String) throws -> Metric {
-        if let metric = find(name) { return metric }
-        if let recorded = ProtocolMetric(ofFile: name) { return of(recorded) }
-
-        if let setting = Setting.named(name.lowercased().trimmingPrefix("--")) {
-            throw ValidationError(
-                "the setting '\(setting.name)' cannot be measured: use a metric, or a setting such "
-                    + "as fanout")
-        }
-        throw unknownMetricError(name)
-    }
-
-    /// Returns an error such as `there is no metric 'roundz'; did you mean 'rounds'?`, with the
-    /// first advice that applies:
-    ///
-    /// 1. A metric or a numeric setting with nearly the same spelling.
-    /// 2. A metric with which `name` begins, or which continues `name` after a hyphen.
-    /// 3. The list of all metrics.
-    private static func unknownMetricError(_ name: String) -> ValidationError {
-        let word = name.lowercased()
-        let shownName = name.shortened(to: 30)
-        let metricNames = all.map(\.name)
-        let settingNames = Setting.all.filter { $0.unit != nil }.map(\.name)
-
-        let withSameStart =
-            metricNames.last { word.hasPrefix($0) }
-            ?? metricNames.first { $0.hasPrefix(word + "-") }
-        let fallback =
-            if let withSameStart {
-                "; did you mean '\(withSameStart)'?"
-            } else {
-                ": use \(nameList(of: all)), or '\(shownName).mean' for a number that a protocol "
-                    + "file records"
-            }
-
-        let advice = name.didYouMeanSuffix(among: metricNames + settingNames, or: fallback)
-        return ValidationError("there is no metric '\(shownName)'" + advice)
-    }
-
-    /// Returns the names of `metrics`, separated by commas, with one name for all kinds of
-    /// messages.
-    static func nameList(of metrics: [Metric]) -> String {
-        var names: [String] = []
-        for name in metrics.map(\.nameInList) where name != names.last {
-            names.append(name)
-        }
-        return names.joined(separator: ", ")
-    }
-
-    /// The name, or a pattern such as `KIND-messages` if the metric counts one kind of message.
-    private var nameInList: String {
-        guard jsonPath.starts(with: Self.kindsPath) else { return name }
-        return unit == .bytes ? "KIND-bytes (such as ihave-bytes)" : "KIND-messages"
-    }
-
-    // MARK: Values
-
     /// True if an infinite value means that something never happens.
     var canBeNever: Bool { isTime || Self.allCoverageMetrics.contains(self) }
 
@@ -121,8 +22,11 @@ extension Metric {
         case .real: return value.significant()
         case .decimal:
             // A small ratio keeps two significant digits: 0.0042 gets four decimals.
-            let digits = (2..<9).first { abs(value) * pow(10, Double($0)) >= 10 } ?? 9
-            return Self.rounded(value, digits: digits)
+            let decimalCount = (2..<9).first { decimals in
+                let shifted = abs(value) * pow(10, Double(decimals))
+                return shifted >= 10
+            }
+            return Self.rounded(value, digits: decimalCount ?? 9)
         case .share: return Self.rounded(value * 100, digits: value < 0.02 ? 2 : 1) + " %"
         case .milliseconds:
             if abs(value) < 3_000 { return value.withNoDecimals + " ms" }
@@ -155,7 +59,8 @@ extension Metric {
         return text
     }
 
-    /// Returns a mean over runs for a table, in the unit of `heading`.
+    /// Returns a mean over runs for a table. The column's heading names the unit, so a share of
+    /// 0.18 is just `18.00`.
     package func tableCellText(_ value: Double) -> String {
         guard value != .infinity else { return infinityText }
         guard unit != .real, abs(value) < 1e14 else { return value.significant() }

@@ -17,7 +17,7 @@ struct GaplessLatencies {
     private(set) var means: [[Int]] = []
 
     private let groups: [Substring]
-    /// The gaps that were filled, each in one direction.
+    /// The gaps that were filled, for the warning. Only those with `from < to` are listed.
     private var gaps: [Gap] = []
 
     /// Fills the gaps in `given`, which has a row and a column for each group, and nil for a gap.

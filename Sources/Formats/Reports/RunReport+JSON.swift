@@ -83,8 +83,8 @@ extension Metric {
 }
 
 extension JSONValue {
-    /// Returns a report: the members that name its `origin`, its `results`, and a mark if it was
-    /// ended early.
+    /// Returns a report: the members that name its `origin`, its `results`, and
+    /// `"partial": true` if it `isPartial`.
     package static func report(
         by origin: [(String, JSONValue)], _ results: JSONObject, isPartial: Bool = false
     ) -> JSONValue {

@@ -12,8 +12,9 @@ import ProtocolFiles
 extension Scenario {
     package typealias NamedValue = (name: String, value: SettingValue)
 
-    /// The keys of the members that are not simply written and read as options.
+    /// The keys of the members that need special treatment.
     enum JSONKey {
+        // These two options may name a file. The contents are then read from an attachment.
         static let topology = Setting.topology.name
         static let latencyMap = "latency-map"
 
@@ -58,7 +59,8 @@ extension Scenario {
         return object
     }
 
-    /// Returns true if an option that is newer than version 0.4.0 must be written.
+    /// Returns true if an option that is newer than version 0.4.0 must be written: it has a value,
+    /// and that is not its default.
     private static func needsStoring(_ option: NamedValue, defaultValue: SettingValue) -> Bool {
         guard option.value != defaultValue, option.value != .absent else { return false }
         // The graph itself is stored, so the format of its file no longer matters.
@@ -90,14 +92,16 @@ extension PlannedRun {
     }
 
     /// Writes the settings of a failure detector that a preset has set up, but that only a command
-    /// switches on.
+    /// switches on. Their values come from the first protocol of the run that has the detector.
     private func writeDormantFailureDetector(to object: inout JSONObject) {
-        let isDormant = !scenario.detectsFailures && scenario.membership != MembershipSettings()
-        guard isDormant, let switchedOn = scenariosPerProtocol.first(where: \.detectsFailures)
+        guard !scenario.detectsFailures else { return }
+        let hasDetectorSettings = scenario.membership != MembershipSettings()
+        guard hasDetectorSettings,
+            let withDetector = scenariosPerProtocol.first(where: \.detectsFailures)
         else { return }
 
         for setting in Setting.membership {
-            let value = setting.value(switchedOn)
+            let value = setting.value(withDetector)
             if value != .absent { object[setting.name] = value.json }
         }
     }

@@ -6,7 +6,8 @@ package import Engine
 ///
 /// A link changes in the running cluster. The number of nodes is fixed for a run, so an edit of
 /// nodes gives the scenario of a new run. A `TopologyEdit` names its nodes by *edit numbers*, which
-/// unlike `NodeID`s stay the same when another node is removed.
+/// stay the same when another node is removed: without `n1`, `n2` has the `NodeID` 1, but still the
+/// edit number 2.
 extension Scenario {
     /// The verbs of edits.
     package static let editVerbs = ["link", "unlink", "add-node", "remove-node"]
@@ -33,12 +34,12 @@ extension Scenario {
         let edit = try linkEdit(from: one, to: other, isPresent: isPresent, isOneWay: isOneWay)
 
         let neighbors = overlay.neighbors(nodeCount: nodeCount)
-        func changesDirection(from source: NodeID, to destination: NodeID) -> Bool {
-            neighbors[source.index].contains(destination) != isPresent
+        func needsEdit(from source: NodeID, to destination: NodeID) -> Bool {
+            let wasPresent = neighbors[source.index].contains(destination)
+            return wasPresent != isPresent
         }
         let hasEffect =
-            changesDirection(from: one, to: other)
-            || (!isOneWay && changesDirection(from: other, to: one))
+            needsEdit(from: one, to: other) || (!isOneWay && needsEdit(from: other, to: one))
         guard hasEffect else {
             throw ValidationError(
                 isPresent
@@ -94,9 +95,11 @@ extension Scenario {
         // A command such as `unlink n0 n24` either becomes the last edit of `next`, or cancels an
         // earlier `link n0 n24`, which `next` then lacks.
         let cancelledEdits = overlay.edits.filter { !next.edits.contains($0) }
-        let appendedEdit = next.edits.suffix(1)
-        let cancellingEdit = cancelledEdits.compactMap(\.inverse).prefix(1)
-        let candidates = appendedEdit + cancellingEdit
+        var candidates: [TopologyEdit] = []
+        if let appendedEdit = next.edits.last { candidates.append(appendedEdit) }
+        if let cancellingEdit = cancelledEdits.compactMap(\.inverse).first {
+            candidates.append(cancellingEdit)
+        }
 
         guard let edit = candidates.first(where: { isLinkEdit($0, leadingTo: next) }) else {
             return next.text

@@ -3,8 +3,9 @@ package import Engine
 /// Finds the shortest options that describe a scenario, for the command lines that people pass on,
 /// such as `--preset memberlist-lan --node-count 12`.
 ///
-/// A line may start from the dashboard's defaults or from a preset. Each start gives one candidate,
-/// which adds the settings that differ. The shortest candidate that gives back the scenario wins.
+/// A line may start from the dashboard's defaults (`dashboardBase`) or from a preset. Each start
+/// gives one candidate, which adds the settings that differ. The shortest candidate that gives back
+/// the scenario wins.
 extension Scenario {
     /// The options with which a command line may begin, and the scenario that they give.
     private struct LineStart {
@@ -49,10 +50,13 @@ extension Scenario {
     }
 
     /// The value of `--topology`; nil if it would be too long.
+    ///
+    /// A graph from a file is written inline, as in `graph:path:3:0-1/1-2`, so that the line works
+    /// without the file. Only a long graph, or one whose links have latencies, refers to its file.
     private var topologyArgument: String? {
-        let inline = overlay.text
-        let needsFile = inline.isLongGraph || network.linkLatencies != nil
-        let argument = needsFile ? overlay.argument : inline
+        let withoutFile = overlay.text
+        let needsFile = withoutFile.isLongGraph || network.linkLatencies != nil
+        let argument = needsFile ? overlay.argument : withoutFile
         return argument.isLongGraph ? nil : argument
     }
 
@@ -68,14 +72,14 @@ extension Scenario {
         return base
     }
 
+    /// Returns the starts to try: a single one if a preset or a challenge is given, and otherwise
+    /// the dashboard's defaults and each preset.
     private static func lineStarts(preset: String?, challenge: BroadcastChallenge?) -> [LineStart] {
         let presets = NamedScenario.all.map {
             LineStart(options: ["--preset", $0.name], scenario: $0.scenario)
         }
-        let chosen = presets.filter { start in
-            let presetName = start.options.last
-            return presetName == preset
-        }
+        var chosen: [LineStart] = []
+        if let preset { chosen = presets.filter { $0.options == ["--preset", preset] } }
 
         if let challenge {
             var start = chosen.first ?? LineStart(options: [], scenario: Scenario())
@@ -88,7 +92,7 @@ extension Scenario {
     }
 
     /// Returns the options that turn `base` into this scenario, without those that earlier options
-    /// imply, such as the defaults of a protocol.
+    /// imply. For example, `--dissemination plumtree` implies `--graft-after 1s`.
     private func arguments(over base: Scenario, topology: String) -> [String] {
         var arguments: [String] = []
         // The values that the remaining settings get if no option names them.
@@ -107,7 +111,7 @@ extension Scenario {
             let value = setting.value(self)
             guard value != setting.value(implied) else { continue }
 
-            // A topology or a file has its own text as an argument.
+            // The argument for a topology or a file may be its contents, in place of its name.
             let topologyOrFile = name == Setting.topology.name ? topology : fileArgument(of: name)
             if let topologyOrFile {
                 arguments += ["--\(name)", topologyOrFile]

@@ -3,9 +3,12 @@ import JSON
 
 /// The warnings that a repeated session may differ from the run that was saved.
 ///
-/// `replayWarning` is known before the run is repeated. `mismatchWarning(forDigest:)` is for a
-/// repetition whose digest, the hash of its trace, has turned out to differ. It names the cause if
-/// that may be the `otherVersion` of this program, which saved the session.
+/// There are two times to warn:
+///
+/// - Before the repetition, `replayWarning` tells what is known to have changed.
+/// - After it, `mismatchWarning(forDigest:)` explains why its *digest*, the hash of its trace,
+///   differs from the saved one. It does so only if another version of this program saved the
+///   session. That version's number is `otherVersion`.
 extension Session {
     /// The `replayWarning`, and notes on commands that may not do what was meant.
     package var notes: [String] {
@@ -15,14 +18,18 @@ extension Session {
         if let scriptAsTyped {
             notes += scriptAsTyped.notes(in: scenario)
         } else if let isolationNote = entries.map(\.liveCommand).isolationNote(in: scenario) {
+            // A cut between `*` and a list of nodes isolates each of them, and makes no two sides.
             notes.append(isolationNote)
         }
         return notes
     }
 
-    /// A warning that the run may differ from the one that was saved or meant; otherwise nil.
+    /// A warning before the run is repeated, for the first cause that applies; nil if none does.
     ///
-    ///     memberlist as in 0.6.0; for today's, begin '--do' with version=0.14.0
+    /// 1. The protocol does not run as it did when the session was saved.
+    /// 2. An earlier release seems to have printed the `--do` line, so the run imitates it:
+    ///    `memberlist as in 0.6.0; for today's, begin '--do' with version=0.14.0`.
+    /// 3. The session is from a version of the simulation engine that gives other events.
     package var replayWarning: String? {
         if let protocolWarning { return protocolWarning }
         if let model = assumedLegacyModel {
@@ -51,6 +58,7 @@ extension Session {
     /// Returns a warning if another version has saved the session or report with a different
     /// digest than `today`, and may have run its protocol differently; otherwise nil.
     package func mismatchWarning(forDigest today: UInt64) -> String? {
+        // A report has its digest as a JSON string, and a session as a number.
         let savedDigest: JSONValue? = reportedDigest ?? digest.map { .string($0.digestText) }
         guard let savedDigest, savedDigest != .string(today.digestText) else { return nil }
         return versionWarning

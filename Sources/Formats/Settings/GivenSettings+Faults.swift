@@ -13,7 +13,8 @@ extension GivenSettings {
     /// Puts the given faults into `scenario`, and checks them against its nodes and its time limit.
     ///
     /// Those checks need `knowsNodeCount`, which is false for a node under Maelstrom.
-    /// If `skipsInactive` is true, a single node drops random faults of links instead of throwing.
+    /// A cluster of one node has no links, so random faults of links are an error there. If
+    /// `skipsInactive` is true, they are dropped instead.
     func applyFaults(to scenario: inout Scenario, knowsNodeCount: Bool, skipsInactive: Bool) throws
     {
         if skipsInactive && scenario.nodeCount == 1 {

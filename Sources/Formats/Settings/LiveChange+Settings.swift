@@ -5,6 +5,9 @@ package import Engine
 /// A `LiveChange` replaces a whole part of the scenario, so it covers a `Setting.Group`. For
 /// example, `.network` carries the loss as well, even if the user has changed only the latency.
 /// A setting is *live* if it can change without a restart.
+///
+/// `Setting.Group.change(to:)` leads from a group to its change. The way back is a search: apply
+/// the change to a scenario, and find the group that gives the same change for that scenario.
 extension LiveChange {
     /// The settings that the change covers, with their new values.
     package var settings: [(setting: Setting, value: SettingValue)] {
@@ -53,9 +56,8 @@ extension LiveChange {
 
     /// Returns true if `setting` is live, and in the group that this change replaces.
     ///
-    /// A change does not name its group. But `scenario` must have the change applied, so the right
-    /// group is one whose part of `scenario` equals the change. A topology is equal only if it has
-    /// the default seed.
+    /// The change must have been applied to `scenario`. A change of the topology covers nothing
+    /// unless it has the default seed.
     private func covers(_ setting: Setting, in scenario: Scenario) -> Bool {
         setting.isLive && setting.group.change(to: scenario) == self
     }
@@ -86,8 +88,9 @@ extension Setting {
     /// example, a latency map supersedes the mean latency, and a rebased change must not remove it.
     fileprivate func isSuperseded(in scenario: Scenario) -> Bool {
         guard let inactivity = inactivity(scenario) else { return false }
-        // Only an inactive setting that would be refused has advice for the user.
-        return inactivity.advice == nil
+        // Advice is the text with which an inactive setting is refused.
+        let isRefused = inactivity.advice != nil
+        return !isRefused
     }
 }
 

@@ -60,7 +60,10 @@ extension ProtocolFile {
         let attribute = Self.attributeName(for: given.name)
         guard let declarations, declarations.settings.contains(where: { $0.name == attribute })
         else { return nil }
-        return "is for a built-in protocol: for \(name), write '--set \(attribute)=\(given.text)'."
+
+        let fileName = name
+        let assignment = "\(attribute)=\(given.text)"
+        return "is for a built-in protocol: for \(fileName), write '--set \(assignment)'."
     }
 
     /// Returns a setting's name as Python spells it: `graft_after` for `graft-after`.

@@ -7,7 +7,8 @@ import Engine
 /// peers, as with `--gossip-mode push`.
 ///
 /// A row begins with the option's name, its group in the menu (`.spreading` or `.repair`), its help
-/// and the format of its values. `steps` are the values that the menu steps through.
+/// and the format of its values. `steps` are the values that the menu steps through. With
+/// `isFanout`, a value may not exceed the number of other nodes.
 ///
 /// Most rows are *inactive* under some protocols, which have no use for them. `ifAbsent` gives the
 /// reason where `get` returns nil, and `inactivity` gives any other reason. A `neutral` value is
@@ -16,7 +17,8 @@ extension Setting {
     // MARK: Dissemination
 
     static let disseminationSettings = [
-        // `builtInProtocol` also accepts names that stand for several settings, such as push-pull.
+        // A value is first offered to the parser `builtInProtocol`, which also accepts names that
+        // stand for several settings, such as push-pull.
         Setting(
             "dissemination", .spreading,
             "A built-in protocol, as for --protocol.",
@@ -164,6 +166,7 @@ extension Setting {
                 advice: "has no use in a protocol that sends once a round: take '--round-interval'."
             )
         }
+        // Textbook gossip (push, pull or push-pull) sends only in the rounds of anti-entropy.
         if let name = scenario.textbookGossipName {
             return Inactivity(
                 reason: "nodes send in rounds",
@@ -232,13 +235,15 @@ extension Setting {
     private static let modeFormat = SettingFormat<AntiEntropyMode?>.choice(
         among: [nil] + AntiEntropyMode.all, name: { $0?.name ?? "none" })
 
-    /// Returns the reason why the protocol has nothing for anti-entropy to repair, as with
-    /// push-sum, which computes an average; nil for a protocol that spreads values.
+    /// Returns the reason why anti-entropy has no use; nil if it may be given.
+    ///
+    /// It has none in a protocol that repairs losses itself and also computes a result instead of
+    /// spreading values, as push-sum does with its average.
     @Sendable private static func antiEntropyInactivity(_ scenario: Scenario) -> Inactivity? {
         let traits = scenario.broadcastProtocol.traits
-        let needsNoAntiEntropy = traits.recovery.hasBuiltInFullRepair
+        let repairsLossesItself = traits.recovery.hasBuiltInFullRepair
         let computesResult = traits.goal != nil
-        guard needsNoAntiEntropy, computesResult else { return nil }
+        guard repairsLossesItself, computesResult else { return nil }
 
         return Inactivity(
             reason: "\(traits.name) has no repair",

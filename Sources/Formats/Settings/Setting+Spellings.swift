@@ -8,10 +8,12 @@ import Text
 /// otherwise. For example, `--protocol plumtree` sets `dissemination`, and `--fanout` sets
 /// `dissemination-fanout`, `d` or `gossip-fanout`, depending on the protocol.
 extension Setting {
-    /// The usual name of each option that has another, whether that is its canonical name or, like
-    /// `nodes`, an alias. The help shows only the usual name.
+    /// The *usual* name of an option is the only one that the help shows.
     private static let usualNames = [
-        "dissemination": "protocol", "dissemination-fanout": "fanout", "nodes": "node-count",
+        // Canonical names that are not the usual ones.
+        "dissemination": "protocol", "dissemination-fanout": "fanout",
+        // An alias, whose usual name is the canonical one.
+        "nodes": "node-count",
     ]
 
     /// All options that describe a scenario.
@@ -70,9 +72,11 @@ extension Setting {
     /// Returns the names in the table for which `word` can stand, whichever spelling it is; empty
     /// if there are none.
     ///
-    ///     nodes       node-count
-    ///     protocol    dissemination, the choice among the built-in protocols
-    ///     fanout      the fan-out that `scenario` has, or else all `fanoutCandidates`
+    ///     fanout              the fan-out that `scenario` has, or else all `fanoutCandidates`
+    ///     protocol            dissemination, the choice among the built-in protocols
+    ///     loss                loss, which is in the table itself
+    ///     nodes               node-count, its usual name
+    ///     push-pull-interval  gossip-interval, our name for that option of memberlist
     package static func canonicalNames(for word: String, in scenario: Scenario? = nil) -> [String] {
         guard let name = Setting(word: word)?.name else { return [] }
 
@@ -91,7 +95,8 @@ extension Setting {
 
 extension Scenario {
     /// Returns the options of this scenario under their usual names: `--dissemination plumtree`
-    /// becomes `--protocol plumtree`.
+    /// becomes `--protocol plumtree`. Several options may become one, as
+    /// `--dissemination none --gossip-mode push …` becomes `--protocol push`.
     package func usualSpelling(of arguments: [String]) -> [String] {
         abbreviatingTextbookGossip(in: arguments).map(usualSpelling(ofArgument:))
     }
@@ -99,10 +104,9 @@ extension Scenario {
     private func usualSpelling(ofArgument argument: String) -> String {
         guard argument.hasPrefix("--") else { return argument }
 
-        // To memberlist's users, the gossip interval is our `--batch-interval`, so they get their
-        // own name for ours. Only memberlist has a value for `runsFailureDetector`.
-        let isMemberlist = broadcastProtocol.rule.runsFailureDetector != nil
-        if argument == "--gossip-interval" && isMemberlist { return "--push-pull-interval" }
+        // In memberlist, "gossip interval" means our `--batch-interval`. To avoid confusion, our
+        // `--gossip-interval` is shown under memberlist's name for it.
+        if argument == "--gossip-interval" && usesMemberlist { return "--push-pull-interval" }
 
         return "--" + Setting.usualName(of: String(argument.dropFirst(2)))
     }

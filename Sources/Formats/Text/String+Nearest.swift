@@ -8,8 +8,8 @@ extension String {
 
     /// Returns the most similar of `words`, or the first of several; nil if none is similar.
     ///
-    /// A word is similar if one of its letters or up to a third of them are wrong, but not all. A
-    /// word that differs only in case counts as having one wrong letter.
+    /// A word is similar if at most a third of its letters are wrong. One wrong letter is always
+    /// allowed, unless it is the only letter. A difference only in case counts as one wrong letter.
     package func closestMatch(among words: [String]) -> String? {
         var closest: String?
         var leastDistance = Int.max

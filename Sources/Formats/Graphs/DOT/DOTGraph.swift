@@ -224,12 +224,14 @@ struct DOTGraph {
         let withDefaults = try applying(attributes, to: scope.defaults.edge)
         let edgeName = edgeName(in: attributes)
 
+        // The first end has no sources, so it only provides those of the second.
         var sources: [Int] = []
         for end in ends {
             let targets = try members(of: end)
             let pairCount = sources.count * targets.count
             // The builder has no links before `finish()`, so the earlier edges need room too.
             try builder.checkRoom(forLinks: edges.count + pairCount)
+            // Each new edge gets all the attributes, at two units of work for each.
             try countWork(2 * pairCount * withDefaults.count)
 
             for source in sources {
@@ -306,7 +308,7 @@ struct DOTGraph {
         for node in nodes.indices {
             let attributes = nodes[node].attributes
 
-            // A default label counts for every node.
+            // One long `node [label=…]` is expanded again for each node, so count its bytes.
             let byteCount = attributes.values.reduce(0) { $0 + $1.text.utf8.count }
             try countWork(byteCount / Self.bytesPerUnitOfWork)
 
@@ -325,9 +327,10 @@ struct DOTGraph {
     }
 
     private mutating func setLabel(of node: Int, from attributes: Attributes) {
-        guard let label = attributes["label"] else { return }
+        guard let labelToken = attributes["label"] else { return }
         let isRecord = ["record", "Mrecord"].contains(attributes["shape"]?.text)
-        let text = label.label(node: builder.nodeNames[node], graph: name, isRecord: isRecord)
+        // The names replace the escapes `\N` and `\G`.
+        let text = labelToken.label(node: builder.nodeNames[node], graph: name, isRecord: isRecord)
         builder.setLabel(text, of: node)
     }
 

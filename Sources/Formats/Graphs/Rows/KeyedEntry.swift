@@ -30,14 +30,22 @@ struct KeyedEntry {
 
     // MARK: Reading
 
-    /// Returns the members of the dictionary that ends the file, or else an entry for each line;
-    /// nil as soon as a line shows that the file has another form.
+    /// Returns the entries of a file in one of two forms; nil as soon as a line shows that it has
+    /// neither.
+    ///
+    ///     {a: [b], b: [a]}    a dictionary that ends the file, perhaps below a title:
+    ///                         an entry for each member
+    ///     a: b                any other lists: an entry for each line
+    ///     b: a
     static func entries(in bytes: [UInt8]) throws(GraphFileError) -> [KeyedEntry]? {
         var scanner = ListScanner(bytes)
         var entries: [KeyedEntry] = []
         var hasBlock = false
         while let line = scanner.nextLine() {
             let isNearTop = entries.count < RowFileParser.maximumTitleRowCount
+
+            // A dictionary near the top may be the whole graph, unless it is only one node's list
+            // like those above it. It is the graph if no line follows.
             if isNearTop, let members = members(ofDictionary: line[...]),
                 entries.isEmpty || !Self.entry(ofLine: line[...]).continuesLists(entries)
             {

@@ -99,6 +99,7 @@ extension [NeighborList] {
     private static func weightedNeighbor(in text: String) -> NeighborList.Neighbor? {
         var parts: [String] = []
         if let tuple = text.tupleComponents {
+            // The name is the first part of `(b, 3)`, but the prefix of `b(3)`.
             parts = tuple.prefix.isEmpty ? tuple.parts : [tuple.prefix] + tuple.parts
         }
 
