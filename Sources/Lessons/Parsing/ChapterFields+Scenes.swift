@@ -83,6 +83,7 @@ extension ChapterFields {
         for (index, field) in fields.enumerated() {
             let settings = try field.parse { text in
                 let words = try text.shellWords()
+                // Parsing counts against the budget that limits the work of a lesson.
                 try spendWork(ofOptions: words, afterFieldCount: index)
                 guard !words.contains("--do") else {
                     throw ValidationError("put the commands into a line of their own, 'do: …'")
@@ -112,7 +113,8 @@ extension ChapterFields {
                 throw ValidationError("the command for a crash is 'kill'")
             }
 
-            // n0 stands in for 'any', until a puzzle's runs replace it with each origin.
+            // n0 stands in for 'any', until a puzzle's runs replace it with each origin. The node
+            // goes by its name if `n0` would be taken for the name of another node.
             let standIn = scenario.disambiguatingNodeNames("broadcast n0")
             let commands = words.joined(separator: " ")
                 .replacing(Self.anyOriginCommand, with: standIn)

@@ -88,6 +88,7 @@ extension Puzzle {
         guard fields["change"] != nil else {
             throw goalField.error("a puzzle must say what may be changed, such as 'change: links'")
         }
+        // A handout says `answer: hidden`, and has no solution.
         guard try fields.hidesAnswer() || fields["solution"] != nil else {
             throw goalField.error(
                 "a puzzle needs a sample solution, such as 'solution: link n0 n24'")

@@ -73,6 +73,14 @@ package struct Grade: Hashable, Sendable {
 
 // MARK: - Grading
 
+/// Grading has three steps:
+///
+/// 1. One of the first two initializers gets the attempt, as a value or as the text of its moves.
+/// 2. `init(screening:…)` tries it with one seed, to decide whether to try all of them.
+/// 3. `init(inAllRuns:…)` carries out each of those tries: it simulates the runs, and finds the
+///    worst.
+///
+/// They measure the quantities that the puzzle needs, and any `extraQuantities` of the caller.
 extension Grade {
     /// A scene that has been run.
     private struct Run {
@@ -93,14 +101,15 @@ extension Grade {
             screening: attempt, at: puzzle, until: chapter.end, measuring: [], within: budget)
     }
 
-    /// Grades the attempt that the text `moves` describes, and also measures `others`.
+    /// Grades the attempt that the text `moves` describes, and also measures `extraQuantities`.
     init(
-        _ moves: String, at puzzle: Puzzle, until end: Instant, measuring others: [Quantity],
-        within budget: WorkBudget
+        _ moves: String, at puzzle: Puzzle, until end: Instant,
+        measuring extraQuantities: [Quantity], within budget: WorkBudget
     ) throws {
         let attempt =
             moves.isEmpty ? puzzle.emptyAttempt : try puzzle.attempt(moves, within: budget)
-        try self.init(screening: attempt, at: puzzle, until: end, measuring: others, within: budget)
+        try self.init(
+            screening: attempt, at: puzzle, until: end, measuring: extraQuantities, within: budget)
     }
 
     /// Screens `attempt` with the puzzle's first seed, and then grades it with all seeds.
@@ -109,14 +118,15 @@ extension Grade {
     /// wasteful attempt is thus not solved, instead of exceeding the budget.
     private init(
         screening attempt: Attempt, at puzzle: Puzzle, until end: Instant,
-        measuring others: [Quantity], within budget: WorkBudget
+        measuring extraQuantities: [Quantity], within budget: WorkBudget
     ) throws {
         func grade(seedCount: Int) throws -> (grade: Grade, work: Int) {
             var puzzle = puzzle
             puzzle.seedCount = seedCount
+            // Each try gets a chapter's budget of its own, and its work is added to the lesson's.
             return try budget.withChapterBudget { chapterBudget in
                 let grade = try Grade(
-                    inAllRuns: attempt, at: puzzle, until: end, measuring: others,
+                    inAllRuns: attempt, at: puzzle, until: end, measuring: extraQuantities,
                     within: chapterBudget)
                 return (grade, chapterBudget.spent)
             }
@@ -135,11 +145,11 @@ extension Grade {
     /// Grades `attempt` in all runs of `puzzle`, within the `budget` of one chapter.
     private init(
         inAllRuns attempt: Attempt, at puzzle: Puzzle, until end: Instant,
-        measuring others: [Quantity], within budget: WorkBudget
+        measuring extraQuantities: [Quantity], within budget: WorkBudget
     ) throws {
         // The latency decides which run is shown if none fails.
         let latency = Quantity(.timeToAllNodes(1))
-        var quantities = puzzle.goal.flatMap(\.quantities) + others
+        var quantities = puzzle.goal.flatMap(\.quantities) + extraQuantities
         quantities.append(latency)
         if let ranking = puzzle.score { quantities.append(ranking.quantity) }
 
