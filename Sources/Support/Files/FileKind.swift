@@ -7,8 +7,10 @@ import SystemPackage
 ///
 /// The prefix must be one that only our programs write, such as all attributes of our `<svg>`
 /// element. The first bytes of a format, such as `<svg `, `sequenceDiagram` or `{"version"`, are
-/// also those of the user's own files. Sessions, screens, tables, Mermaid files and ShiViz logs are
-/// checked further. Unlike a special marker, this also recognizes the files of released versions.
+/// also those of the user's own files. For sessions, screens, tables, Mermaid files and ShiViz
+/// logs, `matchesText` checks the rest of the file too.
+///
+/// A special marker in our files would not do, because the files of released versions lack it.
 package struct FileKind: Sendable {
     /// Every file, whatever it contains.
     package static let anything = FileKind(prefix: "")
