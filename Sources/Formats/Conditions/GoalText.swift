@@ -48,12 +48,14 @@ package enum GoalText {
     private static func residueGoal(
         for quantity: Quantity, _ relation: Condition.Relation, _ limit: Double
     ) -> Goal? {
-        // At least one node always has a value, so 'reached >= 0.99' means a share.
+        // `reached` is a number of nodes, and `reached-share` their share. But a value is always at
+        // one node or more, so 'reached >= 0.99' can only be meant as a share too.
         guard ["reached", "reached-share"].contains(quantity.text), limit <= 1 else { return nil }
 
         switch relation {
         case .atLeast: return Goal(Quantity(.residue), .atMost, .number(1 - limit))
         case .above where quantity.metric.unit == .share:
+            // Only for `reached-share`, since 'reached > 1' makes sense as a number of nodes.
             return Goal(Quantity(.residue), .below, .number(1 - limit))
         default: return nil
         }
@@ -80,31 +82,39 @@ package enum GoalText {
 
     /// Returns the usual limits in words; nil for others.
     private static func words(for metric: Metric, atMost limit: Double) -> String? {
-        // The limit of a time is in milliseconds. The limit of a number that a protocol file
-        // records may have any sign and size, so it is clamped to fit `Int64`.
-        let milliseconds = max(-1e12, min(limit, 1e12))
-        let time = TimeSpan.microseconds(Int64(milliseconds * 1_000)).spaced
-
         for share in Quantiles<Int>.shares {
             let percentage = Int((share * 100).rounded())
             let values = share == 1 ? "every value is" : "\(percentage) % of the values are"
-            if metric == .timeToAllNodes(share) { return "\(values) at all nodes within \(time)" }
+            if metric == .timeToAllNodes(share) {
+                return "\(values) at all nodes within \(timeText(milliseconds: limit))"
+            }
             if metric == .timeToNearlyAllNodes(share) {
-                return "\(values) at 99 % of the nodes within \(time)"
+                return "\(values) at 99 % of the nodes within \(timeText(milliseconds: limit))"
             }
         }
 
-        // For a limit on the residue: the percentage of nodes reached, rounded to six decimals.
-        let percentReached = ((1 - limit) * 1e8).rounded() / 1e6
         return switch metric {
         case .messagesPerOperation, .bytesPerOperation:
             "at most \(limit.compactText) \(metric.title)"
         case .rounds: "convergence within \(limit.compactText) rounds"
-        case .residue: "a value reaches at least \(percentReached.compactText) % of the nodes"
-        case .detectionTime: "95 % of the crashes are known to all within \(time)"
+        case .residue: "a value reaches at least \(percentReached(residue: limit)) % of the nodes"
+        case .detectionTime:
+            "95 % of the crashes are known to all within \(timeText(milliseconds: limit))"
         case .falseDeaths where limit == 0: "no live node is declared dead"
         case .falseDeaths: "at most \(limit.compactText) live nodes are declared dead in a run"
         default: nil
         }
+    }
+
+    /// Returns `1 s` for 1000. The number is clamped, so that its microseconds fit `Int64`.
+    private static func timeText(milliseconds: Double) -> String {
+        let clamped = max(-1e12, min(milliseconds, 1e12))
+        return TimeSpan.microseconds(Int64(clamped * 1_000)).spaced
+    }
+
+    /// Returns `75` for a residue of 0.25, with at most six decimals.
+    private static func percentReached(residue: Double) -> String {
+        let percent = ((1 - residue) * 1e8).rounded() / 1e6
+        return percent.compactText
     }
 }

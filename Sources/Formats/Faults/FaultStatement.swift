@@ -49,7 +49,7 @@ extension FaultStatement {
     {
         let timed = try TimedCommandText(text)
         var reader = CommandReader(timed.command)
-        let verb = try verb(called: reader.readWord())
+        let verb = try faultVerb(called: reader.readWord())
 
         let example = "--fault '\(verb.example) at \(timed.time?.start ?? .seconds(2))'"
         guard let time = timed.time else {
@@ -72,7 +72,8 @@ extension FaultStatement {
 
     /// Returns the syntax of the fault that begins with `name`, such as `cut`. Throws a
     /// `ValidationError` that lists the verbs if there is none.
-    private static func verb(called name: String?) throws -> CommandSyntax {
+    private static func faultVerb(called name: String?) throws -> CommandSyntax {
+        // Only the verbs that `--fault` takes have `faultArguments`.
         let verbs = CommandSyntax.all.filter { $0.faultArguments != nil }
         if let verb = verbs.first(where: { $0.name == name }) { return verb }
 

@@ -8,6 +8,9 @@ import Text
 ///     line                    words                  cells
 ///     us n9-n16, n18          us  n9-n16  n18        us-n9-n16  n18
 ///     Sao Paulo;;146          Sao  Paulo  146        Sao-Paulo  (empty)  146
+///
+/// A number such as `1 160` or `80,2` may have to stay one word. Its space or comma is then
+/// replaced by a *stand-in*, a private-use character that `LatencyNumber` understands.
 struct LatencyMapLine {
     /// The syntax of the file. Lines for nodes and the rows of a table may have different
     /// separators.
@@ -61,9 +64,10 @@ struct LatencyMapLine {
     static func originalSpelling(
         of word: Substring, inLine number: Int, of text: [UInt8]
     ) -> String {
-        var verbatim = dialect
-        verbatim.inlineQuoteTransform = { $0 }
-        let rows = TableReader(text, dialect: verbatim).rows(separatedBy: nil)
+        // Read the file again, and this time leave quoted text as it is.
+        var verbatimDialect = dialect
+        verbatimDialect.inlineQuoteTransform = { $0 }
+        let rows = TableReader(text, dialect: verbatimDialect).rows(separatedBy: nil)
 
         let row = rows.first { $0.line == number }
         let field = row?.fields.first { asOneWord($0[...]) == word }
@@ -72,8 +76,8 @@ struct LatencyMapLine {
 
     // MARK: Splitting
 
-    /// Returns true for digits, capitals and the signs `-./:<=>?@[\]^_`. None of them separates
-    /// words or is stripped as Markdown.
+    /// Returns true for the ASCII range from `-` to `_`, without `;`. It has the digits, capitals
+    /// and the signs `-./:<=>?@[\]^_`, none of which separates words or is stripped as Markdown.
     private static func isPlain(_ byte: UInt8) -> Bool {
         byte.ascii >= "-" && byte.ascii <= "_" && byte.ascii != ";"
     }
@@ -86,11 +90,15 @@ struct LatencyMapLine {
         return mayBeOtherWhiteSpace && scalar.properties.isWhitespace
     }
 
+    private static func isSeparatorOtherThanComma(_ scalar: Unicode.Scalar) -> Bool {
+        scalar == "|" || (scalar != "," && isBetweenWords(scalar))
+    }
+
     /// Returns the words of a cell such as `n3, n4`, split at white space and at the other
-    /// separators. With `hasDecimalComma`, a number such as `80,2` stays one word: its comma is
-    /// replaced by a stand-in character, which `LatencyNumber` turns back.
+    /// separators. With `hasDecimalComma`, a number such as `80,2` stays one word.
     private static func words(of cell: Substring, hasDecimalComma: Bool) -> [Substring] {
-        let parts = cell.split(atScalars: { $0 == "|" || ($0 != "," && isBetweenWords($0)) })
+        // Split at commas last, since only a whole part shows whether it is a number.
+        let parts = cell.split(atScalars: isSeparatorOtherThanComma)
         guard cell.utf8.contains(UInt8(ascii: ",")) else { return parts }
 
         var words: [Substring] = []
@@ -130,8 +138,8 @@ struct LatencyMapLine {
     /// Returns quoted text as one word, unless it names nodes: `Sao-Paulo` for `"Sao Paulo"`, but
     /// `n0 n1` for `"n0, n1"`. Quotation marks within the text are dropped.
     private static func replacement(forQuoted text: String) -> String {
-        let parts = text[...].split(atScalars: { $0 == "\"" })
-        let replacements = parts.map { part in
+        let partsBetweenInnerQuotes = text[...].split(atScalars: { $0 == "\"" })
+        let replacements = partsBetweenInnerQuotes.map { part in
             let words = part.split(atScalars: isBetweenWords)
             let namesNodes = words.contains(where: NodeRangeText.looksLikeNodes)
             return namesNodes ? words.joined(separator: " ") : String(asOneWord(part))
@@ -139,8 +147,10 @@ struct LatencyMapLine {
         return replacements.joined()
     }
 
-    /// Joins the parts of a cell: a name with hyphens, as in `Sao-Paulo`, or a number with its
-    /// separators and its unit, as in `1 160 ms`.
+    /// Joins the parts of a cell. With `␣` for the stand-in of a space:
+    ///
+    ///     a name      Sao Paulo    Sao-Paulo
+    ///     a number    1 160 ms     1␣160ms
     private static func asOneWord(_ cell: Substring) -> Substring {
         let parts = cell.split(atScalars: isBetweenWords)
         guard let first = parts.first else { return "" }

@@ -99,7 +99,7 @@ enum CommandHints {
         -> String
     {
         var arguments = typed.filter { !isVersus($0) }
-        // 'maelstrom test' has the subcommand already.
+        // For 'maelstrom test', suggest 'gossip-lab test', and not 'gossip-lab test test'.
         if let first = arguments.first, command.hasSuffix(" \(first)") { arguments.removeFirst() }
 
         // The help knows only built-in names, whereas 'topology' also describes a graph's file.

@@ -26,6 +26,7 @@ extension RunEvent {
         case .changed(let change): (change.words, "")
         case .cut(let links): (links.isEmpty ? "all links work again" : "links are cut", "")
         case .impaired([]): ("all links are healthy again", "")
+        // `naming` puts the names of the nodes in place of `n0`, `n1` and so on.
         case .impaired(let faults): (names.naming(faults.map(\.words).joined(separator: ", ")), "")
         case .nodes(_, let change): (change.verb, "")
         case .entered(.finished): ("the run is over", "")

@@ -43,7 +43,8 @@ package enum BareWord {
         if Overlay.isFilelessTopology(word) { return "--topology" }
         if Setting.isBuiltInProtocol(word) { return "--protocol" }
 
-        let isMeantAsFile = word == "-" || LineFile.exists(at: word) || describesGraph(word)
+        let isStandardInput = word == "-"
+        let isMeantAsFile = isStandardInput || LineFile.exists(at: word) || describesGraph(word)
         guard isMeantAsFile, !Folder.exists(word), !isLessonFile(word) else { return nil }
         return isTopology(word) ? "--topology" : "--scenario"
     }

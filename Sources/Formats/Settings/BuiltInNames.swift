@@ -28,7 +28,8 @@ package enum BuiltInNames {
             }
         }
 
-        /// The names as a sentence, which begins like "The presets are …".
+        /// The names as a sentence, which begins like "The presets are …". For courses, a second
+        /// sentence names the command that plays one, and the key `c`.
         var list: String {
             let sentence = "The \(rawValue) are \(names.joined(separator: ", "))."
             guard self == .courses else { return sentence }

@@ -7,7 +7,8 @@ extension Scenario {
     /// All settings except the preset, with their names and values. Together they describe the
     /// scenario, except for the contents of a latency map.
     package var settingValues: [(name: String, value: SettingValue)] {
-        Setting.all.dropFirst().map { ($0.name, $0.value(self)) }
+        let settingsAfterPreset = Setting.all.dropFirst()
+        return settingsAfterPreset.map { ($0.name, $0.value(self)) }
     }
 
     /// Returns the value of the setting called `name`, which must be in the table, as text.
@@ -43,7 +44,8 @@ extension Scenario {
         let builtInRule = DisseminationRule.all.first { $0.name == broadcastProtocol.rule.name }
         defaults.broadcastProtocol.switchRule(builtInRule ?? broadcastProtocol.rule)
 
-        // A protocol that may miss nodes without faults has a longer recovery period by default.
+        // A protocol that may miss nodes without faults has a longer recovery period by default,
+        // which leaves time for an anti-entropy exchange.
         if challenge == nil { defaults.recovery = recoveryForExchanges }
 
         // The rule of a protocol file may bring this flag along, but it is never a default.
@@ -88,17 +90,18 @@ extension Scenario {
         }
     }
 
-    /// The value of `--link-latency`: the name of a column if `--topology` names the file with that
-    /// column, and otherwise the latencies themselves.
+    /// The value of `--link-latency`: a column such as `latency_ms` if `--topology` names the file
+    /// with that column, and otherwise the latencies themselves.
     private var linkLatencyArgument: String? {
         guard let latencies = network.linkLatencies else { return nil }
 
-        // A topology's `argument` is its name unless its file cannot be read again.
-        let isInTopologyFile =
-            latencies.file == overlay.givenGraph?.name && overlay.argument == overlay.name
-        if isInTopologyFile { return latencies.name }
+        let areFromTopologyFile = latencies.file == overlay.givenGraph?.name
+        if areFromTopologyFile && isTopologyGivenByName { return latencies.name }
         return InlineFile(name: latencies.name, contents: latencies.text).argument
     }
+
+    /// False if `--topology` must carry the graph itself, because its file cannot be read again.
+    private var isTopologyGivenByName: Bool { overlay.argument == overlay.name }
 
     private var latencyMapArgument: String? {
         guard let map = network.latencyMap else { return nil }

@@ -11,7 +11,7 @@ import Text
 /// after the file has run.
 extension Setting {
     /// The option `--protocol`. It also takes the name of a built-in protocol, such as `plumtree`,
-    /// which is then given to another setting, `dissemination`.
+    /// which is then given to another setting, `dissemination`. `builtInChoice` tries that first.
     package static let protocolFile = Setting(
         "protocol", .spreading, isLive: false,
         "The protocol: flood, acked-flood, plumtree, gossipsub, push-pull and more, or a Python file. (default: flood)",
@@ -26,6 +26,8 @@ extension Setting {
         guard var builtIn = builtInProtocol(text) else { return nil }
         // A protocol file may have the name of a built-in protocol.
         if isProtocolCode(at: text) { return nil }
+
+        // The choice belongs to another setting, but the user has typed `--protocol`.
         builtIn.typedOptionName = "protocol"
         return builtIn
     }
@@ -61,14 +63,18 @@ extension Setting {
         },
         value: { .texts($0) })
 
-    /// The flag `--legacy-copying`. The menu has no `steps` for it, and it counts as inactive (nil)
-    /// while it is off. Turning it off is `neutral`, and so is allowed in any scenario.
+    /// The flag `--legacy-copying`.
     package static let legacyCopying = Setting(
         "legacy-copying", .run, isLive: false,
         """
         Copy the fields and timer arguments of a protocol file after each event, as version \
         0.8.0 did. (default: off)
-        """, .flag, steps: [], neutral: false,
+        """, .flag,
+        // The menu offers no values.
+        steps: [],
+        // Turning it off is allowed in any scenario.
+        neutral: false,
+        // While it is off, the setting counts as inactive (nil).
         get: { $0.hasLegacyCopying ? true : nil }, set: { $0.hasLegacyCopying = $1 })
 }
 

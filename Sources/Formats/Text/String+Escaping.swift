@@ -49,15 +49,17 @@ extension String {
     /// The text without the quotes around its quotations.
     package var unquoted: String { replacingQuotations { $0 } }
 
+    /// Returns the text with each quotation, quotes included, replaced by the `replacement` for the
+    /// text between its quotes.
     private func replacingQuotations(with replacement: (String) -> String) -> String {
         let scalars = unicodeScalars
         var result = ""
         var index = scalars.startIndex
         while index < scalars.endIndex {
-            if let end = scalars.closingQuote(forOpeningAt: index) {
-                let quotedText = String(scalars[index..<end].dropFirst())
+            if let closingQuote = scalars.closingQuote(forOpeningAt: index) {
+                let quotedText = String(scalars[index..<closingQuote].dropFirst())
                 result += replacement(quotedText)
-                index = end
+                index = closingQuote
             } else {
                 result.unicodeScalars.append(scalars[index])
             }

@@ -25,23 +25,26 @@ extension AdjacencyMatrix {
         let body = withOneEntryPerField(rows).drop { $0.fields.count < 3 }
         guard body.count > 2 else { return false }
 
+        // Sign 1.
         if hasMatchingLabels(rows) { return true }
 
-        // From five rows on, one row may be spoiled by the mistake.
+        // Sign 2. From five rows on, one row may be spoiled by the mistake.
         let requiredCount = body.count > 4 ? body.count - 1 : body.count
         if body.count(where: hasEntriesFromZeroToOne) >= requiredCount { return true }
 
-        // In an edge list, each of these rows would be the same self-loop.
+        // Sign 3. In an edge list, each of these rows would be the same self-loop.
         let zeroPairCount = body.count { row in
             row.fields.count > 3 && entryValue(row[0]) == 0 && entryValue(row[1]) == 0
         }
         if zeroPairCount > max(1, body.count / 4) { return true }
 
+        // Sign 4.
         let hasZeroDiagonal = body.enumerated().allSatisfy { index, row in
             row.fields.count > 3 && entryValue(row[index]) == 0
         }
         if hasZeroDiagonal && body.count > 3 { return true }
 
+        // Sign 5.
         return body.contains { $0.fields.count > 4 && $0.fields.contains(ellipsis) }
     }
 

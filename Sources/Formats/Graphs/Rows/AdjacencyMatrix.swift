@@ -8,6 +8,8 @@
 ///     b 1 0 1
 ///     c 0 1 0
 ///
+/// An *entry* is a field for which `entryValue` has a number, such as `1`, `8ms` or `yes`.
+///
 /// Three weighted links such as `0 1 4` are a square table too. So a matrix that was found is only
 /// one possible reading of a file, unless it `isUnambiguous`.
 struct AdjacencyMatrix {
@@ -41,8 +43,9 @@ struct AdjacencyMatrix {
 
     /// True if the table has a header or labels.
     private let hasNames: Bool
-    /// True if the header and the labels have the same names, which are not just entries.
-    private var areLabelsConclusive = false
+    /// True if the header repeats the labels and does not begin with a number, as `,a,b` does above
+    /// `a,0,1` and `b,1,0`. That alone shows that the table is a matrix.
+    private var hasConclusiveLabels = false
 
     var nodeCount: Int { names.count }
 
@@ -78,6 +81,7 @@ struct AdjacencyMatrix {
         let size = body.count
         guard size > 1, let top = table.first else { return nil }
 
+        // 1. Separate the labels from the entries.
         hasNames = layout.hasHeader || layout.hasLabels
         names = layout.hasLabels ? body.map { Self.name(in: $0[0]) } : (0..<size).map(String.init)
         rows = body.map { row in
@@ -87,19 +91,23 @@ struct AdjacencyMatrix {
         }
         guard rows.allSatisfy({ $0.fields.count <= size }), Self.areNames(names) else { return nil }
 
+        // 2. Find the column of each node. The header may also supply the names.
         var columnOfNode = Array(0..<size)
         if layout.hasHeader {
             guard let columns = readHeader(top, aboveLabels: layout.hasLabels) else { return nil }
             columnOfNode = columns
         }
+
+        // 3. Make `rows` square, and fill `values`.
         guard completeRows(), readValues(inColumns: columnOfNode) else { return nil }
 
-        // The *corner* is the field above the labels. A number there suggests that the header and
-        // the labels are really entries, unless the rest is plainly a matrix.
+        // 4. Check the *corner*, the field above the labels. A number there suggests that the first
+        // row is no header: in the links `0 1 4`, `1 2 3`, `4 5 6`, it repeats the first column
+        // only by chance.
         let hasCorner = layout.hasHeader && layout.hasLabels && top.fields.count > size
         if hasCorner && top[0].looksLikeNumber && !isPlainlyMatrix { return nil }
 
-        isUnambiguous = areLabelsConclusive || hasTypicalEntries
+        isUnambiguous = hasConclusiveLabels || hasTypicalEntries
     }
 
     /// Returns true if `row` gives the number of nodes, as `3` or `3 3` may, or if at most half of
@@ -170,10 +178,10 @@ struct AdjacencyMatrix {
 
     /// Returns true if the names count upwards from 0 or from 1.
     private static func areIndices(_ names: [String]) -> Bool {
-        func count(from first: Int) -> Bool {
+        func countsUp(from first: Int) -> Bool {
             names.indices.allSatisfy { names[$0] == "\(first + $0)" }
         }
-        return count(from: 0) || count(from: 1)
+        return countsUp(from: 0) || countsUp(from: 1)
     }
 
     /// Reads a header such as `,a,b,c`, and returns the column of each node; nil if the row is no
@@ -205,7 +213,7 @@ struct AdjacencyMatrix {
                 // In a symmetric matrix without names, the first row equals the first column too.
                 // But such a row begins with a number.
                 let firstField = header.fields.count > size ? header[0] : headings[0]
-                areLabelsConclusive = !firstField.looksLikeNumber
+                hasConclusiveLabels = !firstField.looksLikeNumber
                 return columns
             }
         }
@@ -233,7 +241,7 @@ struct AdjacencyMatrix {
         let size = rows.count
         if rows.allSatisfy({ $0.fields.count == size }) { return true }
 
-        // 0 5 7 / 0 2 / 0
+        // The rows `0 5 7`, `0 2` and `0`.
         let isUpperTriangle = rows.indices.allSatisfy { index in
             rows[index].fields.count == size - index && Self.entryValue(rows[index][0]) == 0
         }
@@ -244,17 +252,17 @@ struct AdjacencyMatrix {
             return true
         }
 
-        // 0 / 5 0 / 7 2 0
+        // The rows `0`, `5 0` and `7 2 0`.
         let isLowerTriangle = rows.indices.allSatisfy { index in
             rows[index].fields.count == index + 1 && Self.entryValue(rows[index][index]) == 0
         }
         if isLowerTriangle && size > 2 { return true }
 
-        // A spreadsheet may leave out the empty cells at the end of a row: ',1,1' / '1' / '1'.
+        // A spreadsheet may leave out the empty cells at the end of a row: `,1,1`, `1` and `1`.
         // Rows that are separated by white space have no empty cells.
         let isSpreadsheet = rows[0].separator != nil
         guard isSpreadsheet else { return false }
-        let mayOmitCells = areLabelsConclusive || rows.contains { $0.fields.contains("") }
+        let mayOmitCells = hasConclusiveLabels || rows.contains { $0.fields.contains("") }
 
         // Names, or one complete row, must confirm the size.
         return mayOmitCells && (hasNames || rows.contains { $0.fields.count == size })
@@ -284,8 +292,8 @@ struct AdjacencyMatrix {
         isBinary && nodeCount > 2 && Self.areIndices(names) && values.joined().contains(1)
     }
 
-    /// True if the table has names, or if its first two columns could be the links of an edge list:
-    /// whole numbers, without a self-loop or a repetition.
+    /// True unless the first two columns rule out an edge list, whose links are pairs of whole
+    /// numbers, without a self-loop or a repetition. A table with names is not tested.
     var couldBeEdgeList: Bool {
         if hasNames { return true }
 
