@@ -98,6 +98,7 @@ struct SubmissionLineReader {
         let beginsQuotation = next.isQuoted && !line.isQuoted
         guard !line.text.isEmpty, !next.text.isEmpty, !beginsQuotation else { return nil }
 
+        // `gossip-tui lesson …`, or a label as in `Ada: link n0 n4`
         let hasOwnCommandOrLabel =
             next.text.containsBytes("gossip-tui") || next.text.containsBytes(": ")
         guard !hasOwnCommandOrLabel else { return nil }

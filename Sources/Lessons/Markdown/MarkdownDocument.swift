@@ -15,8 +15,8 @@ import Text
 struct MarkdownDocument {
     private(set) var blocks: [MarkdownBlock] = []
     private(set) var remarks: [LessonError] = []
-    /// The numbers of the lines that comments and the front matter take, each with the text that
-    /// is left of these lines: the `rest` of `Push <!-- or pull -->` is `Push`.
+    /// The places of the comments and the front matter, so that a handout can leave them out.
+    /// `rest` is the text to keep of these `lines`: `Push` for `Push <!-- or pull -->`.
     private(set) var comments: [(lines: ClosedRange<Int>, rest: String)] = []
 
     private let source: [String]
@@ -104,7 +104,8 @@ struct MarkdownDocument {
         // 2. An underline ends the paragraph above it, which may become a heading (§4.3).
         if isInSameContainerAsParagraph, readUnderline(rest) { return }
 
-        // 3. Open the containers that begin here, in place of the unmatched containers.
+        // 3. Open the containers that begin here. If there are any, they replace the unmatched
+        // containers.
         let isIndentedLikeCode = rest.indentation >= Self.codeIndentation
         let opensContainer = containers.open(
             in: &rest, at: matchedCount, interruptsParagraph: isInSameContainerAsParagraph)
@@ -129,7 +130,8 @@ struct MarkdownDocument {
             return
         }
 
-        // 6. The line is no lazy continuation, so the unmatched containers end.
+        // 6. The line is no lazy continuation, so the unmatched containers end, unless step 3 has
+        // replaced them already.
         if !opensContainer { containers.close(from: matchedCount) }
 
         // 7. Read the leaf. Indented code (§4.4) is read like any other line, with a remark.
@@ -303,7 +305,8 @@ struct MarkdownDocument {
     private mutating func readCode(
         openedBy line: String, fence: Substring, indentation: Int, in number: Int
     ) throws(LessonError) {
-        // A long fence may enclose shorter fences, unless it has no end of its own length.
+        // A block that begins with `~~~~` may contain `~~~`. But if no `~~~~` follows in the
+        // file, `~~~` ends the block.
         let hasEndOfSameLength = lastIndexOfFence[String(fence), default: 0] >= nextIndex
         let closingFence = hasEndOfSameLength ? fence : fence.prefix(Self.minFenceLength)
 
@@ -318,8 +321,10 @@ struct MarkdownDocument {
             }
 
             // A fence with a language starts the next block, so the end of this one was forgotten.
-            guard content.allSatisfy({ $0 == fence.first }) else { break }
+            let isBareFence = content.allSatisfy { $0 == fence.first }
+            guard isBareFence else { break }
 
+            // The text of a code block is its language.
             let language = line.dropFirst(fence.count).split(separator: " ").first ?? ""
             add(.code(code), String(language), in: number)
             return
@@ -361,13 +366,14 @@ struct MarkdownDocument {
             if scanner.read("<!--") {
                 try skipRestOfComment(with: &scanner, in: number)
             } else {
-                // No comment begins in a code span or after a backslash.
+                // Keep one scalar, or a whole code span or escape, in which no comment begins.
                 if scanner.readCodeSpan() == nil { scanner.skipEscapeOrBackticks() }
-                kept += scanner[start...]
+                kept += scanner.scalars[start..<scanner.position]
             }
         }
         guard !kept.elementsEqual(line.unicodeScalars) else { return String(line) }
 
+        // `line` is a slice of the source line, which begins with markers such as `> `.
         let containerMarkers = String(line.base.unicodeScalars[..<line.startIndex])
         let remainder = (containerMarkers + String(kept)).trimmingTrailingBlanks
         comments.append((number...nextIndex, remainder))

@@ -5,12 +5,27 @@ import Text
 /// One line has no fraction bar and few raised or lowered characters, so the converter adds
 /// parentheses and spaces that keep the grouping: `\frac{a+b}{2c}` becomes `(a+b)/(2c)`.
 ///
-/// Braces that are no argument may be a placeholder: `n = {nodes}`, `\frac{{messages}}{n}`.
+/// Braces that are no argument may be a *placeholder* for a number from the lesson's run:
+/// `n = {nodes}`, `\frac{{messages}}{n}`.
 struct TeXConverter {
-    /// The formula, with placeholders as in `InlineText`. Unknown commands stay as they are.
+    /// The formula. A placeholder has `InlineText.placeholderMark` in place of each brace, and
+    /// unknown commands stay as they are.
     private(set) var text = ""
     /// The remark on the first part that cannot be shown; nil if there is none.
     private(set) var remark: String?
+
+    /// The end of the output so far, which decides whether the next item needs a space or
+    /// parentheses.
+    private struct PrecedingText {
+        /// The last two scalars, since one of them may be a space.
+        private let ending: [Unicode.Scalar]
+
+        init(_ output: String) { ending = Array(output.unicodeScalars.suffix(2)) }
+
+        var endsInLetterOrDigit: Bool { ending.last?.isAlphanumeric ?? false }
+
+        var lastNonSpace: Unicode.Scalar? { ending.last { $0 != " " } }
+    }
 
     private static var maxDepth: Int { 16 }
 
@@ -48,7 +63,7 @@ struct TeXConverter {
                 continue
             }
 
-            let item = readItem(after: Array(result.unicodeScalars.suffix(2)), depth: depth)
+            let item = readItem(after: PrecedingText(result), depth: depth)
             let repeatsSpace = item == " " && result.unicodeScalars.last == " "
             if !repeatsSpace { result += item }
         }
@@ -66,8 +81,8 @@ struct TeXConverter {
     }
 
     /// Reads a character, a group such as `{a+b}`, a script such as `^2`, or a command such as
-    /// `\beta`. `previous` is the last two scalars of the output so far, since one may be a space.
-    private mutating func readItem(after previous: [Unicode.Scalar], depth: Int) -> String {
+    /// `\beta`.
+    private mutating func readItem(after preceding: PrecedingText, depth: Int) -> String {
         guard let scalar = source.currentScalar else { return "" }
         source.position += 1
         guard depth < Self.maxDepth else {
@@ -78,7 +93,7 @@ struct TeXConverter {
         switch scalar {
         case "{": return readSequence(depth: depth + 1)
         case "^", "_": return readScript(after: scalar, depth: depth)
-        case "\\": return readCommand(after: previous, depth: depth)
+        case "\\": return readCommand(after: preceding, depth: depth)
         case "~": return " "
         default: return scalar.isSpace ? " " : String(scalar)
         }
@@ -87,7 +102,7 @@ struct TeXConverter {
     /// Reads the argument of a command or a script, such as `{n+1}` or `2`.
     private mutating func readArgument(depth: Int) -> String {
         source.position = nextNonSpaceIndex
-        return readItem(after: [], depth: depth + 1).trimmed
+        return readItem(after: PrecedingText(""), depth: depth + 1).trimmed
     }
 
     /// Reads the `{k+1}` of `x^{k+1}`, or the `i` of `x_i`.
@@ -130,21 +145,20 @@ struct TeXConverter {
     // MARK: Commands
 
     /// Reads a command with its arguments after the backslash, such as `sqrt{n}`.
-    private mutating func readCommand(after previous: [Unicode.Scalar], depth: Int) -> String {
+    private mutating func readCommand(after preceding: PrecedingText, depth: Int) -> String {
         let name = commandName(at: source.position)
         source.position = min(source.position + name.unicodeScalars.count, source.scalars.count)
         if let symbol = Self.symbols[name] { return symbol }
 
         // A name that is spelled out must not run into its neighbors: `n\log n` is `n log n`.
-        let followsOperand = previous.last?.isAlphanumeric ?? false
-        let space = followsOperand ? " " : ""
+        let space = preceding.endsInLetterOrDigit ? " " : ""
         if let accent = Self.accents[name] {
             return "\(space)\(accent)(\(readArgument(depth: depth)))"
         }
         if Self.functions.contains(name) { return space + name + spaceBeforeOperand }
 
         switch name {
-        case "frac", "dfrac", "tfrac": return readFraction(after: previous, depth: depth)
+        case "frac", "dfrac", "tfrac": return readFraction(after: preceding, depth: depth)
         case "binom": return "C(\(readArgument(depth: depth)), \(readArgument(depth: depth)))"
         case "sqrt" where source.currentScalar != "[":
             let radicand = Self.asOperand(readArgument(depth: depth))
@@ -152,7 +166,7 @@ struct TeXConverter {
         // Of a font, only the argument is shown.
         case "text", "textrm", "textit", "textbf", "texttt", "mbox", "mathrm", "mathit", "mathbf",
             "mathsf", "mathtt", "mathcal", "mathbb", "boldsymbol", "operatorname":
-            return readItem(after: previous, depth: depth + 1)
+            return readItem(after: preceding, depth: depth + 1)
         case "left", "right":
             // A full stop stands for no bracket.
             _ = source.read(".")
@@ -176,14 +190,6 @@ struct TeXConverter {
 
     /// The signs that split a numerator into parts: `a+b`, `a/b`, `log n`.
     private static let numeratorSeparators = "+-±/ "
-    /// The signs before a fraction that would seem to apply only to its numerator: the end of a
-    /// factor, as in `(n)(a/b)` and `{nodes}(a/b)`, or a division, as in `1/(a/b)`.
-    private static let signsBindingNextFraction: [Unicode.Scalar] = [
-        ")", InlineText.placeholderMark, "/",
-    ]
-    /// The signs after a fraction that would seem to apply only to its denominator: `(a/b)(n)`,
-    /// `(a/b)^k`, `(a/b)/2`, `(a/b)!`.
-    private static let signsBindingPreviousFraction: [Unicode.Scalar] = ["(", "^", "/", "!"]
     /// The length from which letters count as one word, rather than as a product such as `nk`.
     private static var minWordLength: Int { 4 }
 
@@ -192,14 +198,14 @@ struct TeXConverter {
     /// - the numerator, if it has several parts: `(a+b)/2`, but `n(n-1)/2`;
     /// - the denominator, unless it is a single operand: `a/(2c)`, but `a/n²`;
     /// - the whole, if a neighbor would seem to apply only to a part of it: `1/(a/b)`.
-    private mutating func readFraction(after previous: [Unicode.Scalar], depth: Int) -> String {
+    private mutating func readFraction(after preceding: PrecedingText, depth: Int) -> String {
         let numerator = readArgument(depth: depth)
         let denominator = readArgument(depth: depth)
 
         let top = Self.hasSeveralParts(numerator) ? Self.asOperand(numerator) : numerator
         let fraction = top + "/" + Self.asOperand(denominator)
 
-        let needsParentheses = Self.bindsNextFraction(previous) || nextItemBindsFraction
+        let needsParentheses = Self.bindsNumerator(preceding) || nextItemBindsDenominator
         return needsParentheses ? "(\(fraction))" : fraction
     }
 
@@ -215,14 +221,19 @@ struct TeXConverter {
         return false
     }
 
-    private static func bindsNextFraction(_ previous: [Unicode.Scalar]) -> Bool {
-        guard let last = previous.last(where: { $0 != " " }) else { return false }
-        return last.isAlphanumeric || signsBindingNextFraction.contains(last)
+    /// Returns true if the text before a fraction would seem to apply only to its numerator: a
+    /// factor, as in `n(a/b)`, `(n)(a/b)` and `{nodes}(a/b)`, or a division, as in `1/(a/b)`.
+    private static func bindsNumerator(_ preceding: PrecedingText) -> Bool {
+        guard let last = preceding.lastNonSpace else { return false }
+        let endsFactor = last.isAlphanumeric || last == ")" || last == InlineText.placeholderMark
+        return endsFactor || last == "/"
     }
 
-    private var nextItemBindsFraction: Bool {
+    /// True if the item after a fraction would seem to apply only to its denominator, as in
+    /// `(a/b)(n)`, `(a/b)^k`, `(a/b)/2`, `(a/b)!` and `(a/b)n`.
+    private var nextItemBindsDenominator: Bool {
         let next = nextNonSpaceIndex
-        return Self.signsBindingPreviousFraction.contains(source[next]) || beginsOperand(at: next)
+        return "(^/!".unicodeScalars.contains(source[next]) || beginsOperand(at: next)
     }
 
     /// Returns `text` in parentheses, unless it is a symbol, a number, a word, a differential such

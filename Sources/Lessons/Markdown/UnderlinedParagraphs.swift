@@ -21,52 +21,66 @@ struct UnderlinedParagraphs {
     ///
     /// - `===` makes the title, unless there is a title already, or an underline began a chapter.
     /// - `---` begins a chapter if a *scenario* follows: the code block that a chapter runs. But if
-    ///   the chapter above still lacks its scenario, the code block belongs to that chapter.
+    ///   the chapter above has no code block yet, the scenario belongs to that chapter.
+    ///
+    /// For example, with an underline `---` below `Try it` and below `Pull`:
+    ///
+    ///     ## Push
+    ///     Try it         stays a paragraph, because `Push` still awaits its code
+    ///     (a scenario)
+    ///     Pull           begins a chapter
+    ///     (a scenario)
     func makeHeadings(in blocks: inout [MarkdownBlock]) -> [LessonError] {
         guard !levels.isEmpty else { return [] }
 
-        // In a file that has chapters with `##`, only code in the language `gossip` shows that an
-        // underline begins another chapter. In other files, any code block does.
-        let needsGossipCode = blocks.contains { $0.headingLevel == Self.chapterLevel }
-
+        let hasHashChapters = blocks.contains { $0.headingLevel == Self.chapterLevel }
         let preface = blocks.prefix { $0.headingLevel != Self.chapterLevel }
-        var isPastTitle = preface.contains { $0.headingLevel == Self.titleLevel }
-        var chapterLacksCode = false
+        var isTitleAllowed = !preface.contains { $0.headingLevel == Self.titleLevel }
+        var chapterAwaitsCode = false
         var remarks: [LessonError] = []
 
         for index in blocks.indices {
             if let level = levels[index] {
-                let isTitle = level == Self.titleLevel && !isPastTitle
-                let beginsChapter =
-                    level != Self.titleLevel && !chapterLacksCode
-                    && hasScenario(after: index, in: blocks, needsGossipCode: needsGossipCode)
-                if isTitle || beginsChapter {
+                let becomesHeading =
+                    if level == Self.titleLevel {
+                        isTitleAllowed
+                    } else {
+                        !chapterAwaitsCode
+                            && hasScenario(
+                                after: index, in: blocks, hasHashChapters: hasHashChapters)
+                    }
+                if becomesHeading {
                     blocks[index].kind = .heading(level: level)
-                    isPastTitle = true
+                    isTitleAllowed = false
                 } else {
                     remarks.append(Self.remark(on: blocks[index]))
                 }
             }
 
             if blocks[index].headingLevel == Self.chapterLevel {
-                chapterLacksCode = true
+                chapterAwaitsCode = true
             } else if blocks[index].isCode {
-                chapterLacksCode = false
+                chapterAwaitsCode = false
             }
         }
         return remarks
     }
 
-    /// Returns true if a code block follows `index` before another chapter can begin.
-    private func hasScenario(after index: Int, in blocks: [MarkdownBlock], needsGossipCode: Bool)
+    /// Returns true if a scenario follows `index` before another chapter can begin.
+    ///
+    /// If the file `hasHashChapters`, which begin with `##`, only code in the language `gossip`
+    /// counts as a scenario. In other files, any code block does.
+    private func hasScenario(after index: Int, in blocks: [MarkdownBlock], hasHashChapters: Bool)
         -> Bool
     {
         for next in index + 1..<blocks.count {
             let block = blocks[next]
-            if block.headingLevel == Self.chapterLevel || levels[next] == Self.chapterLevel {
-                break
-            }
-            if needsGossipCode ? block.isScenario : block.isCode { return true }
+            let mayBeginChapter =
+                block.headingLevel == Self.chapterLevel || levels[next] == Self.chapterLevel
+            if mayBeginChapter { return false }
+
+            let countsAsScenario = hasHashChapters ? block.isScenario : block.isCode
+            if countsAsScenario { return true }
         }
         return false
     }

@@ -19,7 +19,7 @@ extension Prose {
     /// A space at which a paragraph is not wrapped. The finished lines have plain spaces instead.
     private static let noBreakSpace = "\u{A0}"
     /// A width that no screen exceeds. Cells beyond it are not aligned.
-    private static let maxTableWidth = 200
+    static let maxTableWidth = 200
     /// The spaces between the columns of a table.
     private static let columnGap = 3
 
@@ -31,62 +31,12 @@ extension Prose {
     /// Returns at least the lines that a screen has room for. The time does not grow with the rest
     /// of the text.
     package func visibleLines(width: Int, _ readings: Readings) -> [Line] {
-        Self.layout(leadingBlocks, width: width, readings)
+        Self.layout(visibleStart, width: width, readings)
     }
 
     /// Returns the text in one line, as far as a screen has room for it.
     package func singleLineText(_ readings: Readings) -> String {
         visibleLines(width: .max, readings).map(\.text).joined(separator: " ")
-    }
-
-    // MARK: The visible start
-
-    /// The remaining allowance for the start of a text, which is more than any screen shows.
-    private struct Allowance {
-        static let blockCount = 20
-        /// The bytes that each part counts in addition to its text.
-        private static let bytesPerPart = 4
-
-        var tableRowsLeft = 20
-        var bytesLeft = 8_000
-
-        /// Returns as much of `block` as the allowance covers, and deducts it.
-        mutating func take(_ block: Block) -> Block {
-            switch block {
-            case .paragraph(let parts, let marker, let indent):
-                return .paragraph(take(parts), marker: marker, indent: indent)
-            case .table(let rows, let alignments):
-                // Each cell takes at least one column of the screen.
-                let maxCellCount = maxTableWidth
-                var keptRows: [Row] = []
-                for row in rows.prefix(tableRowsLeft) {
-                    keptRows.append(row.prefix(maxCellCount).map { cell in take(cell) })
-                }
-                tableRowsLeft -= keptRows.count
-                return .table(keptRows, alignments)
-            }
-        }
-
-        private mutating func take(_ parts: [Part]) -> [Part] {
-            var kept: [Part] = []
-            for part in parts {
-                guard bytesLeft > 0 else { break }
-                bytesLeft -= Self.bytesPerPart
-                if case .text(let text) = part {
-                    kept.append(.text(text.clipped))
-                    bytesLeft -= text.utf8.count
-                } else {
-                    kept.append(part)
-                }
-            }
-            return kept
-        }
-    }
-
-    /// The start of the text: more rows and characters than any screen shows.
-    private var leadingBlocks: [Block] {
-        var allowance = Allowance()
-        return blocks.prefix(Allowance.blockCount).map { allowance.take($0) }
     }
 
     // MARK: Paragraphs and tables
@@ -153,15 +103,16 @@ extension Prose {
         var widthLeft = maxTableWidth
         for (column, cell) in cells.enumerated() {
             let width = columnWidths[column]
+            let room = min(width, widthLeft)
             let alignment = column < alignments.count ? alignments[column] : .left
-            let leadingSpaces =
+            let leadingSpaceCount =
                 switch alignment {
                 case .left: 0
-                case .center: (min(width, widthLeft) - cell.displayWidth) / 2
-                case .right: min(width, widthLeft) - cell.displayWidth
+                case .center: (room - cell.displayWidth) / 2
+                case .right: room - cell.displayWidth
                 }
 
-            let indentedCell = "".padded(to: leadingSpaces) + cell
+            let indentedCell = String(repeating: " ", count: max(0, leadingSpaceCount)) + cell
             line += indentedCell.padded(to: min(width + columnGap, widthLeft))
             widthLeft -= width + columnGap
         }

@@ -103,6 +103,7 @@ package struct Attempt: Hashable, Sendable {
     package let drops: [MessageCommand]
     /// The moves in their canonical form: `link n0 n24`.
     package let moves: [String]
+    /// The number of moves of each kind.
     let counts: MoveCounts
 
     /// The moves in one line, from which the attempt can be repeated.
@@ -115,6 +116,7 @@ package struct Attempt: Hashable, Sendable {
 extension LiveCommand {
     /// Returns the command that crashes `node`.
     package static func kill(_ node: NodeID) -> LiveCommand {
-        .strike(.kill(.nodes(.nodes(NodeSet([node])))))
+        let group = NodeGroup.nodes(NodeSet([node]))
+        return .strike(.kill(.nodes(group)))
     }
 }
