@@ -3,21 +3,25 @@ import Files
 
 /// A Python process that runs the nodes of a user's protocol, with a record of each node's state.
 ///
-/// The process keeps each node in a numbered *slot*. A state is identified by its *version*, a hash
-/// of the events that have led to it, which is 0 before the first event. A `Transition` is an event
-/// with the versions before and after it. The process is only a cache: if a slot has another
-/// version than the node that the engine passes, as after a rewind, the node is restored from its
-/// checkpoint, and the events of its history are repeated with all output muted.
+/// The process keeps each node in a numbered *slot*. A node's state is identified by its *version*,
+/// a hash of the events that have led to it, which is 0 before the first event. A `Transition` is
+/// an event with the versions before and after it.
+///
+/// The process is only a cache. The engine stores each node as a *checkpoint* of its fields and the
+/// *history* of its events since then. If a slot has another version than the engine's node, as
+/// after a rewind, Python restores the checkpoint, and repeats the history with all output muted.
 ///
 /// A round trip costs more than most handlers, so events go to Python in batches of two kinds:
 ///
 /// - `result` sends the event that is due, with the events that `expect` has announced.
-/// - `prefetch` sends a *sequence*: the simulation's next events in order. Python ends it before
-///   the first event that an earlier event may have changed.
+/// - `prefetch` sends a *sequence*: the simulation's next events in order. Python stops early if an
+///   event may have changed the later ones, as by setting a timer that fires before them.
 ///
-/// A slot may thus be *ahead* of the simulation, and its results wait until the simulation asks for
-/// them. The Python object may also *lag* behind its slot's version: `skip` advances the version
-/// without running the event, and `prepare` lets the object catch up.
+/// So the simulation and Python need not be at the same event of a node:
+///
+///                simulation   slot   Python object
+///     ahead      v1           v3     v3     a batch has run; two results wait in `resultsAhead`
+///     lagging    v3           v3     v1     `skip` has noted two events; `prepare` will run them
 struct LiveNodes {
     /// The outcome of a request. A batch that fails midway has both a reply and a failure.
     struct Answer {
@@ -72,6 +76,7 @@ struct LiveNodes {
 
     /// Lets the process forget the nodes in these slots.
     mutating func release(_ slotNumbers: [Int]) {
+        // Empty the slots, and drop the events that were expected in any empty slot.
         for slot in slotNumbers where slot < slots.count { slots[slot] = SlotState() }
         expectedEvents.removeAll { [slots] event in slots[event.slot].isEmpty }
         unsentRequests += Frame.request(.release, argumentCount: 1) { $0.append(list: slotNumbers) }
@@ -166,14 +171,16 @@ struct LiveNodes {
         return next.versionAfter == transition.versionAfter ? next.result : nil
     }
 
-    /// Runs a batch whose slots have their last versions already, and keeps the results. Returns
-    /// their number, since the process may stop early.
+    /// Runs a batch, keeps the results in `resultsAhead`, and returns their number.
+    ///
+    /// The caller has advanced the slots' versions as if all events had run. If Python stops early,
+    /// this method takes back the versions of the remaining events.
     private mutating func run(_ batch: [SlotEvent], isSequence: Bool) -> Int {
         var answer = exchange(Self.request(for: batch, isSequence: isSequence))
         let results = answer.reply?.readList { EventResult(&$0) } ?? []
 
-        // Going backwards leaves a slot's earliest result last in `resultsAhead`, and its version
-        // as it was before its first event that has not run.
+        // Go backwards, so that each slot's earliest event is handled last. Its result is then the
+        // first to be popped, and the version ends up before the first event that has not run.
         for index in batch.indices.reversed() {
             let slot = batch[index].slot
             if index < results.count {

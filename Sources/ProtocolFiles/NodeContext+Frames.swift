@@ -51,7 +51,7 @@ extension NodeContext {
     ///
     ///     (kind, microseconds, seed, known_value_count, changed_words, connections, details)
     func frame(of event: NodeEvent) -> Frame {
-        // All 64 bits would overflow an `Int`.
+        // The seed of this event's random numbers. All its 64 bits would overflow an `Int`.
         let upperBitsOfSeed = Int(seed >> 4)
 
         var frame = Frame()

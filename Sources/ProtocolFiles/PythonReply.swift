@@ -3,8 +3,9 @@ import JSON
 /// A reader for one reply of the Python process that runs a user's protocol.
 ///
 /// A reply is its size in four bytes, and the tuple `(text, effects)` in Python's `marshal` format.
-/// The text is JSON or empty, and the list has the effects of each event that has run. Each value
-/// begins with a `MarshalCode`, and numbers are little-endian.
+/// The text is JSON or empty, and `effects` is a list with an element for each event that has run.
+/// Each value begins with a `MarshalCode`, and numbers are little-endian. The examples below are
+/// bytes in hexadecimal.
 ///
 /// The caller knows the layout and reads from front to back, so most codes are skipped unchecked.
 /// Reading beyond the end gives zeros.

@@ -59,16 +59,19 @@ final class PythonRunner: ProtocolRunner {
     /// Returns the result of an event from `recentResults`, as after a rewind on the dashboard; nil
     /// if it is not there.
     private func recall(_ transition: Transition, at node: inout NodeContext) -> EventResult? {
-        guard node.isObserved else { return nil }
+        let mayBeRewound = node.isObserved
+        guard mayBeRewound else { return nil }
         guard let result = recentResults.withLock({ $0[transition.versionAfter] }) else {
             return nil
         }
 
+        // `expect` and `prefetch` take only nodes that have a slot.
+        if node.slot == nil { node.slot = try? newSlot(seed: node.runSeed) }
+
         // Python does not see this event, so the live copy falls behind. It can catch up later from
         // the history, unless the result has a checkpoint, which empties the history.
-        if node.slot == nil { node.slot = try? newSlot(seed: node.runSeed) }
-        let keepsHistory = result.checkpoint.isEmpty
-        if keepsHistory, let slot = node.slot {
+        let hasCheckpoint = !result.checkpoint.isEmpty
+        if !hasCheckpoint, let slot = node.slot {
             slot.worker.withNodes { $0.skip(transition, in: slot.number) }
         }
         return result
@@ -80,7 +83,8 @@ final class PythonRunner: ProtocolRunner {
     {
         while true {
             if let result = try resultInOwnSlot(of: transition, at: node) {
-                if node.isObserved {
+                let mayBeRewound = node.isObserved
+                if mayBeRewound {
                     recentResults.withLock { $0.insert(result, leadingTo: transition.versionAfter) }
                 }
                 return result
@@ -134,7 +138,7 @@ final class PythonRunner: ProtocolRunner {
         }
     }
 
-    /// Sends `count` empty requests, and waits for each reply.
+    /// Sends `count` empty requests, and waits for each reply. A benchmark times these round trips.
     func echo(count: Int) throws(ProtocolFailure) {
         let worker = try newSlot(seed: Scenario().seed).worker
         let request = Frame.request(.echo, argumentCount: 0) { _ in }
@@ -161,6 +165,8 @@ final class PythonRunner: ProtocolRunner {
         let key = poolKey(for: seed)
         if let slot = WorkerPool.allocateSlot(key) { return slot }
 
+        // The first process has reported the texts of the file and of the user's files that it
+        // imports. Every further process gets the same texts.
         let sources = loadReply.value(at: "sources") ?? .null
         let worker = try Self.startWorker(path: path, sources: sources, seed: key.seed).worker
 

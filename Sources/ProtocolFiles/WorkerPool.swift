@@ -20,7 +20,7 @@ enum WorkerPool {
     private struct Entry {
         let key: Key
         let worker: Worker
-        /// The thread that has added the process, or has last taken a slot in it.
+        /// The ID of the thread that has added the process, or has last taken a slot in it.
         var thread = kit_current_thread()
     }
 
@@ -56,6 +56,8 @@ enum WorkerPool {
     /// 1. The process that `thread` uses already.
     /// 2. A process without nodes.
     /// 3. The oldest process, if there are more of them than cores.
+    ///
+    /// Returns nil if no rule applies.
     private static func bestIndex(in entries: [Entry], key: Key, thread: UInt) -> Int? {
         let usable = entries.indices.filter { index in
             entries[index].key == key && entries[index].worker.isUsable
