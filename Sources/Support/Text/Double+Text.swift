@@ -26,6 +26,7 @@ extension Double {
     /// `50.25`, `123457`, `1.2e-7`.
     package func significant(_ digits: Int = 4) -> String {
         guard isFinite else { return "\(self)" }
+        // Zero, and the subnormal numbers next to it.
         guard isNormal else { return "0" }
 
         let (mantissa, exponent) = scientificNotation
@@ -65,6 +66,7 @@ extension Double {
     package func fixedOrBound(_ digits: Int) -> String {
         let text = fixed(digits, isGrouped: true)
         let roundsToZero = text == Double.zero.fixed(digits)
+        // The bound has a 1 in place of the last zero.
         return roundsToZero ? "<\(text.dropLast())1" : text
     }
 
