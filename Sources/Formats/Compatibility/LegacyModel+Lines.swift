@@ -7,24 +7,28 @@ import Engine
 /// `LegacyLineDetector` guesses whether an earlier release has printed it.
 extension LegacyModel {
     /// Returns the models with which `release` would make the `run` of a line.
+    ///
+    /// A model applies to lines if a flag such as `--legacy-memberlist` selects it, or if it may be
+    /// guessed for an unmarked line. The other models are only about sweeps.
     static func modelsForLine(from release: ReleaseNumber, in run: PlannedRun) -> [LegacyModel] {
         all.filter { model in
-            let hasOption = model.flag != nil  // Such as `--legacy-memberlist`.
-            let concernsLines = hasOption || model.isInferredForLines
-            return concernsLines && release <= model.lastRelease && model.affects(run)
+            let appliesToLines = model.flag != nil || model.isInferredForLines
+            let isInRelease = release <= model.lastRelease
+            return appliesToLines && isInRelease && model.affects(run)
         }
     }
 }
 
 extension PlannedRun {
-    /// The models that a line for this run might be taken to mean, unless it names its version.
+    /// The models that may be guessed for an unmarked line of this run, and would change the run.
     var modelsOfUnmarkedLines: [LegacyModel] {
         LegacyModel.all.filter { $0.isInferredForLines && $0.affects(self) }
     }
 }
 
 /// The *vocabulary* of each release: the names of the options, presets, protocols and topologies
-/// that its lines could contain. A line with the word `gossipsub` cannot come from 0.7.0.
+/// that its lines could contain. It rules releases out in the guess about an unmarked line: one
+/// with the word `gossipsub` cannot come from 0.7.0.
 extension ReleaseNumber {
     // These words of the vocabulary stand for features that have no name in a line.
     static let singleMessagesFeature = "(single-messages)"

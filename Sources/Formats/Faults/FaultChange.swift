@@ -6,6 +6,9 @@ import Engine
 /// A `FaultCommand` has the nodes as the user wrote them, by name, group or percentage. A change
 /// has them *resolved*, that is, looked up in the cluster. `--fault` makes a `FaultStatement` of
 /// it, and `--do` a `ScriptCommand`.
+///
+/// A `FaultShare` is a percentage of the nodes, as in `kill 20%`. The change has only the nodes
+/// that one seed has drawn for it, so the share is passed beside the change.
 enum FaultChange: Hashable {
     case begin(Fault)
     case end(FaultEnd)
@@ -16,7 +19,8 @@ enum FaultChange: Hashable {
     /// A `.fixed` command is the same in every run. A command with a share draws its nodes again
     /// with each run's seed.
     ///
-    /// Throws a `ValidationError` if nodes would be restarted or resumed at random.
+    /// Throws a `ValidationError` for a `restart` or `resume` of a random target such as
+    /// `minority`. A percentage is allowed.
     func scriptCommand(share: FaultShare?) throws -> ScriptCommand {
         switch self {
         case .begin(.partition(let kind)): return .fixed(.partition(kind))
@@ -59,12 +63,13 @@ extension FaultCommand {
             return try resolver.share(target).map { FaultShare($0, isDestination: false) }
         case .cut(let links), .loss(let links, _), .duplicate(let links, _), .clog(let links, _),
             .heal(let links?):
-            if let share = try resolver.share(links.sources) {
-                return FaultShare(share, isDestination: false)
+            // `cut 20%>n3`
+            if let sources = try resolver.share(links.sources) {
+                return FaultShare(sources, isDestination: false)
             }
-            return try resolver.share(links.destinations).map {
-                FaultShare($0, isDestination: true)
-            }
+            // `cut n3>20%`
+            guard let destinations = try resolver.share(links.destinations) else { return nil }
+            return FaultShare(destinations, isDestination: true)
         case .partition, .partitionNodes, .heal(nil), .restart(nil), .resume(nil): return nil
         }
     }
@@ -76,16 +81,16 @@ extension FaultCommand {
         -> ScriptCommand
     {
         let change = try resolvedChange(resolver)
-        let share = try share(resolver)
-        if let share, share.isEmpty, !endsFaults {
+        let nodeShare = try share(resolver)
+        if let nodeShare, nodeShare.isEmpty, !endsFaults {
             throw ValidationError("\(line) affects no node: give a share above 0%")
         }
 
         var bounds = FaultBounds(
             nodeCount: nodeCount, timeLimit: nil, nodeNames: resolver.nodeNames)
-        bounds.hasShare = share != nil
+        bounds.hasShare = nodeShare != nil
         try bounds.check(change, of: line)
-        return try change.scriptCommand(share: share)
+        return try change.scriptCommand(share: nodeShare)
     }
 
     /// Looks up the command's nodes. `FaultBounds` checks that they are in the cluster.

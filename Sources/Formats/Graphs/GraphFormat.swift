@@ -37,6 +37,7 @@ package enum GraphFormat: String, CaseIterable, Sendable {
         let isBinary = bytes.prefix(Self.binaryCheckLength).contains(0)
         if isBinary { throw GraphFileError("it is not text") }
 
+        // DOT's scanner serves to skip the leading white space and comments of any format.
         var scanner = DOTScanner(bytes)
         try scanner.skipBlanks()
         let content = bytes[scanner.position...]

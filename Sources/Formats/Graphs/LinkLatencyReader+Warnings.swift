@@ -21,6 +21,7 @@ extension LinkLatencyReader {
 
         switch latencies.basis {
         case .places:
+            // The latencies follow from the distances between the nodes on the Earth.
             return [nodesWithoutLocation()]
         case .arcs(let arcs):
             // An arc is one direction of a link for which the file gives a latency.

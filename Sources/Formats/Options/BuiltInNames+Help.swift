@@ -53,6 +53,7 @@ extension BuiltInNames {
     /// Returns a line on each meaning of `name`, with the commands that run it; nil if it has none.
     /// For example, `gossipsub` is both a protocol and a course.
     private static func description(of name: String) -> String? {
+        // A topology with wrong parameters or edits, such as `grid+x`, is answered with its error.
         do {
             if Overlay.isFilelessTopology(name) { _ = try Overlay.parse(name) }
         } catch {

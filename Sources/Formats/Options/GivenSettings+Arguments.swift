@@ -33,6 +33,8 @@ extension GivenSettings {
     package var arguments: [String] {
         let settings = Setting.allOptions.compactMap { settingsByName[$0.name] }
         var arguments = settings.flatMap(\.arguments)
+
+        // `--fault` and `--set` may be repeated, so their values are kept apart from the others.
         arguments += SettingValue.texts(faultTexts).arguments(of: Setting.fault.name)
         arguments += SettingValue.texts(assignments).arguments(of: Setting.assignments.name)
         return arguments

@@ -47,7 +47,7 @@ package struct HelpEntry: Sendable {
         var lines = summary.wrapped(to: Self.pageWidth - column).map { margin + $0 }
 
         // The label replaces the margin of the first line. It needs two spaces before it, and at
-        // least one after it.
+        // least one after it. Otherwise it replaces that of an empty line above the summary.
         let fitsInMargin = label.displayWidth + 3 <= column
         if !fitsInMargin || lines.isEmpty { lines.insert(margin, at: 0) }
         lines[0] = ("  " + label).padded(to: column) + lines[0].dropFirst(column)

@@ -53,7 +53,8 @@ package struct Contenders: Hashable, Sendable {
         challenge = arguments.commonSettings.challenge
         ignoredCommandsNote = Self.noteOnIgnoredCommands(of: readers)
 
-        // A command may yet give any option an effect, so only ambiguous values get a warning.
+        // A command of `--do` may yet give any option an effect. So with commands, only ambiguous
+        // values get a warning, such as a duration that seems to be meant in another unit.
         let common = arguments.commonSettings
         let commonWarnings =
             commands == nil

@@ -23,6 +23,7 @@ extension Scenario {
             warnings.append(adjustment)
         }
 
+        // A cut such as `n0-n9|*` isolates each listed node, where two sides may have been meant.
         let faultsWithoutPercentage = faults.filter { $0.share == nil }
         warnings += faultsWithoutPercentage.compactMap { $0.fault.isolationNote(in: self) }
 

@@ -17,26 +17,30 @@ package enum CommandEffect: Hashable, Sendable {
     ///
     /// Throws a `ValidationError` if `line` is malformed, or does not fit the cluster.
     package init(line: String, in scenario: Scenario, resolver: NodeResolver? = nil) throws {
-        let nodes = resolver ?? NodeResolver(scenario)
+        let resolver = resolver ?? NodeResolver(scenario)
         switch try Command(line) {
+        // `kill n3`, `heal`
         case .fault(let command):
             let scriptCommand = try command.checkedCommand(
-                line: line, nodes, nodeCount: scenario.nodeCount)
+                line: line, resolver, nodeCount: scenario.nodeCount)
             self = .commands(scriptCommand.resolved(in: scenario))
 
-        case .message(let effect, .number(let number)):
-            self = .commands([.message(MessageCommand(effect, .number(number)))])
+        // `drop message 17`
+        case .message(let action, .number(let number)):
+            self = .commands([.message(MessageCommand(action, .number(number)))])
 
-        case .message(let effect, .next(let source, let destination)):
+        // `drop next n1>n4`
+        case .message(let action, .next(let source, let destination)):
             let target = MessageCommand.Target.next(
-                from: try nodes.node(source), to: try nodes.node(destination))
-            self = .commands([.message(MessageCommand(effect, target))])
+                from: try resolver.node(source), to: try resolver.node(destination))
+            self = .commands([.message(MessageCommand(action, target))])
 
         case .broadcast(let node):
-            self = .commands([.broadcast(at: try nodes.node(node))])
+            self = .commands([.broadcast(at: try resolver.node(node))])
 
+        // `link n0 n1`, `unlink n0>n1`
         case .link(let references, let isPresent, let isOneWay):
-            let ends = try nodes.endpoints(ofLink: references)
+            let ends = try resolver.endpoints(ofLink: references)
             guard ends.count == 2 else {
                 throw Self.linkUsageError(verb: isPresent ? "link" : "unlink")
             }
@@ -45,14 +49,15 @@ package enum CommandEffect: Hashable, Sendable {
                     link: (ends[0], ends[1]), isPresent: isPresent, isOneWay: isOneWay)
                 self = .edit(edited)
             } catch {
-                throw ValidationError(nodes.nodeNames.naming("\(error)"))
+                // The error speaks of `n0` and `n1`, but the nodes may have names of their own.
+                throw ValidationError(resolver.nodeNames.naming("\(error)"))
             }
 
         case .addNode(let neighbors):
-            self = .edit(try scenario.addingNode(linkedTo: neighbors.map(nodes.node)))
+            self = .edit(try scenario.addingNode(linkedTo: neighbors.map(resolver.node)))
 
         case .removeNode(let node):
-            self = .edit(try scenario.removingNode(nodes.node(node)))
+            self = .edit(try scenario.removingNode(resolver.node(node)))
 
         case .settings(let arguments):
             self = .settings(arguments)
@@ -65,8 +70,10 @@ package enum CommandEffect: Hashable, Sendable {
                 + "one direction")
     }
 
-    /// The settings that the command names. With the name of a built-in protocol, `protocol` stands
-    /// for the setting `dissemination`.
+    /// The settings that the command names: `rate` for `["--rate", "5"]`.
+    ///
+    /// `--protocol` stands for one of two settings, so the argument after it decides: it is
+    /// `dissemination` for a built-in protocol such as `plumtree`, and `protocol` for a file.
     var namedSettings: [Setting] {
         guard case .settings(let arguments) = self else { return [] }
 
@@ -85,14 +92,14 @@ extension ScriptCommand {
     ///
     /// Throws a `ValidationError` if `line` is malformed, or does not fit the cluster.
     init?(runDependentLine line: String, in scenario: Scenario) throws {
-        let nodes = NodeResolver(scenario)
+        let resolver = NodeResolver(scenario)
         switch try Command(line) {
         case .fault(let command):
-            self = try command.checkedCommand(line: line, nodes, nodeCount: scenario.nodeCount)
+            self = try command.checkedCommand(line: line, resolver, nodeCount: scenario.nodeCount)
 
         case .link(let references, let isPresent, let isOneWay) where scenario.overlay.isRandom:
             // `CommandEffect` reports the mistake if these are not two different nodes.
-            let ends = try nodes.endpoints(ofLink: references)
+            let ends = try resolver.endpoints(ofLink: references)
             guard ends.count == 2, ends[0] != ends[1] else { return nil }
 
             let edit = try scenario.linkEdit(

@@ -3,9 +3,12 @@ import Engine
 /// Notes on the commands of `--do` that may not do what was meant, such as a `resume` of a node
 /// that was killed. They are not errors, because stored lines must keep their runs.
 extension Script {
-    /// Returns the notes for a run of `scenario`.
+    /// Returns the notes for a run of `scenario`, at most one on each of these:
+    ///
+    /// 1. A cut such as `n0-n9|*`, which isolates each of the ten nodes and makes no two sides.
+    /// 2. An edit of a random topology.
+    /// 3. A `heal`, `restart` or `resume` that is *idle*, because it ends no fault.
     func notes(in scenario: Scenario) -> [String] {
-        // A cut between `*` and a list of nodes isolates each of them, and makes no two sides.
         let isolationNote = fixedCommands.isolationNote(in: scenario)
         let editNote = randomTopologyNote(in: scenario)
         let idleEndNote = wrongVerbNote(in: scenario) ?? idleHealNote(in: scenario)
@@ -49,7 +52,9 @@ extension Script {
         var fittingVerbs: [FaultEnd] = []
         for step in steps {
             for command in step.command.resolved(in: scenario) {
+                // The nemesis makes random faults, for which any later command may be meant.
                 if case .change(.nemesis) = command { return nil }
+
                 if let fault = command.startedFault {
                     fittingVerbs.append(FaultEnd(of: fault).withoutTarget)
                 }
@@ -77,6 +82,7 @@ extension Script {
                 case .strike(let fault) where fault.isOfLinks:
                     openFaults.append(fault)
                 case .partition(let kind):
+                    // A partition replaces the earlier cuts and partitions.
                     openFaults.removeAll(where: \.isCut)
                     openFaults.append(.partition(kind))
                 case .heal:

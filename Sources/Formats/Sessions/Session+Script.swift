@@ -5,6 +5,8 @@ package import Engine
 ///
 /// A session's `entries` are the commands of one run, such as "kill n2, n5 and n7". A `Script` is a
 /// part of the scenario, and may leave the choice of nodes to each run, as in `kill 30%@1`.
+///
+/// A session in which nothing has happened (see `hasActivity`) needs no script.
 extension Session {
     /// Returns the scenario with the session's commands as its script: as they were typed in
     /// `--do`, or else as they were recorded. The script has a text, so a file or a command line
@@ -12,13 +14,13 @@ extension Session {
     package func scriptedScenario() throws -> Scenario {
         // A run that finished by itself may take longer with another seed.
         let scriptEnd = isFinished ? nil : end?.instant
-        return try scenario(with: scriptAsTyped ?? recordedScript(endingAt: scriptEnd))
+        return try makeScenario(with: scriptAsTyped ?? recordedScript(endingAt: scriptEnd))
     }
 
     /// Returns the scenario with a script that names the nodes of this run, and has one `restart`
     /// or `resume` for each node. Sweeps up to 0.11.0 stored that. Throws a `ValidationError`.
     func scenarioWithExplicitNodes() throws -> Scenario {
-        try scenario(with: recordedScript(endingAt: end?.instant, joinsNodes: false))
+        try makeScenario(with: recordedScript(endingAt: end?.instant, joinsNodes: false))
     }
 
     /// Returns the scenario that repeats a stored session up to its last event. Throws a
@@ -34,8 +36,9 @@ extension Session {
         script.end = end?.instant
         script.eventCountAtEnd = end?.eventCount
 
-        // The scenario's own script says when faults become permanent. Without one, they do so only
-        // if they did in the stored run.
+        // Faults are *permanent* once no later command can heal them, and the replay must agree
+        // with the stored run on that time. The scenario's own script has it. Without such a
+        // script, the stored run may never have got there: the dashboard always expects a command.
         if let ownScript = scenario.script {
             script.faultsPermanentAfter = ownScript.faultsPermanentAfter
         } else if !hasPermanentFaults {
@@ -56,14 +59,15 @@ extension Session {
         return Script("", steps: steps, end: nil)
     }
 
-    /// Returns the script of the `entries`. A run without a time limit begins with an automatic
-    /// `firstBroadcast`; the result is nil if the entries lack that, as in the scenes of a lesson.
+    /// Returns the script of the `entries`; nil if no script can repeat them.
     ///
     /// If `joinsNodes` is true, the entries that restart or resume every node become one command.
     func recordedScript(endingAt end: Instant?, joinsNodes: Bool = true) -> Script? {
         var remaining = entries[...]
 
-        // The writer adds the first broadcast itself, and needs only an unusual origin.
+        // A run without a time limit usually opens with an automatic broadcast. The writer adds it
+        // itself, so that entry is dropped, and only its node is passed on if it is unusual. No
+        // script can repeat entries that lack this broadcast, as those of a lesson's scenes do.
         var origin: NodeID?
         if scenario.firstBroadcast != nil {
             guard let first = remaining.popFirst(), first.moment.instant == .zero,
@@ -106,7 +110,7 @@ extension Session {
 
     /// Returns the scenario with `script`, or unchanged if nothing has happened in the session.
     /// Throws a `ValidationError` if a script is needed, but is nil or would replace another.
-    private func scenario(with script: Script?) throws -> Scenario {
+    private func makeScenario(with script: Script?) throws -> Scenario {
         try checkEnd()
         guard hasActivity else { return scenario }
         guard let script, scenario.script == nil else {
@@ -128,7 +132,8 @@ extension Session {
         let suggestedEnd = lastSecond < usualSeconds ? usualSeconds : lastSecond + usualSeconds
 
         var advice = "add one, such as end@\(suggestedEnd) after the commands"
-        // With an end, a line may need `version=…`, or it is taken for that of an earlier release.
+        // With `end@…`, the commands may look like a line that an earlier release has printed, and
+        // would run as in that release. A first word such as `version=0.14.0` prevents that.
         if let versionWord = plannedRun.linePrefixWords(hasEnd: true, isEndless: false).first {
             advice += " with \(versionWord) before them"
         }

@@ -8,15 +8,21 @@ import Text
 ///
 /// Loading a protocol file runs its Python code. So a file is loaded only if the user has typed its
 /// path, and not if the path comes from another file.
+///
+/// `base` is the scenario to which the settings are applied, and may have a protocol file already.
+/// `dissemination` is the setting that chooses a built-in protocol, such as `plumtree`.
 extension GivenSettings {
     static let twoProtocolsError = ValidationError(
         "two options choose the protocol: leave one out, or compare both with 'race'.")
 
-    /// Returns the file of `--protocol` (`given`), or else that of `base`, with the `assignments`
-    /// of `--set`; nil if neither option is given.
+    /// Returns the protocol file that `--protocol` (`given`) and `--set` (`assignments`) choose:
     ///
-    /// An assignment without an effect is an error, unless `skipsInactive` is true. Those to the
-    /// file of `base` must always name one of its settings.
+    ///     --protocol mine.py --set fanout=4    that file, with the assignment
+    ///     --set fanout=4                       the file of `base`, with the assignment
+    ///     neither option                       nil
+    ///
+    /// An assignment is an error if there is no file, or if the file lacks that setting. With
+    /// `skipsInactive` it is ignored instead, except that the file of `base` must have the setting.
     ///
     /// This is the only place where settings start code. Throws a `ValidationError`.
     func protocolFile(
@@ -58,7 +64,8 @@ extension GivenSettings {
     /// Returns the file that `given` names, by the first rule that applies:
     ///
     /// 1. `given` carries a loaded file: that file.
-    /// 2. The user has not typed the path, and the file of `base` has the same path: that file.
+    /// 2. The user has not typed the path, so nothing may be loaded, but the file of `base` has the
+    ///    same path: that file.
     /// 3. Otherwise, the file is loaded.
     private static func findOrLoadFile(
         namedBy given: GivenSetting, over base: Scenario
@@ -69,7 +76,8 @@ extension GivenSettings {
         if !given.isTypedByUser, let previous, previous.path == given.text { return previous }
 
         let file = try load(given, seed: base.seed)
-        // Another version of the same file keeps the settings that it still has.
+        // A file of the same name counts as another version, and keeps the settings that it still
+        // has.
         if let previous, previous.name == file.name { return file.keepingSettings(of: previous) }
         return file
     }

@@ -35,7 +35,8 @@ extension Overlay {
 
     // MARK: Writing
 
-    /// The text that gives the topology without any file.
+    /// The text that gives the topology without any file: its name or, if its links were given in a
+    /// file or inline, an inline graph.
     package var text: String {
         guard let givenGraph else { return name }
         return InlineGraph.text(of: givenGraph.graph, called: givenGraph.name) + editSuffix
@@ -111,6 +112,8 @@ extension Overlay {
         do {
             return try generated(String(baseText))
         } catch {
+            // The parameters are wrong: those of a tree (`tree:3`), of a generator
+            // (`small-world:x`), or of a topology that has none (`grid:3`).
             let name = baseText.prefix { $0 != ":" }
             if name == "tree" { throw unknownTopologyError(text) }
             let isGenerator = GraphGenerator.named(name) != nil

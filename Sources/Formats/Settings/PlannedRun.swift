@@ -55,8 +55,8 @@ package struct PlannedRun {
     /// True if the scenario has faults, or a command brings them about.
     var hasFaults: Bool { scenario.hasFaults || allCommands.contains(where: Self.causesFaults) }
 
-    /// The time limit, at which a run ends all faults, if the run reaches it and faults may last
-    /// until then; otherwise nil.
+    /// The time limit, if it may cut a fault short: a run ends all faults at that time. Nil if the
+    /// run has no limit or ends in another way, or if no fault can last that long.
     package var forcedEndOfFaults: TimeSpan? {
         guard let limit = scenario.workload.timeLimit, !scenario.endsAtConvergence else {
             return nil

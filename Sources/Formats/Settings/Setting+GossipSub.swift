@@ -10,6 +10,7 @@ import Engine
 extension Setting {
     static let gossipSub = mesh + lazyGossip + forwarding
 
+    /// The size of the mesh, and its upkeep.
     private static let mesh = [
         Setting(
             "d", .spreading,
@@ -44,6 +45,7 @@ extension Setting {
             .duration(in: .seconds), example: "60s", steps: ["1s", "10s", "60s"]),
     ]
 
+    /// The announcements to peers outside the mesh.
     private static let lazyGossip = [
         countSetting(
             GossipSubKeys.dLazy,
@@ -115,6 +117,7 @@ extension Setting {
     }
 
     /// Returns the setting that reads and writes `key` in GossipSub's rule, and is named after it.
+    /// It is inactive under any other protocol, and where `inactivity` returns a further reason.
     private static func keyedSetting<Value>(
         _ key: SettingKey<Value>, _ help: String, _ format: SettingFormat<Value>,
         example: String = "", steps: [String]? = nil,

@@ -131,8 +131,9 @@ package struct Setting: Sendable {
         return setting
     }
 
-    /// Returns the same setting under another name. Its values keep the name in the table, and
-    /// have the alias as their `typedOptionName`.
+    /// Returns the same setting under another name, such as `nodes` for `node-count`. Parsing
+    /// `--nodes 5` still gives a `GivenSetting` called `node-count`, with `nodes` as its
+    /// `typedOptionName`.
     func alias(_ name: String, _ help: String) -> Setting {
         var setting = self
         setting.name = name

@@ -66,6 +66,7 @@ package enum OptionText {
         // Most latencies are whole numbers, and a map may have a million of them.
         if let whole = Int(digits: text), whole <= longest { return whole }
 
+        // `computedSpan` reads one number with its unit, and `timeSpan` also `1m30s`.
         guard let latency = computedSpan(text) ?? timeSpan(text, in: .milliseconds),
             latency <= .milliseconds(Int64(longest))
         else {

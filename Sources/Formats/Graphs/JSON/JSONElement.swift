@@ -61,7 +61,7 @@ struct JSONElement {
     }
 
     /// The value of the first of `keys` that is present and not null, as in `link["to", "dst"]`.
-    /// The keys are in lower case, and match any letter case.
+    /// The keys are in lower case, and match any letter case. Of a repeated key, the last counts.
     subscript(keys: String...) -> JSONElement? { self[keys] }
 
     subscript(keys: [String]) -> JSONElement? {

@@ -83,10 +83,14 @@ struct JSONTableEvidence {
         }
     }
 
+    /// True if the rows may be neighbour lists.
     private var fitsNeighborLists: Bool {
-        // Rows that could be links need positive evidence.
         if listsReachEveryNode || hasNodeInThirdColumn { return true }
+
+        // Without such evidence, rows that could be links are not taken for lists.
         if couldBeLinks { return false }
+
+        // A square of other numbers than those of rows is left to the matrix: [[0, 5], [5, 0]].
         return !isSquare || areListsOfIndices
     }
 
@@ -108,6 +112,8 @@ struct JSONTableEvidence {
 
     // MARK: Matrices
 
+    /// True if the rows may be a matrix. A square that could be links needs an empty diagonal,
+    /// which `[[0, 5], [5, 0]]` has and `[[1, 2], [2, 3]]` lacks.
     private var fitsMatrix: Bool {
         guard isSquare else { return false }
         return !couldBeLinks || hasEmptyDiagonal
@@ -125,8 +131,8 @@ struct JSONTableEvidence {
         let isBinary = rows.joined().allSatisfy { $0.meansNoLink || $0.number == 1 }
         if isBinary { return true }
 
-        // A small square needs both signs of a matrix, as in [[0, 5], [5, 0]]. For a larger square,
-        // either sign is enough.
+        // An empty diagonal and symmetry each suggest a matrix. A small square needs both, as in
+        // [[0, 5], [5, 0]]. For a larger square, one is enough.
         switch (hasEmptyDiagonal, isSymmetricMatrix) {
         case (true, true): return true
         case (true, false): return rows.count > 3

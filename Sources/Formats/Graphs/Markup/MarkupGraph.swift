@@ -208,6 +208,7 @@ struct MarkupGraph {
                 id: link.target ?? "", indexByID: indexByID, in: &builder, unlisted: &unlisted)
 
             // If the drawing of a directed link disagrees with its direction, the drawing wins.
+            // An arrowhead only at the source reverses the link; none or two make it two-way.
             var isOneWay = link.isDirected ?? isDirected
             if isOneWay, let arrowheads = link.arrowheads, !arrowheads.isOnlyAtTarget {
                 linksReadAsDrawn.append(link)

@@ -15,12 +15,12 @@ struct KeyedLists {
     private(set) var lists: [NeighborList] = []
     /// The rows above the first list.
     private(set) var titleRows: [TableRow] = []
-    /// True if a line has several arrows, as a path has, and as a linked list has.
+    /// True if a line has several arrows: `0 -> 1 -> 2` may be a path, or the neighbours of 0.
     private(set) var hasChainedArrows = false
-    /// True if some neighbour is the key of a dictionary, which may also be a setting.
+    /// True if some neighbour is the key of a dictionary. `a: {b: 3}` may also be nested settings.
     private(set) var hasNestedKeys = false
 
-    /// The sign after the nodes; empty if a bracket follows them.
+    /// The sign after the nodes, such as `:` or `->`; empty if a bracket follows them.
     private let sign: String
     /// True if a comma or a bracket shows that several neighbours may follow the sign.
     private let hasCommasOrBrackets: Bool
@@ -35,6 +35,7 @@ struct KeyedLists {
         return !isSignAnArrow || (hasCommasOrBrackets && !hasChainedArrows)
     }
 
+    /// The direction of the links. Only an arrow states it; with `a: b`, it has to be inferred.
     var direction: NeighborListGraph.Direction {
         guard let arrow = EdgeListParser.arrows[sign] else { return .inferredFromConnectivity }
         return arrow == .forward ? .oneWay : .bothWays
@@ -42,11 +43,12 @@ struct KeyedLists {
 
     /// Reads the lists; nil if the text has another form.
     init?(_ bytes: [UInt8]) throws(GraphFileError) {
-        guard var lines = try KeyedEntry.entries(in: bytes) else { return nil }
-        titleRows = Self.removeTitles(from: &lines)
-        guard let entries = KeyedEntry.joiningBlocks(in: lines), let first = entries.first else {
-            return nil
-        }
+        guard var lineEntries = try KeyedEntry.entries(in: bytes) else { return nil }
+        titleRows = Self.removeTitles(from: &lineEntries)
+
+        // A list may take several lines, as `a:` above `- b` and `- c` does. Make one entry of it.
+        guard let entries = KeyedEntry.joiningBlocks(in: lineEntries), let first = entries.first
+        else { return nil }
 
         // All lists need the same sign, which must not point from the neighbours to the node.
         let haveSameSign = entries.allSatisfy { $0.sign == first.sign || $0.items.isEmpty }
@@ -62,6 +64,7 @@ struct KeyedLists {
                 NeighborList(node: entry.key ?? "", neighbors: neighbors, line: entry.line))
         }
 
+        // Give each node the same name as a key and as a neighbour: `Node 0` and `0(3)` become `0`.
         Self.matchNeighbors(in: &lists, toKeys: keys, of: entries)
     }
 
@@ -138,6 +141,7 @@ struct KeyedLists {
     private static func names(in words: ArraySlice<Token>) -> [String] {
         var names: [String] = []
         for word in words {
+            // `(3)` is a tuple of one part, with nothing before its parenthesis.
             if !names.isEmpty, let tuple = word.text.tupleComponents, tuple.prefix.isEmpty,
                 tuple.parts.count == 1
             {
