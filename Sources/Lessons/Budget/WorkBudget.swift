@@ -18,8 +18,8 @@ package final class WorkBudget: Sendable {
     /// Reading a whole lesson may take as much work as running this many chapters.
     private static let chaptersPerLesson = 3
 
-    /// The factor by which a run's other work may exceed the limit on its events. It is generous,
-    /// so that only runs of minutes are refused for such work.
+    /// The factor by which a run's other work, such as building its links, may exceed the limit on
+    /// its events. It is generous, so that only runs of minutes are refused for such work.
     let otherWorkFactor: Int
     private let limit: Int
     /// The budget of the lesson that this chapter belongs to; nil if this is a lesson's budget.

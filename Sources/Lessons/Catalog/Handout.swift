@@ -22,17 +22,21 @@ import Text
 /// Each chapter has such a *code block*, whose `key: value` lines, its *fields*, say what it runs.
 /// The *choices* of its question are the items of a Markdown task list.
 ///
-/// The copy is the author's text with lines removed, so that it still reads well on GitHub. It is
-/// parsed again, and refused if an answer remains in it.
+/// The copy is the author's text with lines removed, so that it still reads well on GitHub.
+/// `HandoutCheck` then refuses it if an answer remains in it.
 package struct Handout {
     /// The Markdown text.
     package private(set) var text = ""
     /// Sentences about text that stays, and may give an answer away.
     package private(set) var warnings: [String] = []
 
-    /// The lines of the lesson by their numbers, from 1. A removed line is nil or blank, so the
-    /// line numbers of chapters and Markdown blocks stay valid. A rewritten code block is stored
-    /// whole, with its line breaks, under the number of its first line.
+    /// The lines of the lesson by their numbers, from 1. Lines never move, so the line numbers of
+    /// chapters and Markdown blocks stay valid. An entry is one of these:
+    ///
+    /// - The author's line, or a rewritten choice.
+    /// - Nil for a line that is *removed* without a trace.
+    /// - Empty for a line that is *blanked*, and so still separates the paragraphs around it.
+    /// - A whole rewritten code block with its line breaks, under the number of its first line.
     private var lines: [String?]
 
     /// The keys in a chapter's code block that give an answer away.
@@ -62,8 +66,7 @@ package struct Handout {
             try hideAnswers(of: lesson, in: document)
             text = joinedLines
 
-            warnOfAnswerKeys()
-            try verify(against: lesson)
+            warnings += try HandoutCheck(text: text, lines: lines).verify(against: lesson)
         } catch {
             throw InvalidLesson(file: lesson.name, errors: [error])
         }
@@ -139,13 +142,14 @@ package struct Handout {
             case .code(let code) = blocks[codeBlockIndex].kind
         else { return }
 
-        // The code block is read first and written last, because it may stand in a section that is
-        // removed in between.
+        // 1. Prepare the new code block while its fences are still there. Step 2 blanks them if the
+        // block stands in a section such as `### Answer`.
         let openingLine = blocks[codeBlockIndex].line
         let closingLine = openingLine + code.count + 1
         let fields = try Self.fieldLines(of: chapter, in: code, openingLine: openingLine)
         let newCodeBlock = codeBlock(of: fields, openingLine: openingLine, closingLine: closingLine)
 
+        // 2. Hide the answers in the chapter's text.
         if chapter.hasQuestionOrPuzzle {
             removeExplanations(of: chapter, in: blocks, endLine: endLine)
             removeFoldMarkup(in: chapter.line..<endLine)
@@ -158,6 +162,7 @@ package struct Handout {
                     + "question and no goal.")
         }
 
+        // 3. Put the new code block in the place of the author's.
         removeLines(openingLine...closingLine)
         lines[openingLine] = newCodeBlock
     }
@@ -198,9 +203,9 @@ package struct Handout {
     /// Removes the explanation, and the further text about an answer. For each section below a
     /// heading, the first rule that applies decides:
     ///
-    /// 1. A question stays up to its last choice.
+    /// 1. A question stays up to its last choice, and the explanation below that is blanked.
     /// 2. A hint stays whole.
-    /// 3. Any other section, such as `### Answer`, is removed with its heading.
+    /// 3. Any other section, such as `### Answer`, is blanked with its heading.
     private mutating func removeExplanations(
         of chapter: Chapter, in blocks: [MarkdownBlock], endLine: Int
     ) {
@@ -238,7 +243,7 @@ package struct Handout {
         }
     }
 
-    /// Removes the lines that have only the HTML with which an author folds an explanation away.
+    /// Blanks the lines that have only the HTML with which an author folds an explanation away.
     private mutating func removeFoldMarkup(in numbers: Range<Int>) {
         // `<details><summary>Why</summary>`, or `</details>`
         let foldMarkup = #/\s*(<details[^>]*>)?\s*(<summary>.*</summary>)?\s*(</details>)?\s*/#
@@ -301,77 +306,9 @@ package struct Handout {
             specialCharacters.unicodeScalars.contains(scalar) ? "\\\(scalar)" : nil
         }
     }
-
-    // MARK: Verification
-
-    /// Warns of the remaining lines that begin like `Answers: B, C`.
-    private mutating func warnOfAnswerKeys() {
-        for (number, line) in lines.enumerated() {
-            guard let line else { continue }
-
-            let isCodeBlock = line.containsBytes("\n")
-            guard !isCodeBlock, Self.looksLikeAnswerKey(line) else { continue }
-            warnings.append("Line \(number) stays, and may give an answer away: \(line.excerpt).")
-        }
-    }
-
-    /// Returns true for a line such as `**Answer key:** B`: it has a colon, and begins with a label
-    /// of one or two words that speaks of answers or solutions.
-    private static func looksLikeAnswerKey(_ line: String) -> Bool {
-        guard line.containsBytes(":") else { return false }
-
-        let maxLabelLength = 200
-        let label = line.prefix(maxLabelLength).prefix { $0 != ":" && $0 != "(" }
-        let words = label.lowercased().split { !$0.isLetter && !$0.isNumber }
-
-        let nouns: Set<Substring> = ["answer", "answers", "solution", "solutions"]
-        return words.count <= 2 && words.contains(where: nouns.contains)
-    }
-
-    /// Parses the copy. Throws unless it has the runs of `lesson`, and none of its answers.
-    private mutating func verify(against lesson: Lesson) throws(LessonError) {
-        let files = lesson.path.map { FileScope.folder($0.pathParts.folder) } ?? .nowhere
-        let copy = try LessonError.attributingToLine(1) {
-            try Lesson(text, name: "the copy for students", files: files)
-        }
-
-        for (index, original) in lesson.chapters.enumerated() {
-            guard index < copy.chapters.count,
-                copy.chapters[index].isCopyWithoutAnswers(of: original)
-            else {
-                throw LessonError(
-                    line: original.line,
-                    "the answer cannot be removed from this chapter: write it in plain Markdown")
-            }
-            warnIfSolutionStays(of: original)
-        }
-    }
-
-    /// Warns if a remaining text, such as a hint, quotes the solution of the chapter's puzzle.
-    private mutating func warnIfSolutionStays(of chapter: Chapter) {
-        guard let solution = chapter.puzzle?.solution,
-            let number = lines.firstIndex(where: { $0?.containsBytes(solution) ?? false })
-        else { return }
-
-        warnings.append(
-            "The text that stays from line \(number) has the solution of \(chapter.name).")
-    }
 }
 
 extension Chapter {
     /// True if the chapter has an answer to hide.
-    fileprivate var hasQuestionOrPuzzle: Bool { question != nil || puzzle != nil }
-
-    /// Returns true if this chapter has the outline of `original`, and neither the conditions of
-    /// its choices nor an explanation give an answer away.
-    fileprivate func isCopyWithoutAnswers(of original: Chapter) -> Bool {
-        let hasSameOutline =
-            names == original.names && scenes.count == original.scenes.count
-            && question?.choices.count == original.question?.choices.count
-
-        let choices = question?.choices ?? []
-        let hasConditions = choices.contains { !$0.conditions.isEmpty }
-        let explainsAnswer = hasQuestionOrPuzzle && !explanation.isEmpty
-        return hasSameOutline && !hasConditions && !explainsAnswer
-    }
+    var hasQuestionOrPuzzle: Bool { question != nil || puzzle != nil }
 }

@@ -44,6 +44,8 @@ struct MailMessage {
             let part = Part(rest[start...])
             let hasHiddenField = hiddenFields.contains(where: part.fields.keys.contains)
             if part.fields["from"] != nil, hasHiddenField { starts.append(start) }
+
+            // Go on after this header, so that its further fields begin no message.
             rest = lines[max(start + 1, part.body.startIndex)...]
         }
 
@@ -110,6 +112,7 @@ struct MailMessage {
     /// Returns a field with its encoded words decoded (RFC 2047): `=?utf-8?q?J=C3=BCrgen?=` becomes
     /// `Jürgen`. The white space between two encoded words is dropped.
     private static func decodingWords(in field: String) -> String {
+        // `=?CHARSET?ENCODING?CONTENT?=`, with the white space after it if another `=?` follows.
         let encodedWord = #/=\?[^?]+\?(?<encoding>[BbQq])\?(?<content>[^?]*)\?=(?:\s+(?==\?))?/#
         let decoded = field.prefix(maxFieldLength).replacing(encodedWord) { word in
             let content = String(word.content)

@@ -8,8 +8,8 @@ import Text
 ///     Time,Name,Answer                the header
 ///     10:00,Ada,link n0 n6            the body
 ///
-/// This type finds the separator and the header, and repairs rows in which an unquoted comma has
-/// split a cell. `SubmissionColumns` decides what each column means.
+/// This type finds the separator and the header. `CellJoiner` repairs rows in which an unquoted
+/// comma has split a cell, and `SubmissionColumns` decides what each column means.
 ///
 /// A *solution* is a list of *moves*, such as `link n0 n4, link n0 n8`. A cell has either the bare
 /// moves, or a *command* with them: `gossip-tui lesson … --solution 'link n0 n6'`. An *attempt* is
@@ -34,10 +34,10 @@ struct SubmissionTable {
 
     /// The number of rows in which a header is looked for.
     private static let headerDepth = 20
-    /// The size in bytes from which a cell is not joined with further cells.
-    private static let maxJoinedCellSize = 10_000
 
     var hasHeader: Bool { header.line != 0 }
+
+    private var joiner: CellJoiner { CellJoiner(headings: headings, scanner: scanner) }
 
     /// Reads the table with the separator that gives the clearest header; nil if the text is no
     /// table. If a table `isRequired`, it needs no header.
@@ -79,7 +79,7 @@ struct SubmissionTable {
         self.header = header
         self.scanner = scanner
         headings = header.cells.map(ColumnHeading.init)
-        body = rowsBelowHeader.filter(hasContent).map(rejoiningMoves)
+        body = rowsBelowHeader.filter(hasContent).map(joiner.rejoiningMoves)
         guard hasMostlyTabularAnswers(isRequired: isRequired) else { return nil }
     }
 
@@ -101,8 +101,11 @@ struct SubmissionTable {
         return 2 * identifyingCount + solutionBonus
     }
 
-    /// Returns the index of the row with the best score. If no heading is known, as in `Q1,Q2`,
-    /// returns that of the fullest row above the first solution that is neither a title nor data.
+    /// Returns the index of the header, by the first rule that applies; nil if none does.
+    ///
+    /// 1. Some row has known headings, such as `Name,Answer`: the row with the best `headerScore`.
+    /// 2. The headings are unknown, such as `Q1,Q2`: the fullest row above the first solution that
+    ///    is neither a title nor data.
     private static func headerIndex(in rows: [Row], scanner: SolutionScanner) -> Int? {
         func filledCellCount(_ index: Int) -> Int { rows[index].cells.count { !$0.isEmpty } }
 
@@ -147,8 +150,10 @@ struct SubmissionTable {
         func isTabular(_ row: Row) -> Bool {
             guard row.cells.count > 1 else { return false }
             if isHeaderKnown { return true }
-            guard isRequired || row.cells.count >= header.cells.count else { return false }
-            // In a list, the name is in the same cell as the command.
+
+            // Without known headings such as `Name`, the row itself must show that it is no list.
+            let fillsAllColumns = row.cells.count >= header.cells.count
+            guard isRequired || fillsAllColumns else { return false }
             return !row.cells.contains(where: hasLabelBeforeCommand)
         }
 
@@ -156,95 +161,19 @@ struct SubmissionTable {
         return 2 * answers.count(where: isTabular) > answers.count
     }
 
+    /// Returns true for `Ada: gossip-tui lesson … --solution …`. That is a line of a list, where
+    /// the name is in the same cell as the command.
     private func hasLabelBeforeCommand(_ cell: String) -> Bool {
         guard let command = scanner.commands(in: cell).first else { return false }
         return LabeledText(command.textBefore) != nil
-    }
-
-    // MARK: Cells that a comma has split
-
-    /// Returns `row` as plain text, with the cells joined that a comma between moves has split, as
-    /// in `Ada,link n0 n4, link n0 n8` below `Name,Solution`.
-    private func rejoiningMoves(in row: Row) -> Row {
-        var pieces = row.cells.map(\.withoutHTML.trimmed)
-        while pieces.count > headings.count, pieces.last == "" { pieces.removeLast() }
-
-        var cells: [String] = []
-        var surplusCount = pieces.count - headings.count
-        for piece in pieces {
-            let isOutOfPlace = surplusCount > 0 || isMisplacedMove(piece, inColumn: cells.count)
-            if let last = cells.last, last.utf8.count < Self.maxJoinedCellSize,
-                continues(last, with: piece, isOutOfPlace: isOutOfPlace)
-            {
-                cells[cells.count - 1] += ", " + piece
-                surplusCount -= 1
-            } else {
-                cells.append(piece)
-            }
-        }
-        return Row(line: row.line, cells: cells)
-    }
-
-    /// Returns true if `piece` is a move in a column that is for other text.
-    private func isMisplacedMove(_ piece: String, inColumn column: Int) -> Bool {
-        guard column < headings.count else { return false }
-
-        let heading = headings[column]
-        let isForOtherText =
-            heading.isComment || heading.isName || heading.isEmailAddress || heading.isID
-        return isForOtherText && scanner.beginsWithMove(piece) && scanner.isAttempt(piece)
-    }
-
-    /// Returns true if `piece` continues the solution in `cell`. It does in two cases:
-    ///
-    ///     cell                      piece
-    ///     --solution 'link n0 n4    link n0 n8'    the quote is still open
-    ///     link n0 n4                link n0 n8     no quotes, and the piece is out of place
-    ///
-    /// - Parameter isOutOfPlace: True if the row has too many cells, or if `piece` is a move in a
-    ///   column for other text.
-    private func continues(_ cell: String, with piece: String, isOutOfPlace: Bool) -> Bool {
-        let isMove = scanner.beginsWithMove(piece)
-        guard isMove || isOutOfPlace else { return false }
-        // A piece with a command is a solution of its own.
-        guard !piece.isEmpty, scanner.commands(in: piece).isEmpty else { return false }
-
-        // The scanner returns a command without moves if their quote is not closed.
-        let command = scanner.commands(in: cell).last
-        let isQuoteOpen = command != nil && command?.solution.moves == nil
-        if isQuoteOpen { return true }
-
-        // Moves without quotes go on only if `piece` cannot be a cell of its own.
-        let endsInUnquotedMoves = command?.isUnquoted ?? scanner.beginsWithMove(cell)
-        guard isOutOfPlace, endsInUnquotedMoves else { return false }
-
-        // A piece that does not begin with a move must make sense together with the moves so far.
-        let movesSoFar = command?.solution.moves ?? cell
-        return isMove || scanner.isAttempt("\(movesSoFar), \(piece)")
     }
 
     /// Returns the table with the cells joined that a comma in a name has split, as in
     /// `Lovelace, Ada,link n0 n6` below `Name,Solution`.
     func rejoiningNames(inColumn nameColumn: Int) -> SubmissionTable {
         var table = self
-        table.body = body.map { rejoiningName(in: $0, column: nameColumn) }
+        table.body = body.map { joiner.rejoiningName(in: $0, column: nameColumn) }
         return table
-    }
-
-    private func rejoiningName(in row: Row, column nameColumn: Int) -> Row {
-        let expectedColumn = headings.firstIndex(where: \.isSolution) ?? headings.count - 1
-        guard nameColumn < expectedColumn,
-            let actualColumn = row.cells.firstIndex(where: scanner.hasSolution)
-        else { return row }
-
-        // Each comma in the name adds a cell, and moves the solution one column to the right.
-        let commaCount = min(actualColumn - expectedColumn, row.cells.count - headings.count)
-        guard commaCount > 0 else { return row }
-
-        var row = row
-        let parts = nameColumn...(nameColumn + commaCount)
-        row.cells.replaceSubrange(parts, with: [row.cells[parts].joined(separator: ", ")])
-        return row
     }
 }
 

@@ -27,7 +27,7 @@ extension Grade.Finding {
         return "\(fact), and must be \(requirement)."
     }
 
-    /// The measured side in few words: `added links: 3`.
+    /// The measured value in few words: `added links: 3`.
     package var summary: String {
         if isNeverReached { return "some nodes are never reached" }
 
@@ -37,7 +37,7 @@ extension Grade.Finding {
         return "\(quantity.title): \(measured)"
     }
 
-    /// Both sides, with the names that the author wrote: `diameter 6, needs <= 4`.
+    /// The value and its limit, as the author names them: `diameter 6, needs <= 4`.
     var shortfall: String {
         guard isNeverReached else { return condition.shortfall(in: readings) }
         let requirement = condition.requirementText(in: readings)
