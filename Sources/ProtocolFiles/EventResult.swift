@@ -11,7 +11,8 @@ struct EventResult: Sendable {
     private static var overheadBytes: Int { 300 }
 
     private(set) var effects = NodeEffects()
-    /// The node's state after the event; empty if no checkpoint was due.
+    /// The node's fields after the event, from which it can be rebuilt; empty if the reply has no
+    /// such checkpoint.
     private(set) var checkpoint: [UInt8] = []
     /// The approximate size in memory.
     private(set) var estimatedBytes = 0

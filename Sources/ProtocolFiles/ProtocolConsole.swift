@@ -8,7 +8,7 @@ import Text
 /// failures, in a program without a screen of its own. It writes nothing until `useStandardError`
 /// is called.
 package enum ProtocolConsole {
-    /// The exit status after a failure; nil if nothing is written.
+    /// The exit status after a failure. It is nil until `useStandardError` turns the console on.
     private static let failureStatus = Mutex<Int32?>(nil)
     /// Returns the words that tell a run from the others; nil if there is only one.
     private static let runNamer = Mutex<(@Sendable (Scenario) -> String)?>(nil)
