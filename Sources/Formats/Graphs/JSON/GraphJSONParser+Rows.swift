@@ -13,6 +13,9 @@ extension GraphJSONParser {
 
     /// Reads `table` in the one of `formats` that fits it. Unless the rows are links, row i belongs
     /// to node i of `nodes`; without `nodes`, the nodes are numbered.
+    ///
+    /// In `{"nodes": ["a", "b"], "adjacency": [["b"], ["a"]]}`, the first member is `nodes`, and
+    /// the second is `table`. `isYUpwards` is true if the y of the nodes' positions grows upwards.
     mutating func readRows(
         _ table: Element, of nodes: Element?, as formats: [GraphFormat], isYUpwards: Bool = false
     ) throws(GraphFileError) {
@@ -40,12 +43,14 @@ extension GraphJSONParser {
         if format == .matrix {
             try readMatrix(rows)
         } else if nodes != nil, let lists = listsOfIndices(in: rows) {
+            // The neighbours are positions in `nodes`: `[[1], [0]]`.
             for (source, targets) in lists.enumerated() {
                 for target in targets {
                     try builder.addLink(source, target, isDirected: areListedLinksDirected)
                 }
             }
         } else {
+            // The neighbours are names: `[["b"], ["a"]]`.
             try addLinks(from: Array(rows.indices), to: rows, warnsOfUnlisted: true)
         }
     }
@@ -114,7 +119,8 @@ extension GraphJSONParser {
     ///
     /// 1. The user has given one of `formats`, or there is only one.
     /// 2. The cells prove a format: `[[1], [0, 2], [1]]` lists each link at both of its ends.
-    /// 3. Only one format fits the cells: `[["a", "b"], ["b", "c"]]` can only be links.
+    /// 3. Only one format fits the cells: `[["a", "b"], ["b", "c"]]` can only be links. If an
+    ///    edge list is among `formats`, the other two need more evidence than that.
     /// 4. Several formats fit, and the rows could be links: an edge list, with a warning. For
     ///    example, `[[1, 2], [2, 3], [3, 0], [0, 1]]` could also be neighbour lists.
     ///
@@ -129,25 +135,8 @@ extension GraphJSONParser {
         let evidence = JSONTableEvidence(table, allowsEdgeList: allowsEdgeList)
         if let proven = evidence.provenFormat { return proven }
 
-        // An edge list is allowed unless a key such as 'adjacency' gives each row to a node. If it
-        // is allowed, another format needs more evidence than being the only one that fits.
         let fitting = evidence.fittingFormats
-        if allowsEdgeList {
-            // Lists must contain the numbers of rows, unlike `[["a"], ["b", "c"]]`.
-            if fitting == [.neighborList] && !evidence.areListsOfIndices {
-                throw makeError(
-                    "the rows are neither links of two nodes, nor the neighbours of the nodes 0 to "
-                        + "\(evidence.rowCount - 1), nor a square matrix: write "
-                        + #"[["a", "b"], ["b", "c"]] or {"a": ["b"], "b": ["a"]}"#, at: table)
-            }
-            // A square that is not a proven matrix is left to the user's choice.
-            if fitting == [.matrix] {
-                throw makeError(
-                    "the rows are no links of two nodes, and no typical matrix: write "
-                        + #"[["a", "b"], ["b", "c"]], or give '--topology-format matrix'"#,
-                    at: table)
-            }
-        }
+        if allowsEdgeList { try refuseWeakFit(of: table, to: fitting, evidence: evidence) }
         if fitting.count == 1 { return fitting[0] }
 
         let options = fitting.map { "'--topology-format \($0.rawValue)'" }.joined(separator: " or ")
@@ -158,5 +147,27 @@ extension GraphJSONParser {
         let problem = "the rows are read as links, but fit another format too: choose \(options)"
         builder.warnings.append(makeError(problem, at: table))
         return .edgeList
+    }
+
+    /// Throws if only neighbour lists or only a matrix fit `table`, and the evidence is weak. It is
+    /// for a table without a key such as `adjacency`, which would give each row to a node.
+    private func refuseWeakFit(
+        of table: Element, to fitting: [GraphFormat], evidence: JSONTableEvidence
+    ) throws(GraphFileError) {
+        // Lists must contain the numbers of rows, unlike `[["a"], ["b", "c"]]`.
+        if fitting == [.neighborList] && !evidence.areListsOfIndices {
+            throw makeError(
+                "the rows are neither links of two nodes, nor the neighbours of the nodes 0 to "
+                    + "\(evidence.rowCount - 1), nor a square matrix: write "
+                    + #"[["a", "b"], ["b", "c"]] or {"a": ["b"], "b": ["a"]}"#, at: table)
+        }
+
+        // A square that is not a proven matrix is left to the user's choice.
+        if fitting == [.matrix] {
+            throw makeError(
+                "the rows are no links of two nodes, and no typical matrix: write "
+                    + #"[["a", "b"], ["b", "c"]], or give '--topology-format matrix'"#,
+                at: table)
+        }
     }
 }

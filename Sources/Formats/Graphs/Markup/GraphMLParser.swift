@@ -111,7 +111,8 @@ struct GraphMLParser {
             ?? id
     }
 
-    /// Returns the UTF-8 of a text such as `edge d0`. Two domains may use the same id.
+    /// Returns the UTF-8 of a text such as `edge d0`, so that ids are compared byte by byte. Two
+    /// domains may use the same id.
     private static func lookupKey(domain: String, id: String) -> [UInt8] {
         Array("\(domain) \(id)".utf8)
     }

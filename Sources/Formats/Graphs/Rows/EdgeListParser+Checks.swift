@@ -1,7 +1,8 @@
 /// The checks for rows that split into two nodes, but were probably not meant as those links.
 ///
 /// Almost any table is a valid edge list: `New York Boston` would link `New` with `York`. Clear
-/// cases are errors, and doubtful ones get a warning.
+/// cases are errors, and doubtful ones get a warning. `row[i]` is field i, or empty if the row is
+/// shorter.
 extension EdgeListParser {
     /// The number of rows on which a warning about the format is based.
     private static var sampleRowCount: Int { 1_000 }
@@ -76,10 +77,10 @@ extension EdgeListParser {
     private func hasSeveralLinks(_ row: TableRow) -> Bool {
         guard row.fields.allSatisfy(\.looksLikeNumber) else { return false }
 
-        // A single row may have three fields, and two rows may have four each.
-        let maxFieldCount = rows.count + 2
+        let maxFieldCount = rows.count == 1 ? 3 : 4
         if row.fields.count > maxFieldCount { return true }
 
+        // A missing third field counts as the weight 0.
         let weight = AdjacencyMatrix.entryValue(row[2])
         return weight == nil
     }
@@ -133,11 +134,11 @@ extension EdgeListParser {
         // `0 1 fibre`: after two numbers, a word is no part of a name.
         if rows.allSatisfy({ $0[0].looksLikeNumber && $0[1].looksLikeNumber }) { return }
 
-        // `a b fibre`: a column that every row has is an attribute if it has a heading, or if it
-        // has more than three rows and names no node.
-        if hasOneWidth {
-            if hasHeader || (rows.count > 3 && !hasNodeInThirdColumn) { return }
-        }
+        // `a b fibre`: a column that every row has may be an attribute of the links. Its heading
+        // shows that, and so do more than three rows in which it names no node.
+        if hasOneWidth && hasHeader { return }
+        if hasOneWidth && rows.count > 3 && !hasNodeInThirdColumn { return }
+
         throw GraphFileError(
             "expected two nodes and perhaps a weight: write one link per line, as in "
                 + "'a b', and put names with spaces in quotes, or give "
@@ -159,6 +160,7 @@ extension EdgeListParser {
     private func mayBeNeighborLists(_ columns: EdgeListColumns) -> Bool {
         let sample = rows.prefix(Self.sampleRowCount)
         let ends = sample.flatMap { [$0[columns.source], $0[columns.target]] }
+        // As bytes, even a long field with many combining marks is quick to hash.
         let nodes = Set(ends.map { Array($0.utf8) })
         func isNode(_ field: String) -> Bool { nodes.contains(Array(field.utf8)) }
 

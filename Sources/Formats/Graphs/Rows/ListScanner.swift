@@ -26,7 +26,7 @@ struct ListScanner {
         /// The number of brackets around the token. A bracket does not count itself.
         let depth: Int
 
-        /// True for the signs between a key and its value in a dictionary.
+        /// True for the sign between a key and its value in a dictionary, as in `{a: 1}`.
         var isMemberSign: Bool {
             kind == .relationSymbol && (text == ":" || text == "=" || text == "=>")
         }
@@ -203,7 +203,8 @@ struct ListScanner {
 
     // MARK: Bytes
 
-    /// The offset of the parenthesis that closes this one, if no bracket opens between them.
+    /// The offset of the `)` that closes the `(` at the position; nil if there is none, or if a
+    /// bracket opens between them.
     private var closingParenthesisOfTuple: Int? {
         guard let end = offset(ofClosing: ")") else { return nil }
         let isNested = bytes[(position + 1)..<end].contains(where: "([{".utf8.contains)

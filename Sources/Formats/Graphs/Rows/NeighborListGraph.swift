@@ -12,9 +12,8 @@ struct NeighborListGraph {
     /// The meaning of a link that only one of its ends lists.
     enum Direction {
         case oneWay, bothWays
-        /// Both ways if no link is listed at both ends, and the graph needs that to be strongly
-        /// connected. networkx writes undirected graphs in this way, and a directed reading would
-        /// leave nodes unreachable.
+        /// Both ways if no link is listed at both ends, and with one-way links some node could not
+        /// reach another. networkx writes undirected graphs in this way.
         case inferredFromConnectivity
         /// Both ways if all links are on one side of the adjacency matrix's diagonal.
         case bothWaysIfTriangular
@@ -145,8 +144,8 @@ struct NeighborListGraph {
         return high - low + 1 == numbers.count
     }
 
-    /// Returns the number after `prefix`, such as 4 for `n4`. A single letter gets its negated
-    /// code, so that it differs from all such numbers.
+    /// Returns the number after `prefix`, such as 4 for `n4`. Single letters get consecutive
+    /// numbers too, which are negative to keep them apart: -65 for `A`, and -66 for `B`.
     private static func number(in name: String, after prefix: Substring.UTF8View) -> Int? {
         if name.utf8.count == 1, let letter = name.utf8.first, letter >= UInt8(ascii: "A") {
             return -Int(letter)

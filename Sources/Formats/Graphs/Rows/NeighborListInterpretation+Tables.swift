@@ -88,6 +88,7 @@ extension NeighborListInterpretation {
             let lists = zip(splitCells, rows).map { names, row in
                 NeighborList(names, line: row.line)
             }
+            // This tries the layouts of a row, such as with or without weights.
             var reading = bestReading(of: lists)
 
             // A header marks the rows as lists. So does a split in the first two columns, as in
@@ -99,10 +100,11 @@ extension NeighborListInterpretation {
                 reading.evidence = .conclusive
             }
 
-            // Below a header, a cell such as 'b,c' is a list even without evidence.
-            let winsByHeader =
+            // If the whole cells gave no evidence, a header breaks the tie: below it, a cell such
+            // as `b,c` is two neighbours and not one name.
+            let isPreferredInTie =
                 header != nil && splitting == .atPunctuation && best?.evidence == Evidence.none
-            if reading.hasMoreEvidence(than: best) || winsByHeader { best = reading }
+            if reading.hasMoreEvidence(than: best) || isPreferredInTie { best = reading }
             if reading.evidence == .conclusive { break }
         }
         return best
@@ -126,8 +128,12 @@ extension NeighborListInterpretation {
         return [row[nodeColumn]] + listColumns.map { row[$0] }
     }
 
-    /// Returns 0 for `node,neighbors` or `,neighbors`, and 1 for `neighbors,node`. It is also 1 for
-    /// `,node,neighbors`, because pandas numbers its rows in a column without a heading.
+    /// Returns the column with the nodes:
+    ///
+    ///     node,neighbors     0
+    ///     ,neighbors         0
+    ///     neighbors,node     1
+    ///     ,node,neighbors    1, because pandas numbers its rows in a column without a heading
     private static func nodeColumn(in header: TableRow) -> Int {
         if header[0].isEmpty && isListHeading(header[1]) { return 0 }
         return header.nonEmptyIndices.prefix(2).first { !isListHeading(header[$0]) } ?? 0
@@ -149,7 +155,7 @@ extension NeighborListInterpretation {
     private static func possibleTitleCount(in rows: [TableRow]) -> Int {
         let top = rows.dropLast().prefix(RowFileParser.maximumTitleRowCount)
 
-        // A header may stand below titles that fill one cell each.
+        // 1. Titles that fill one cell each, and then a header: `My graph`, `node,neighbors`.
         if let headerIndex = top.dropFirst().firstIndex(where: isHeader),
             !top[headerIndex][0].looksLikeNumber,
             top[..<headerIndex].allSatisfy({ $0.nonEmptyIndices.count == 1 })
@@ -157,9 +163,10 @@ extension NeighborListInterpretation {
             return headerIndex + 1
         }
 
+        // 2. Otherwise, the rows before the first that is no title. Counts such as `5 4` end the
+        // titles too, and only a header may follow them.
         for index in top.indices {
             let below = rows[(index + 1)...]
-            // Only a header may follow the counts.
             if rows[index].declaredCounts != nil {
                 let isAboveHeader = below.count > 1 && isHeader(rows[index + 1])
                 return isAboveHeader ? index + 2 : index + 1

@@ -73,11 +73,13 @@ struct NodeSection {
         linkCount declaredLinkCount: Int?
     ) {
         guard let first = rows.first else { return nil }
+
+        // 1. Count the nodes.
         let isNodeCountDeclared = declaredNodeCount != nil
-        let nodeCount = declaredNodeCount ?? Self.lengthOfList(in: rows)
+        let nodeCount = declaredNodeCount ?? Self.apparentNodeCount(in: rows)
         guard nodeCount >= Self.minimumNodeCount else { return nil }
 
-        // The names may also share one row: 'a b c'.
+        // 2. Split the rows. Each node has a row, or all names share the first row: `a b c`.
         let isOneRow =
             isNodeCountDeclared && first.fields.count == nodeCount
             && !first.fields.contains(where: \.looksLikeNumber)
@@ -90,15 +92,16 @@ struct NodeSection {
         // The number of links may also stand between the nodes and the links: `2`, `a b`, `b c`.
         let hasCountAboveLinks = links.first?.fields == ["\(links.count - 1)"]
         if hasCountAboveLinks { links.removeFirst() }
-        guard !links.isEmpty, nodes.allSatisfy({ Self.fitsName($0[0]) }) else { return nil }
 
-        // Each node is listed once, and the links name no other node.
+        // 3. Check that each node is listed once, and that the links name no other node.
+        guard !links.isEmpty, nodes.allSatisfy({ Self.fitsName($0[0]) }) else { return nil }
         let names = Set(nodes.map { $0[0] })
         let isNode = { (text: String) in Self.fitsName(text) && names.contains(text) }
         guard names.count == nodeCount,
             links.allSatisfy({ $0.fields.prefix(2).allSatisfy(isNode) })
         else { return nil }
 
+        // 4. The rows fit, but the supposed nodes may still be links.
         let isLinkCountRight = hasCountAboveLinks || declaredLinkCount == links.count
         let evidence = Self.evidence(
             for: nodes, isNodeCountDeclared: isNodeCountDeclared,
@@ -118,7 +121,7 @@ struct NodeSection {
         // The counts add up, or the rows are single names: `a`.
         if isLinkCountRight || rows.allSatisfy({ $0.fields.count == 1 }) { return .conclusive }
 
-        // A row that begins with two nodes is a link: `0 1`.
+        // A row whose second field is a node too is a link: `0 1`.
         if rows.contains(where: { isNode($0[1]) }) { return nil }
 
         if isNodeCountDeclared || rows.allSatisfy(isAnnotatedNumber) { return .likely }
@@ -128,8 +131,8 @@ struct NodeSection {
     }
 
     /// Returns the number of first rows that are single names (`a`, `b`), or are numbered
-    /// consecutively (`1 Paris`, `2 Rome`).
-    private static func lengthOfList(in rows: ArraySlice<TableRow>) -> Int {
+    /// consecutively (`1 Paris`, `2 Rome`) from a start of at most 255.
+    private static func apparentNodeCount(in rows: ArraySlice<TableRow>) -> Int {
         let singleNameCount = rows.prefix { $0.fields.count == 1 }.count
         if singleNameCount > 0 { return singleNameCount }
 
@@ -155,7 +158,8 @@ struct NodeSection {
         row.fields.count == 1 && words.contains(firstLetters(of: row[0]))
     }
 
-    /// Returns true if `row` is a title such as `Links: ( 2 )` below a row of numbers.
+    /// Returns true if `row` begins a second table in a file: it is a title such as `Links: ( 2 )`,
+    /// and `previous` is a row of the first table, such as `2 905 260`.
     static func beginsTable(_ row: TableRow, after previous: TableRow) -> Bool {
         guard !row[0].looksLikeNumber, previous.fields.count > 1, previous[0].looksLikeNumber else {
             return false

@@ -42,6 +42,7 @@ struct StrayTextDetector {
         if let warning = try checkTimes(in: names) { warnings.append(warning) }
         if let warning = try checkHasNoRowNumbers(linkRows) { warnings.append(warning) }
 
+        // A whole graph on one line, such as `a-b b-c`, is read as a single link.
         if names.count <= 2 {
             for name in names { try checkWrapsNoList(name) }
             if let warning = try Self.checkIsSingleLink(linkRows) { warnings.append(warning) }
@@ -66,6 +67,7 @@ struct StrayTextDetector {
     ///
     /// A dictionary with the attributes of a link, such as `{'path': [1, 2]}`, is no graph.
     private func checkHasNoTopology(_ rows: [TableRow]) throws(GraphFileError) {
+        // A dictionary at the end of a row is kept apart from its fields, in `pythonDictionary`.
         let rowsWithBraces = rows.prefix(Self.sampleSize).filter { row in
             (row.fields + [row.pythonDictionary]).contains { $0.contains("{") && $0.contains("[") }
         }
@@ -96,43 +98,54 @@ struct StrayTextDetector {
     /// Throws if the rows begin with their numbers in the way of pandas or R, whose header lacks
     /// that column:
     ///
+    ///     pandas:                  R:
     ///        source  target        "from" "to"
     ///     0  5  7                  "1" 2 3
     ///     1  7  9                  "2" 3 1
     ///
-    /// Other such rows get a warning, because a weight may have no heading either.
+    /// Other rows that count from 0 or 1 only get a warning, because the column without a heading
+    /// may be the last one, with weights.
     private func checkHasNoRowNumbers(_ rows: [TableRow]) throws(GraphFileError) -> GraphFileError?
     {
         guard rows.count > 1, let header = rows.first, !header[0].looksLikeNumber else {
             return nil
         }
+
+        // Each row has one field more than the header, and begins with a number of its own.
         let body = rows.dropFirst()
         guard body.allSatisfy({ $0.fields.count == header.fields.count + 1 }) else { return nil }
-
         let numbers = body.compactMap { Int($0[0]) }
         guard Set(numbers).count == body.count else { return nil }
+
+        // Below a single word, the rows have two fields. A link needs both, so the word may be a
+        // title.
+        let mayBeTitle = header.fields.count == 1
         let countsFromZero = numbers.elementsEqual(0..<numbers.count)
         let countsFromOne = numbers.elementsEqual(1...numbers.count)
 
         let firstLines = lines.dropFirst(header.line - 1).prefix(2)
         let headerLine = firstLines.first ?? ""
         let rowLine = firstLines.last ?? ""
+        let hasGapAboveNumbers =
+            header.separator == nil && headerLine.hasPrefix(" ") && !rowLine.hasPrefix(" ")
 
-        // pandas leaves a gap above the numbers.
-        let hasGap = header.separator == nil && headerLine.hasPrefix(" ") && !rowLine.hasPrefix(" ")
-        // R quotes the numbers and the header, but no other number: "1" 2 3, or "1","a","b".
-        let rowOfR = /"\d+"[\s,;]+(?:\d|"\D[^"]*"[\s,;]+")/
-        let isQuotedLikeR = headerLine.hasPrefix("\"") && rowLine.starts(with: rowOfR)
-        // Below a title of one word, the rows would be no links without their first column.
-        let isTitle = header.fields.count == 1
-
-        if (hasGap && countsFromZero) || (isQuotedLikeR && !isTitle) {
+        let isFromPandas = hasGapAboveNumbers && countsFromZero
+        let isFromR = !mayBeTitle && Self.isQuotedLikeR(header: headerLine, row: rowLine)
+        if isFromPandas || isFromR {
             throw Self.refusal("the first column only numbers the rows", line: rows[1].line)
         }
-        guard countsFromZero || countsFromOne, !isTitle else { return nil }
+
+        guard countsFromZero || countsFromOne, !mayBeTitle else { return nil }
         return GraphFileError(
             "the first column is read as nodes: delete it if it only numbers the rows",
             line: rows[1].line)
+    }
+
+    /// Returns true if the header and the row's number are in quotes, but no other number is.
+    private static func isQuotedLikeR(header: String, row: String) -> Bool {
+        // "1" 2 3, or "1","a","b"
+        let rowOfR = /"\d+"[\s,;]+(?:\d|"\D[^"]*"[\s,;]+")/
+        return header.hasPrefix("\"") && row.starts(with: rowOfR)
     }
 
     // MARK: Names
