@@ -28,11 +28,12 @@ package struct NodeResolver: Sendable {
     private let nodeCount: Int
     private let groups: NamedGroups?
     /// The unique names of the nodes; empty if they are called `n0`, `n1` ….
-    private let names: [String]
-    /// The names on the screen, which may be labels; as many as `names`.
+    let names: [String]
+    /// The names on the screen; as many as `names`. A node's unique label, such as `Bern` for the
+    /// node `17`, takes the place of its name here.
     private let displayNames: [String]
     /// True if a name looks like the position of another node, as when the first node is `n1`.
-    private let hasMisleadingName: Bool
+    let hasMisleadingName: Bool
     /// True if names come before keywords and groups, as those of real nodes do.
     private var prefersNames = false
     /// The seed that chooses the nodes of a share.
@@ -42,6 +43,7 @@ package struct NodeResolver: Sendable {
     package init(_ scenario: Scenario) {
         let names = scenario.overlay.names
         let displayNames = scenario.overlay.nodeNames.list
+        // If a graph has labels but no names, its display names serve as both.
         self.init(
             nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.namedGroups,
             names: names.isEmpty ? displayNames : names, displayNames: displayNames)
@@ -122,12 +124,15 @@ package struct NodeResolver: Sendable {
     /// Returns the nodes in a list, or a random choice such as `minority`. The caller checks that
     /// positions are in the cluster, whose size may be unknown.
     func target(_ references: [NodeReference]) throws -> NodeTarget {
-        if references.count == 1, lookUp(references[0]) == nil,
-            let target = Self.randomTargets.first(where: { "\($0)" == references[0].text })
-        {
-            return target
-        }
+        if references.count == 1, let choice = randomTarget(references[0]) { return choice }
         return .nodes(try list(references).nodes)
+    }
+
+    /// Returns the random choice for a keyword such as `minority`; nil for any other word, or if
+    /// a real node has that name.
+    private func randomTarget(_ reference: NodeReference) -> NodeTarget? {
+        guard lookUp(reference) == nil else { return nil }
+        return Self.randomTargets.first { "\($0)" == reference.text }
     }
 
     /// Returns the links of a reference such as `n1,n2|eu`. The caller checks that positions are in
@@ -147,9 +152,9 @@ package struct NodeResolver: Sendable {
     /// Returns all links between the nodes of `side` and the other nodes, for `partition n3,n4`.
     /// The caller checks that positions are in the cluster, and that there are other nodes.
     func links(around side: [NodeReference]) throws -> LinkGroup {
-        // A single word that is neither nodes nor a group gets the syntax of `partition` as its
-        // error, because it may be a mistyped kind of partition. A share such as `20%` is refused
-        // too, because the other side would differ with each seed.
+        // A single word must be nodes or a group. Any other word may be a mistyped kind of
+        // partition, so the error shows the syntax. This also refuses a share such as `20%`, whose
+        // other side would differ with each seed.
         if side.count == 1, !isNode(side[0]), groups?.nodes(of: side[0].text) == nil {
             let word = side[0].text.terminalEscaped
             throw ValidationError("expected \(CommandSyntax.partitionArguments), found '\(word)'")
@@ -226,9 +231,11 @@ package struct NodeResolver: Sendable {
 
     /// Returns the node of a name or a position, or both ends of a range; nil for any other word.
     private func lookUp(_ reference: NodeReference) -> [NodeID]? {
+        // The text still has its quotes, so `all` is reserved, but `"all"` is not.
         if !prefersNames, isReserved(reference.text) { return nil }
 
-        // `"New York"` becomes `%4Eew%20York`. A hyphen in quotes then separates nothing.
+        // A quotation is percent-encoded, including its first character: `"n1-a"` becomes
+        // `%6E1%2Da`. It then cannot be taken for a range or a position.
         let word = reference.text.withQuotationsPercentEncoded[...]
 
         // 1. A name: `Bern`.
@@ -250,7 +257,7 @@ package struct NodeResolver: Sendable {
     }
 
     /// Returns true if `word` is a keyword or the name of a group.
-    private func isReserved(_ word: String) -> Bool {
+    func isReserved(_ word: String) -> Bool {
         if Self.keywords.contains(word) { return true }
         return groups?.names.contains(word) ?? false
     }
@@ -273,13 +280,13 @@ package struct NodeResolver: Sendable {
     }
 
     /// Returns true for words such as `n3` and `n0-n4`.
-    private static func isPositionOrRange(_ word: Substring) -> Bool {
+    static func isPositionOrRange(_ word: Substring) -> Bool {
         let ends = word.split(separator: "-", omittingEmptySubsequences: false)
         return ends.count <= 2 && ends.allSatisfy { position($0) != nil }
     }
 
     /// Returns 3 for `n3`; nil for any other spelling, such as `n03`.
-    private static func position(_ word: Substring) -> Int? {
+    static func position(_ word: Substring) -> Int? {
         guard let index = Int(digits: word.dropFirst()), word == "n\(index)" else { return nil }
         return index
     }
@@ -334,39 +341,5 @@ package struct NodeResolver: Sendable {
         if let groups { text += "; groups are \(groups.names.listed(atMost: 12, separator: ", "))" }
         if Double(name) != nil { text += "; a share of them is written like 20%" }
         return text
-    }
-
-    // MARK: Writing
-
-    /// Returns `line`, which has positions, so that it is read back with the same nodes. If the
-    /// nodes are called `n1`, `n2` …, then `kill n0` becomes `kill n1`.
-    ///
-    /// Stored commands refer to nodes by position, so that one text works for all graphs. They use
-    /// names only where a position would be misread.
-    func unambiguous(_ line: String) -> String {
-        guard hasMisleadingName else { return line }
-
-        // A word between spaces and node separators: `cut`, `n0-n4` and `n7` in `cut n0-n4|n7`.
-        return line.replacing(#/[^\s|>,]+/#) { match in
-            let word = match.output
-            return Self.isPositionOrRange(word) ? replacingPositions(in: word) : String(word)
-        }
-    }
-
-    /// Returns `n3` or `n0-n4` with percent-encoded names in place of the positions.
-    private func replacingPositions(in word: Substring) -> String {
-        let indices = word.split(separator: "-").compactMap(Self.position)
-        let endNames = indices.map { names.indices.contains($0) ? names[$0] : "n\($0)" }
-
-        // Version 0.7.0 refuses a range that looks descending. To keep the line readable for it,
-        // the range between the nodes called `n3` and `n2` is written as `%6E3-%6E2`.
-        let apparentIndices = endNames.compactMap { Self.position($0[...]) }
-        let looksDescending = apparentIndices.count == 2 && apparentIndices[0] > apparentIndices[1]
-
-        let encodedNames = endNames.map { name in
-            looksDescending || isReserved(name)
-                ? name.percentEncodedAsLiteral : name.percentEncoded()
-        }
-        return encodedNames.joined(separator: "-")
     }
 }

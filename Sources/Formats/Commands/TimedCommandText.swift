@@ -30,7 +30,7 @@ package struct TimedCommandText: Hashable, Sendable {
     /// Throws a `ValidationError` if the time is malformed.
     package init(_ text: String) throws {
         let words = CommandWord.split(text, punctuation: Self.signs)[...]
-        let lastAt = words.indices.last(where: words.hasKeywordAt)
+        let lastAt = words.indices.last(where: words.isTimeKeyword)
         guard let timeIndex = lastAt ?? words.lastIndex(where: { $0.text == "@" }) else {
             command = words.text
             time = nil
@@ -102,12 +102,12 @@ extension TimedCommandText.Time {
 extension ArraySlice<CommandWord> {
     /// Returns true if the word at `index` is `@` or the keyword `at`.
     fileprivate func beginsTime(_ index: Int) -> Bool {
-        self[index].text == "@" || hasKeywordAt(index)
+        self[index].text == "@" || isTimeKeyword(index)
     }
 
     /// Returns true if the word at `index` is `at` between spaces. Next to a sign, as in
     /// `kill n1,at@2`, it is a name.
-    fileprivate func hasKeywordAt(_ index: Int) -> Bool {
+    fileprivate func isTimeKeyword(_ index: Int) -> Bool {
         guard self[index].text == "at", index + 1 < endIndex else { return false }
         return self[index].isAfterSpace && self[index + 1].isAfterSpace
     }

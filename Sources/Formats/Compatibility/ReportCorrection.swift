@@ -42,7 +42,11 @@ package struct ReportCorrection: Sendable {
         // Without a time limit, any end of the script counts as early.
         guard let limit = scenario.workload.timeLimit else { return true }
 
+        // A run that stops at convergence may have done so before the script's end. If it has not,
+        // its stored ending is `limit`.
         if scenario.endsAtConvergence { return end < limit && endedAtLimit(stored) }
+
+        // Any other run is complete only after its recovery period.
         return end < limit + scenario.recovery
     }
 
@@ -50,13 +54,10 @@ package struct ReportCorrection: Sendable {
         report.value(at: "propagation", "ending") == "limit"
     }
 
-    // MARK: The corrections
+    // MARK: The keys that each correction affects
 
-    // Each comment says what the earlier releases did. The function returns the keys that this may
-    // have changed in their `stored` report.
-
-    /// They counted nodes that were down as live, and called any run that reached its limit
-    /// unconverged.
+    /// Releases 0.4 to 0.7 counted nodes that were down as live, and called any run that reached
+    /// its limit unconverged.
     @Sendable private static func keysOfConvergence(_ stored: JSONValue, _ new: JSONValue)
         -> [String]
     {
@@ -76,16 +77,18 @@ package struct ReportCorrection: Sendable {
         return keys
     }
 
-    /// They divided the duplicates by all nodes, including those that never ran.
+    /// Releases 0.7 and 0.8 divided the duplicates by all nodes, including those that never ran.
     @Sendable private static func keysOfDuplicates(_ stored: JSONValue, _ new: JSONValue)
         -> [String]
     {
         Metric.down.value(inReport: new) == 0 ? [] : ["duplicates-per-node"]
     }
 
-    /// They took the numbers and marks that a protocol file records, such as `estimate.mean` and
-    /// `mark.L`, from another set of nodes: they sometimes skipped `on_stop`, and counted nodes
-    /// that had restarted in the last instant.
+    /// Release 0.9 took the metrics of a protocol file from another set of nodes: it sometimes
+    /// skipped `on_stop`, and counted nodes that had restarted in the last instant.
+    ///
+    /// These metrics stand under the file's name. `estimate.mean` is a statistic of a number that
+    /// the nodes record, and `mark.L` is the number of nodes with the mark `L`.
     @Sendable private static func keysOfRecords(_ stored: JSONValue, _ new: JSONValue) -> [String] {
         guard case .string(let path)? = stored.value(at: "scenario", "protocol") else { return [] }
         let fileName = path.pathParts.name
@@ -105,7 +108,7 @@ package struct ReportCorrection: Sendable {
         return keys
     }
 
-    /// They gave a verdict to a run that its script had ended early.
+    /// Releases 0.9 and 0.10 gave a verdict to a run that its script had ended early.
     @Sendable private static func keysOfEarlyEnd(_ stored: JSONValue, _ new: JSONValue) -> [String]
     {
         let hasEndedEarly = new.value(at: RunReport.earlyEndKey) != nil

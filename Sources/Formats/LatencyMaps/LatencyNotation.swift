@@ -16,14 +16,14 @@ struct LatencyNotation {
     private var hasWholeNumbers = false
     private var ambiguousCount = 0
     /// True if some ambiguous number is plausible only as a decimal.
-    private var hasThreeDecimals = false
+    private var hasEvidentDecimal = false
 
     init(hasSemicolons: Bool) { self.hasSemicolons = hasSemicolons }
 
     mutating func observe(_ number: LatencyNumber) {
         if number.isAmbiguous {
             ambiguousCount += 1
-            if isPlausibleOnlyAsDecimal(number) { hasThreeDecimals = true }
+            if isPlausibleOnlyAsDecimal(number) { hasEvidentDecimal = true }
         } else if let mark = number.decimalMark {
             decimalMarks.insert(mark)
         } else if number.latency > .zero {
@@ -69,7 +69,7 @@ struct LatencyNotation {
 
         // A column that is formatted with three decimals has no whole numbers.
         let hasOnlyAmbiguousNumbers = !hasWholeNumbers && ambiguousCount > 1
-        return hasThreeDecimals || hasOnlyAmbiguousNumbers
+        return hasEvidentDecimal || hasOnlyAmbiguousNumbers
     }
 
     /// Returns true for a number such as `80.125`. The other reading is 80125 ms, and nobody gives

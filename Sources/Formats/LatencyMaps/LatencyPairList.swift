@@ -1,4 +1,5 @@
-/// A table with two groups and the latency from the first to the second in each row:
+/// A table in which each row has two groups of nodes, such as data centres, and the latency from
+/// the first to the second:
 ///
 ///     source;destination;loss;rtt_ms
 ///     fra;iad;0,1%;45

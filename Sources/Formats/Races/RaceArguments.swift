@@ -67,7 +67,8 @@ struct RaceArguments {
         let parts = try word.shellWords()
         let hasJoinedValue = parts.first?.contains("=") ?? false
         let hasSecondOption = parts.dropFirst().contains { $0.hasPrefix("--") }
-        return !hasJoinedValue || hasSecondOption
+        let isSingleOption = hasJoinedValue && !hasSecondOption
+        return !isSingleOption
     }
 
     /// Returns false for a flag, and for an option with its value, such as `--seed=4`.

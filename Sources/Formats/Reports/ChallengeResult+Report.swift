@@ -25,12 +25,17 @@ extension ChallengeResult {
         var text = overallVerdict.text(with: reasons)
         if let proviso { text += " \(proviso)" }
 
-        // A gap is a reason why a run is not judged, here a difference in its recovery period.
-        // Some protocols choose a longer period, unless a challenge is named.
-        for case .recovery in overallVerdict.gaps {
-            text += " (try --challenge \(name), without --recovery)"
-        }
+        // Some protocols get a longer recovery period by default. `--challenge` prevents that.
+        if hasWrongRecoveryPeriod { text += " (try --challenge \(name), without --recovery)" }
         return text
+    }
+
+    /// True if the quiet time before the final reads is among the verdict's `gaps`, the reasons why
+    /// a run cannot be judged.
+    private var hasWrongRecoveryPeriod: Bool {
+        overallVerdict.gaps.contains { gap in
+            if case .recovery = gap { true } else { false }
+        }
     }
 
     /// The `verdictText` and, for several runs, the number of runs for which it holds:
@@ -40,7 +45,8 @@ extension ChallengeResult {
         let agreeingCount = agreeingVerdicts.count
         var text = "in \(agreeingCount) of \(verdicts.count) runs, \(verdictText)"
 
-        // Partitions come at random. A run without one is the only kind that need not pass.
+        // Partitions come at random, so a run may have none, and is then not judged. The overall
+        // verdict is "passed" only if all other runs have passed.
         if overallVerdict == .passed, agreeingCount < verdicts.count {
             text += "; in the rest, no lasting partition separated nodes"
         }

@@ -13,7 +13,7 @@ import ProtocolFiles
 /// option has its default. A stored scenario reads no file: an option that names a file has an
 /// *attachment*, another member with the file's contents or its hash.
 extension Scenario {
-    /// Creates the scenario from its JSON. For that of a file, use `init(storedIn:)`.
+    /// Creates the scenario from its own JSON object. For a whole file, use `init(storedIn:)`.
     ///
     /// Throws a `ValidationError` if `json` has an unknown or duplicate option, or an invalid
     /// value. A null time limit is an error too, unless `allowsNoTimeLimit` is true.

@@ -37,8 +37,9 @@ extension Command {
             || Overlay.isFilelessTopology(word)
     }
 
-    /// Returns true if a verb is the name of a setting in `line`. `loss 0.1 n0>n1` is a fault of
-    /// links, whereas `loss 0.1` and `loss 0.1 rate 5` are settings.
+    /// Returns true if `line` changes settings, although it begins with `verb`. `loss` is both a
+    /// verb and a setting: `loss 0.1 n0>n1` is a fault of links, whereas `loss 0.1` and
+    /// `loss 0.1 rate 5` are settings.
     private static func isSetting(_ line: String, despite verb: CommandSyntax) -> Bool {
         guard Setting.named(verb.name) != nil else { return false }
 

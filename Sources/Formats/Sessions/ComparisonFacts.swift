@@ -5,7 +5,10 @@ import JSON
 /// The facts on which the dashboard's comparison depends, apart from the history of its run.
 ///
 /// After a change, such as a switch of topology, the dashboard compares the cluster with and
-/// without it. A session stores these facts, and so reopens with the same comparison:
+/// without it. A change is either a command within the run, or it starts a new run, which is then
+/// compared with the replaced one, its *predecessor*.
+///
+/// A session stores these facts, and so reopens with the same comparison:
 ///
 ///     "predecessor": {"topology": "grid", …},
 ///     "closed-comparison": {"us": 1200000, "commands": 1}
@@ -20,9 +23,10 @@ package struct ComparisonFacts: Equatable, Sendable {
 
 /// Identifies a change, such as a switch of topology, by its place in its run.
 package struct ChangeID: Hashable, Sendable {
-    /// The place of a change that has started a new run.
+    /// The place of a change that has started the run: at time 0, before all commands.
     package static let newRun = ChangeID(start: .zero, commandCount: 0)
 
+    /// The time of the change.
     package let start: Instant
     /// The number of commands up to the change, which tells simultaneous changes apart.
     let commandCount: Int
@@ -60,8 +64,8 @@ extension ComparisonFacts {
         return withPredecessor.appendingMember("closed-comparison", closed)
     }
 
-    /// Reads the predecessor's scenario. If it names the same protocol file as the run, it shares
-    /// the code that is loaded. Returns nil if it names another, because a session starts no code.
+    /// Reads the predecessor's scenario. If it names the same protocol file as `stored`, it takes
+    /// the code from `loaded`. Returns nil if it names another, because a session starts no code.
     private static func predecessor(in json: JSONValue, stored: Scenario, loaded: Scenario) throws
         -> Scenario?
     {

@@ -32,8 +32,8 @@ package struct GivenSettings: Sendable {
         faultTexts.isEmpty && settingsByName.isEmpty && assignments.isEmpty
     }
 
-    /// Returns the settings as typed by the user or, if `isTyped` is false, as read from a file.
-    /// Only typed settings may run the code in a protocol file.
+    /// Returns a copy that counts as typed by the user or, if `isTyped` is false, as read from a
+    /// file. This matters only for a protocol file, whose code may run only if it was typed.
     package func markedAsTyped(_ isTyped: Bool) -> GivenSettings {
         var settings = self
         settings.settingsByName[Setting.protocolFile.name]?.isTypedByUser = isTyped

@@ -8,6 +8,12 @@ import Text
 /// A topology, an `Overlay` in the code, is built in (`--topology grid`) or is a graph in a file
 /// (`--topology net.txt --topology-format edge-list`). A `Setting` describes an option, and a
 /// `GivenSetting` is that option with the user's value.
+///
+/// Each option is parsed by itself, so a file is read in two steps:
+///
+/// 1. `--topology` reads it in the format that its content suggests, and keeps any mistake.
+/// 2. Once all settings are known, `GivenSetting.topology(in:)` reads it again if there is a
+///    `--topology-format`, and otherwise throws that mistake.
 extension Setting {
     static let topology = Setting(
         "topology", .cluster,
@@ -20,10 +26,7 @@ extension Setting {
     ).deferringFileErrors()
 
     /// Returns the same setting, which keeps a mistake in a graph file as `fileError` instead of
-    /// throwing it.
-    ///
-    /// The mistake is reported once all settings are known, since `--topology-format` may remove
-    /// it. A file that does not exist is reported at once.
+    /// throwing it. A file that does not exist is reported at once.
     private func deferringFileErrors() -> Setting {
         var setting = self
         setting.parse = { [parse, name] text in
@@ -34,14 +37,13 @@ extension Setting {
                 guard isStandardInput || (error.file.map(LineFile.exists) ?? false) else {
                     throw ValidationError("\(error)")
                 }
-                return GivenSetting(name: name, text: text, fileError: error) { _ in }
+                return GivenSetting(name: name, text: text, fileError: error, apply: { _ in })
             }
         }
         return setting
     }
 
-    /// The format sets nothing by itself. `GivenSettings` passes it to `topology(in:)`, below,
-    /// which reads the topology's file again.
+    /// The format sets nothing by itself. It takes effect in step 2.
     static let topologyFormat = Setting(
         "topology-format", .cluster, isLive: false,
         """
@@ -101,7 +103,7 @@ extension GivenSetting {
         self.init(name: Setting.topology.name, text: overlay.name) { $0.useTopology(overlay) }
     }
 
-    /// The number of nodes that the setting demands as a topology; nil if it demands none.
+    /// The number of nodes of the topology that this setting selects; nil if that is not fixed.
     package var requiredNodeCount: Int? {
         var scenario = Scenario()
         apply(&scenario)
@@ -117,6 +119,7 @@ extension GivenSetting {
         }
 
         do {
+            // Only the files that were allowed where the format was given may be read.
             return try FileScope.$current.withValue(format.scope) {
                 GivenSetting(try Overlay.read(text, format: GraphFormat(text: format.text)))
             }
@@ -135,10 +138,12 @@ extension Scenario {
         overlay = topology
         nodeCount = topology.requiredNodeCount ?? nodeCount
 
-        guard let old = network.linkLatencies, let file = topology.givenGraph?.name,
-            file != old.file
+        guard let oldLatencies = network.linkLatencies, let newFile = topology.givenGraph?.name,
+            newFile != oldLatencies.file
         else { return }
-        network.linkLatencies = try? LinkLatencyReader(topology)?.latencies(old.name)
-        network.linkLatencies?.isRoundTrip = old.isRoundTrip
+
+        let column = oldLatencies.name
+        network.linkLatencies = try? LinkLatencyReader(topology)?.latencies(column)
+        network.linkLatencies?.isRoundTrip = oldLatencies.isRoundTrip
     }
 }
