@@ -16,7 +16,8 @@ struct SubmissionColumns {
     private(set) var isNameGuessed = false
     /// The column that tells students of one name apart.
     private(set) var idColumn: Int?
-    /// The columns with solutions, whose cells may also have bare moves.
+    /// The columns with solutions. A cell has a whole command, such as
+    /// `shortcut --solution 'link n0 n6'`, or only the moves: `link n0 n6`.
     private(set) var solutionColumns: [Int] = []
     /// The columns with the text of a question, the right answer or the teacher's feedback.
     let ignoredColumns: [Int]

@@ -15,7 +15,7 @@ struct DelimiterRun {
         let outputIndices: [Int]
     }
 
-    /// The properties that decide which openers a closer can close.
+    /// The properties that decide which openers a closer can close, in `isClosed(by:)`.
     private struct CloserKind: Hashable {
         let mark: Unicode.Scalar
         let lengthModulo3: Int
@@ -62,7 +62,8 @@ struct DelimiterRun {
         }
     }
 
-    /// Returns true if a run can enclose the text on the side of its `neighbor`.
+    /// Returns true if a run can enclose the text on the side of its `neighbor`. To its right, the
+    /// star can do so in `a*b` and `a *"b"`, but not in `a* b` or `a*"b"`.
     private static func flanks(_ neighbor: Unicode.Scalar, otherSide: Unicode.Scalar) -> Bool {
         if neighbor.isSpace { return false }
         if neighbor.isPunctuation { return otherSide.isSpace || otherSide.isPunctuation }
@@ -77,13 +78,14 @@ struct DelimiterRun {
         guard mark == closer.mark else { return false }
         if mark == "~" { return length == closer.length }
 
-        // Rules 9 and 10 of §6.2, by which the first `**` in `*a**b**c*` does not close the `*`.
-        let isEitherAmbiguous = canClose || closer.canOpen
-        guard isEitherAmbiguous else { return true }
+        let opener = self
+        let canEitherOpenAndClose = opener.canClose || closer.canOpen
+        guard canEitherOpenAndClose else { return true }
 
-        // The sum of the lengths must not be a multiple of 3, unless both lengths are.
-        if length.isMultiple(of: 3) && closer.length.isMultiple(of: 3) { return true }
-        return !(length + closer.length).isMultiple(of: 3)
+        // For such runs, the sum of the lengths must not be a multiple of 3, unless both lengths
+        // are (rules 9 and 10 of §6.2). So the first `**` in `*a**b**c*` does not close the `*`.
+        if opener.length.isMultiple(of: 3) && closer.length.isMultiple(of: 3) { return true }
+        return !(opener.length + closer.length).isMultiple(of: 3)
     }
 
     /// Returns the index of the last of `openers` that this run closes; nil if there is none. The

@@ -37,7 +37,8 @@ struct InlineText {
         let message: String
     }
 
-    /// The text with its markup. `source[start...]` ends at the current position.
+    /// The text with its markup, and the position in it. `source[i]` is a space beyond the ends of
+    /// the text, and `source[i...]` reaches from `i` only up to the position.
     private var source: InlineScanner
     private let definedLabels: Set<String>
     private let isQuantity: ((String) -> Bool)?
@@ -69,12 +70,18 @@ struct InlineText {
         definedLabels = block.definedLinkLabels
         self.isQuantity = isQuantity
 
-        while let scalar = source.currentScalar { read(scalar) }
-        removeEmphasis(from: 0)
-        self.text = (isPlain ? text : String(scalars: output.compactMap(\.self))).precomposed
+        let shown = isPlain ? text : readWholeSource()
+        self.text = shown.precomposed
 
         if let remark = self.text.remarkOnCombiningMark { note(remark, at: 0) }
         addRemarks(lineNumbers: block.lineNumbers)
+    }
+
+    /// Returns the source without its markup.
+    private mutating func readWholeSource() -> String {
+        while let scalar = source.currentScalar { read(scalar) }
+        removeEmphasis(from: 0)
+        return String(scalars: output.compactMap(\.self))
     }
 
     private mutating func note(_ message: String, at index: Int) {
@@ -118,9 +125,10 @@ struct InlineText {
         if let shown {
             output += shown.unicodeScalars.map(\.self)
         } else {
-            // A part of a run of backticks must not open a shorter code span.
+            // Backticks that open no code span are copied as a whole run. Otherwise, the rest of
+            // the run could open a shorter span.
             source.position = scalar == "`" ? source.end(ofRunAt: start) : start + 1
-            for scalar in source[start...] { output.append(scalar) }
+            for copied in source[start...] { output.append(copied) }
         }
     }
 
@@ -187,7 +195,8 @@ struct InlineText {
         let firstNonSpace = source[source.end(from: start + 1) { $0 == " " }]
         let beginsWithLetter = Character(firstNonSpace).isLetter
         guard let content = source.read(between: "{", "}")?.onOneLine else {
-            // `{max` lacks its closing brace. `Prose` recognizes that by the placeholder `{`.
+            // `{max` lacks its closing brace. It becomes a placeholder with the source `{`, which
+            // is reported as a mistake when `Prose` parses the placeholders.
             guard beginsWithLetter else { return nil }
             source.position += 1
             return "{".asPlaceholder
@@ -315,11 +324,14 @@ struct InlineText {
 
         removeEmphasis(from: bracket.runCount)
         if bracket.isImage {
-            output[bracket.outputIndex - 1] = nil
+            let indexOfExclamationMark = bracket.outputIndex - 1
+            output[indexOfExclamationMark] = nil
             let message = "an image cannot be shown: its description stands in its place"
             note(message, at: bracket.sourceIndex)
             return "]"
         }
+
+        // A link loses both brackets: the `[` is erased, and nothing is shown for the rest.
         output[bracket.outputIndex] = nil
         latestLinkIndex = bracket.sourceIndex
         return ""

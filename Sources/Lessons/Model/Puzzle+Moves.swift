@@ -166,8 +166,8 @@ extension Puzzle {
         return next
     }
 
-    /// Returns the attempt after a command. A crash or a drop that it has already is taken back,
-    /// and a link that is cut is removed.
+    /// Returns the attempt after a command on the screen. Repeating a crash or a drop takes it
+    /// back, and cutting a link counts as the move `unlink`.
     ///
     /// Throws a `ValidationError` if the puzzle does not allow the command.
     package func attempt(_ current: Attempt, applying command: LiveCommand) throws -> Attempt {

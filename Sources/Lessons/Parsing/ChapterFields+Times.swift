@@ -48,8 +48,8 @@ extension ChapterFields {
         return end
     }
 
-    /// Returns the end of a chapter without `until`. Runs with a time limit go to their own end,
-    /// and others for 2 s after `ask` and the last command.
+    /// Returns the end of a chapter without `until`. Runs with a time limit stop by themselves, so
+    /// they get the latest end. Other runs go on for 2 s after `ask` and the last command.
     private func defaultEnd(
         of scenes: [Chapter.Scene], lastCommand: Instant
     ) throws(LessonError) -> Instant {

@@ -15,6 +15,13 @@ extension ChapterFields {
     /// The number of a file's bytes that count as one unit of work.
     private static let fileBytesPerWork = 4
 
+    /// Returns the work of a word of a command, which is higher in a larger cluster.
+    private static func workPerWord(nodeCount: Int) -> Int {
+        let fixedWork = 20
+        let nodesPerUnitOfWork = 20
+        return fixedWork + nodeCount / nodesPerUnitOfWork
+    }
+
     /// Counts the work of parsing a field with the options in `words`, such as `--topology ring`,
     /// and of adding them to those of the scene's earlier fields.
     func spendWork(ofOptions words: [String], afterFieldCount earlierCount: Int) throws {
@@ -32,7 +39,7 @@ extension ChapterFields {
         }
         let editCount = words.count(where: { Scenario.editVerbs.contains($0) })
 
-        let workPerWord = 20 + scenario.nodeCount / 20
+        let workPerWord = Self.workPerWord(nodeCount: scenario.nodeCount)
         try budget.spend(Self.commandLineWork + words.count * workPerWord)
         try budget.spend(settingWords.count * Self.optionsWork)
 
@@ -43,6 +50,8 @@ extension ChapterFields {
         }
 
         if editCount > 0 {
+            // Each edit is charged for building the links twice, and for the length of the list of
+            // edits.
             let linkWork = Self.workOfBuildingLinks(of: scenario, changedBy: settingWords)
             let workPerEdit = 2 * linkWork + editCount
             try budget.spend(editCount * workPerEdit)
@@ -63,7 +72,7 @@ extension ChapterFields {
         return scenario.overlay.work(nodeCount: nodeCount)
     }
 
-    /// Returns the work of reading the files that `words` name, with or without edits.
+    /// Returns the work of reading the files that `words` name in the lesson's folder.
     private static func work(ofFilesIn words: [String]) -> Int {
         guard case .folder(let folder) = FileScope.current else { return 0 }
 
@@ -75,8 +84,9 @@ extension ChapterFields {
         return work
     }
 
-    /// Returns the files that `word` may name. For `--topology=towns.txt+n0-n3`, these are
-    /// `towns.txt+n0-n3`, and `towns.txt` without the edit.
+    /// Returns the files that `word` may name. A `+` or a `~` may be part of the name, or begin an
+    /// edit of the topology. So `--topology=towns.txt+n0-n3` may name `towns.txt+n0-n3` or
+    /// `towns.txt`.
     private static func possibleFileNames(in word: String) -> Set<Substring> {
         var value = word[...]
         if word.hasPrefix("--") {

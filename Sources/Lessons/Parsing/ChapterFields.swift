@@ -117,8 +117,8 @@ struct ChapterFields {
         guard field.value.lowercased() == "hidden" else {
             throw field.error("mark an answer with [x], or write its text below '### Answer'")
         }
-        if let field = self["solution"] ?? self["optimal"] {
-            throw field.error("the chapter says 'answer: hidden': remove that line, or this one")
+        if let spoiler = self["solution"] ?? self["optimal"] {
+            throw spoiler.error("the chapter says 'answer: hidden': remove that line, or this one")
         }
         return true
     }
