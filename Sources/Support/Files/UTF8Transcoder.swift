@@ -26,7 +26,8 @@ struct UTF8Transcoder: ~Copyable {
 
     /// True if the bytes must not be transcoded, because lines will be appended to the file.
     private let preservesBytes: Bool
-    /// True if a file that begins with zeros counts as UTF-8, and is not refused.
+    /// True if a file that begins with zeros counts as UTF-8, and is not refused. After a crash of
+    /// the machine, the blocks that it had not written may be read as zeros.
     var allowsZeros = false
     /// The encoding; nil until the start of the text has been read.
     private var encoding: Encoding?
@@ -110,7 +111,8 @@ struct UTF8Transcoder: ~Copyable {
         if first != 0 && second != 0 { return .utf8 }
         if allowsZeros && first == 0 && second == 0 { return .utf8 }
 
-        // One byte is zero. In UTF-16, the other is a letter or a blank, of which tab is the least.
+        // At least one byte is zero. In UTF-16, the other is an ASCII character of a text, and none
+        // of those has a lower code than tab.
         guard max(first, second) >= UInt8(ascii: "\t") else {
             throw SystemFailure("it is not text")
         }
