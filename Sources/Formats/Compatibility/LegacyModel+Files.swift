@@ -20,15 +20,16 @@ extension LegacyModel {
     static func implied(by file: JSONValue, for run: PlannedRun) -> [LegacyModel] {
         let release = ReleaseNumber(of: file)
         return all.filter { model in
-            let mayLeaveOutFlag = release <= model.lastImplyingRelease
-            guard let flag = model.flag, mayLeaveOutFlag else { return false }
+            guard let flag = model.flag else { return false }
+
+            let isOldEnough = release <= model.lastImplyingRelease
+            guard isOldEnough else { return false }
 
             let statesFlag = file.value(at: "scenario", flag.setting.name) != nil
             guard !statesFlag else { return false }
 
-            // A model may have a test of its own for this purpose.
-            if let isImplied = model.isImplied { return isImplied(run) }
-            return model.affects(run)
+            let matters = model.affectsStoredRun ?? model.affects
+            return matters(run)
         }
     }
 
@@ -53,8 +54,8 @@ extension Scenario {
     }
 
     /// Returns the scenario with the models that `file`, from which it was read, implies.
-    /// `commands` are those of the file's session. The models change only settings, and not the
-    /// commands of the scenario's script.
+    /// `commands` are those of the file's session. Only the settings are changed: the commands of
+    /// the scenario's script stay as the file has them.
     package func adoptingModels(impliedBy file: JSONValue, commands: [LiveCommand] = []) throws
         -> Scenario
     {

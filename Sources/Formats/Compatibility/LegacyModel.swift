@@ -18,8 +18,8 @@ package struct LegacyModel: Sendable, Equatable {
         case firstBroadcastInTheMiddle
         /// In a sweep over several protocols, one with its own repair has no anti-entropy.
         case noAntiEntropy
-        /// In a sweep, all runs get the commands that `--do` has with one seed: with this seed or,
-        /// if it is nil, with the first. So a percentage names the same nodes in every run.
+        /// In a sweep, a command such as `kill 30%@1` picks the same nodes in every run. They are
+        /// picked with the given seed or, if it is nil, with the sweep's first seed.
         case commandsOfOneSeed(UInt64?)
     }
 
@@ -28,7 +28,8 @@ package struct LegacyModel: Sendable, Equatable {
     var effect: Effect
     /// The last release that behaved in this way.
     package let lastRelease: ReleaseNumber
-    /// The last release whose files have the model without saying so.
+    /// The last release whose files can imply the model. It may be later than `lastRelease`: a
+    /// memberlist run of 0.10.0 gets the model of 0.6.0 unless its file states the flag.
     var lastImplyingRelease = ReleaseNumber(0, 10)
     /// True if a line that names no release may be taken for an old one with this model. To prevent
     /// that, later releases put a mark such as `version=0.8.0` on the lines that it would affect.
@@ -40,7 +41,7 @@ package struct LegacyModel: Sendable, Equatable {
     /// Returns true if the model would make a difference to the run, whether it is selected or not.
     let affects: @Sendable (PlannedRun) -> Bool
     /// Replaces `affects` when we decide whether an earlier file implies the model; usually nil.
-    var isImplied: (@Sendable (PlannedRun) -> Bool)?
+    var affectsStoredRun: (@Sendable (PlannedRun) -> Bool)?
 
     /// All models, sorted by `lastRelease`.
     package static let all = [
@@ -58,11 +59,13 @@ package struct LegacyModel: Sendable, Equatable {
             lastRelease: ReleaseNumber(0, 7), isInferredForLines: true,
             flaw: "the value may start at a node that is down, and such nodes count in the verdict",
             affects: { $0.hasFaults && $0.scenario.endsAtConvergence },
-            isImplied: { $0.withoutScript.hasFaults && $0.scenario.endsAtConvergence }),
+            // Faults that only the scenario's script causes do not make a file imply the model.
+            affectsStoredRun: { $0.withoutScript.hasFaults && $0.scenario.endsAtConvergence }),
         LegacyModel(
             subject: "the first value", effect: .firstBroadcastInTheMiddle,
             lastRelease: ReleaseNumber(0, 7), isInferredForLines: true,
             affects: { run in
+                // Today, the first broadcast avoids a middle node that is about to crash.
                 let start = run.scenarioWithoutScript
                 return start.firstBroadcast != start.broadcastAtMiddleNode
             }),

@@ -75,7 +75,7 @@ struct FaultSchedule {
     private static func advice(toEnd faults: [ScheduledFault], at time: TimeSpan) -> String {
         let statements = faults.map { scheduled in
             let end = FaultEnd(of: scheduled.fault)
-            // The seed chooses the nodes of a share, so an end cannot name them.
+            // The seed chooses the nodes of a share, as in `kill 30%`, so an end cannot name them.
             let suggestedEnd = scheduled.share == nil ? end : end.withoutTarget
             return "'\(suggestedEnd) at \(time)'"
         }

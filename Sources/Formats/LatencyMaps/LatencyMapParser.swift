@@ -56,7 +56,8 @@ struct LatencyMapParser {
     /// False for JSON, in which the table's line numbers mean nothing.
     private let hasLineNumbers: Bool
 
-    /// The names of the groups with nodes.
+    /// The names of the groups that have a line with nodes. If there is no such line, `makeMap`
+    /// adds the groups that the table or the latencies name.
     private var groups: [Substring] = []
     /// The index in `groups` of each name.
     private var groupIndices: [Substring: Int] = [:]

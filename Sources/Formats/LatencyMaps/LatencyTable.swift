@@ -9,9 +9,13 @@
 ///     iad;;1;78               fra,nrt,116
 ///     nrt;;;1                 iad,nrt,78
 ///
-/// A title may precede the table, and one of the first rows may hold units. The *top rows* are the
-/// titles and headers above the first latency. The *unit rows* among them, such as `unit,s,s`, are
-/// kept apart, and count only if no title or header names a unit.
+/// The *body* begins at the first row with a latency. Above it are the *top rows*, and any *unit
+/// rows*, which count only if no top row names a unit:
+///
+///     Our regions             a top row: the title
+///     site,fra,iad            a top row: the header
+///     unit,s,s                a unit row
+///     fra,0.001,0.045         the body
 struct LatencyTable {
     /// A latency from one group to another, with the line that gives it.
     struct Entry {
@@ -55,8 +59,8 @@ struct LatencyTable {
         entries = matrix.entries
     }
 
-    /// Returns the titles and headers in `rows`. Below the first row, a row such as `unit,ms,ms` or
-    /// `fra,fra,` is neither.
+    /// Returns the titles and headers in `rows`. The first row always counts. Below it, unit rows
+    /// are left out, and so are names with only empty cells after them, such as `fra,fra,`.
     private static func topRows(among rows: ArraySlice<LatencyTableRow>) -> [LatencyTableRow] {
         guard let first = rows.first else { return [] }
         return [first] + rows.dropFirst().filter { !$0.hasOnlyUnits && !$0.isWithoutLatencies }
@@ -74,7 +78,8 @@ struct LatencyTable {
         let names = rows[bodyStart].leadingNames
         guard names.count == 2 else { return nil }
 
-        // A pair with a wrong latency looks like a header. Begin there, so that it is reported.
+        // A pair such as `fra,iad,slow` has no latency, and so may have been taken for a top row.
+        // The list then begins with that row, so that its wrong latency is reported.
         if let wrongPair = firstPairWithoutLatency(in: rows, before: bodyStart) {
             let rowsAbove = topRows.filter { $0.line < rows[wrongPair].line }
             return try LatencyPairList(rows[wrongPair...], topRows: rowsAbove, unitRows: unitRows)

@@ -38,7 +38,7 @@ extension ParsableCommand {
 
         let otherWords = words.dropFirst(isHelpCommand ? 1 : 0).filter { !helpOptions.contains($0) }
         var subject = otherWords.first { !$0.hasPrefix("-") }
-        // After 'help', even an option is a word to answer.
+        // After 'help', even an option can be the subject: 'help --fault'.
         if isHelpCommand, subject == nil { subject = otherWords.first }
 
         let wantsFullPage = words.contains(where: fullHelpOptions.contains)

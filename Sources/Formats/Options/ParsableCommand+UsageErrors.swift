@@ -8,6 +8,8 @@ extension ParsableCommand {
     /// line lacks the subcommand that it needs.
     static func checkCommandWord(in arguments: [String]) throws {
         guard !subcommandNames.isEmpty, let word = arguments.first else { return }
+
+        // 'grid vs heap' is meant as 'race grid heap'.
         if let advice = CommandHints.advice(forVersusLine: arguments, program: programName) {
             throw InputFailure(advice)
         }
@@ -28,6 +30,8 @@ extension ParsableCommand {
         let advice = CommandHints.advice(
             forCommand: arguments, program: programName, commandNames: subcommandNames)
         if let advice { throw InputFailure(mistake + advice) }
+
+        // Without advice, 'gossip-tui', which needs no subcommand, leaves the word to the parser.
         if needsSubcommand { throw InputFailure("\(mistake): '\(programName) --help' lists them.") }
     }
 
@@ -53,7 +57,7 @@ extension ParsableCommand {
             !needsSubcommand && arguments.contains(where: subcommandNames.contains)
         guard !hasMisplacedSubcommand else { return nil }
 
-        // 'advise' has its own errors for memberlist's names.
+        // 'advise' has its own errors for memberlist's options, and for configuration files.
         var checked = arguments
         if arguments.first == "advise" { checked.removeAll(where: isMemberlistWord) }
 
@@ -61,7 +65,8 @@ extension ParsableCommand {
             in: checked, among: page.entries, otherPages: { pages(takingOptionsIn: arguments) })
     }
 
-    /// Returns true for a word such as `--gossip-nodes=3`, `--probe-interval` or `-config-file`.
+    /// Returns true for an option of memberlist, such as `--gossip-nodes=3` or `--probe-interval`,
+    /// and for a word that may name a configuration file, such as `-config-file`.
     private static func isMemberlistWord(_ word: String) -> Bool {
         let name = word.prefix { $0 != "=" }
         return MemberlistNames.settingName(of: name) != nil
@@ -82,9 +87,11 @@ extension ParsableCommand {
             ?? CommandHints.misplacedListAdvice(in: arguments)
     }
 
-    /// Returns the advice for `--format csv`, which means the same as the unknown `--csv`.
+    /// Returns the advice for `--format csv`, such as "A sweep writes CSV. Try: …".
     private static func csvAdvice(in arguments: [String], on page: HelpPage) -> String? {
         guard let range = arguments.firstRange(of: ["--format", "csv"]) else { return nil }
+
+        // `MistakenOption` advises on unknown options, so the request is given to it as `--csv`.
         let words = arguments.replacing(arguments[range], with: ["--csv"])
         return MistakenOption(at: range.lowerBound, in: words, among: page.entries).advice
     }

@@ -5,15 +5,19 @@ import Engine
 /// Those releases printed their lines without a version. To repeat the same run, such a line needs
 /// the *models* of its release: the behaviour that has since been corrected (see `LegacyModel`).
 ///
-/// The lines that those releases composed have one form of each option and command, and no bare
-/// name, so any other form shows that a person has typed the line:
+/// For example, `--preset memberlist-lan --do 'kill n3@2 end@12'` is taken for a line of 0.6.0:
+/// that release had another model of memberlist, and would have printed exactly these words.
+///
+/// Those releases wrote each option and command in one form, so any other form shows that a person
+/// has typed the line:
 ///
 ///     kill n3@2 end@9       may have been printed
 ///     kill n3@2s end@9s     typed, because the times have units
 ///     kill n3@2             typed, because it has no `end`
 ///
-/// A line that a report merely echoed counts as typed, and so does the line of a sweep or a race.
-/// The order of options is not compared.
+/// The order of options is not compared. Three more kinds of line count as typed: one with a bare
+/// name, such as `heap` for `--topology heap`; one that a report only repeated as the user had
+/// written it; and the line of a sweep or a race.
 struct LegacyLineDetector {
     /// A command of the session, with the text that would be printed for it.
     private struct PrintedCommand {
@@ -29,16 +33,20 @@ struct LegacyLineDetector {
 
     /// The release that has printed the line and would run it differently; nil if there is none.
     ///
-    /// A release has printed the line if the values of the options, the commands, and the words
-    /// before the commands all have its forms, and if it knew every name in the line. If several
-    /// releases print the same line, it counts as a line of the latest.
+    /// A release has printed the line if all of these hold:
+    ///
+    /// 1. The line has an `end`, and its values and commands have their printed forms.
+    /// 2. The words before the commands are those that the release would have put there.
+    /// 3. The release knew every name in the line.
     var printingRelease: ReleaseNumber? {
-        // The candidates are the last release of each old model that would change this run.
+        // Each old model that would change this run gives one candidate, in ascending order. Of
+        // the releases that had the model and print the same line, the latest stands for all.
         let candidates = session.plannedRun.modelsOfUnmarkedLines.map(\.lastRelease)
         guard !candidates.isEmpty else { return nil }
         guard session.end != nil, hasPrintedValues, hasPrintedCommands else { return nil }
 
         return candidates.first { release in
+            // An earlier candidate had a further model, which this release had already corrected.
             let differsFromEarlierRelease = candidates.contains { $0 < release }
             return hasPrefixWords(of: release, differsFromEarlierRelease: differsFromEarlierRelease)
                 && neededWords(for: release).allSatisfy(release.hasInVocabulary)
@@ -51,7 +59,8 @@ struct LegacyLineDetector {
     /// simulator, which is 4 since 0.7.0. They printed two forms of lines:
     ///
     /// - The *short* form is for runs without a latency map. It has `engine=4` if, and only if,
-    ///   `release` runs the line differently from a still earlier release:
+    ///   `release` runs the line differently from a still earlier release. This line needs none,
+    ///   because all releases up to 0.9.0 have the same models for it:
     ///
     ///       --dissemination hub --do 'kill n0@2 end@14'
     ///
@@ -69,7 +78,8 @@ struct LegacyLineDetector {
             return mayBeShortForm && !differsFromEarlierRelease && !line.isEndless
         }
 
-        // Release 0.7.0 named the engine only where later ones do, too, so such a line is theirs.
+        // Whenever 0.7.0 printed `engine=4`, later releases print the same line. So a line with
+        // that word is never attributed to 0.7.0.
         guard engine.number == 4, release >= ReleaseNumber(0, 8) else { return false }
         let isFullForm =
             given.presetName == NamedScenario.maelstromGrid.name && given.contains("seed")
@@ -116,9 +126,9 @@ struct LegacyLineDetector {
             return mayHaveNodeNames || typed.command == printed.text
         }
 
-        // The words of a change of settings varied between releases, and are left to
-        // `neededWords(for:)`. But a printed command has always used a setting's name in saved
-        // files: `dissemination` and `node-count`, and never `protocol` or `nodes`.
+        // The text of a change of settings varied between releases, so it is not compared. But
+        // every release called a setting as saved files do: `dissemination` and `node-count`, and
+        // never `protocol` or `nodes`. `neededWords(for:)` covers which settings a release knew.
         return typed.settingWords.allSatisfy { Setting.named($0) != nil && $0 != "protocol" }
     }
 
@@ -139,22 +149,26 @@ struct LegacyLineDetector {
     private func neededWords(for release: ReleaseNumber) -> [String] {
         let scenarios = session.plannedRun.successiveScenarios
 
+        // The options, the preset, and each built-in protocol of the run.
         var words = given.settingsByName.values.map { $0.typedOptionName ?? $0.name }
         words += ["preset", "dissemination"].compactMap { given.settingsByName[$0]?.text }
         words += scenarios.filter { $0.protocolFile == nil }.map(\.broadcastProtocol.rule.name)
 
+        // The settings that commands change, and commands such as `drop message 17`.
         for (typed, printed) in zip(line.timedCommands, printedCommands) {
             let command = printed.entry.liveCommand
             if command.changesSettings { words += typed.settingWords }
             if case .message = command { words.append(ReleaseNumber.singleMessagesFeature) }
         }
 
+        // Faults such as `kill 30%`.
         if session.scenario.faults.contains(where: { $0.share != nil }) {
             words.append(ReleaseNumber.percentagesFeature)
         }
-        if !release.hasInVocabulary(ReleaseNumber.anyGraphFeature) {
-            words += scenarios.map(\.overlay.text)
-        }
+
+        // The early vocabulary lists each topology, such as `grid`. Later releases take any graph.
+        let takesAnyGraph = release.hasInVocabulary(ReleaseNumber.anyGraphFeature)
+        if !takesAnyGraph { words += scenarios.map(\.overlay.text) }
         return words
     }
 }

@@ -29,25 +29,31 @@ extension Session {
     ///
     ///     ["--challenge", "3c", "--protocol", "hub", "--do", "heap@1 end@9"]
     package var arguments: [String]? {
-        // The options: those of a preset that runs endlessly, or with the challenge, or plain.
+        // No option lifts the time limit of a preset such as `memberlist-lan`. An endless run of it
+        // gets the options of the limited run, and the word `endless` in `--do`.
         let endlessPreset = scenario.endlessPresetArguments
         let withChallenge = challenge.flatMap { scenario.shortestArguments(challenge: $0) }
         guard let options = endlessPreset ?? withChallenge ?? scenario.shortestArguments() else {
             return nil
         }
-        guard let lines = timedLines, !lines.contains(where: \.isLongGraph) else { return nil }
 
-        // The value of `--do`.
-        var words: [String] = []
-        if !engine.hasSameEvents(as: .current) {
-            words.append("\(SessionLine.enginePrefix)\(engine.number)")
+        // A command may spell out a whole graph, and so be too long to pass on.
+        guard let commands = timedLines, !commands.contains(where: \.isLongGraph) else {
+            return nil
         }
-        words += plannedRun.linePrefixWords(hasEnd: end != nil, isEndless: endlessPreset != nil)
-        words += lines
+        let words = prefixWords(isEndless: endlessPreset != nil) + commands
 
         var arguments = scenario.usualSpelling(of: options)
         if !words.isEmpty { arguments += ["--do", words.joined(separator: " ")] }
         return arguments
+    }
+
+    /// Returns the words of `--do` before the commands. They begin with an `engine=` word if the
+    /// session is from a revision of the simulator whose events differ from today's.
+    private func prefixWords(isEndless: Bool) -> [String] {
+        let words = plannedRun.linePrefixWords(hasEnd: end != nil, isEndless: isEndless)
+        if engine.hasSameEvents(as: .current) { return words }
+        return ["\(SessionLine.enginePrefix)\(engine.number)"] + words
     }
 
     /// The commands and the end with their times: `["kill n3@1", "restart@2", "end@4"]`.
@@ -62,10 +68,12 @@ extension PlannedRun {
     /// `endless`. They name the version if the line could otherwise be taken for that of an earlier
     /// release (see `LegacyLineDetector`).
     package func linePrefixWords(hasEnd: Bool, isEndless: Bool) -> [String] {
+        // Only a line with an `end` is ever taken for an old one, and that matters only if an old
+        // model would change the run.
+        let needsVersion = hasEnd && !modelsOfUnmarkedLines.isEmpty
+
         var words: [String] = []
-        // `modelsOfUnmarkedLines` would change this run if its line were taken for an old one.
-        let mayLookOld = hasEnd && !modelsOfUnmarkedLines.isEmpty
-        if mayLookOld { words.append("\(SessionLine.versionPrefix)\(ReleaseNumber.current)") }
+        if needsVersion { words.append("\(SessionLine.versionPrefix)\(ReleaseNumber.current)") }
         if isEndless { words.append(SessionLine.endlessKeyword) }
         return words
     }

@@ -22,8 +22,8 @@ extension Session {
         json(extending: report.json).withVerdict(in: challenge, on: [ChallengeEvidence(report)])
     }
 
-    /// Returns the session as JSON, given that of the report on its run. It has the resolved
-    /// `commands`, and the typed `do` if that says more.
+    /// Returns the session as JSON, given that of the report on its run. If `do` has a typed
+    /// command such as `kill 30%@1`, `commands` has the nodes that this run chose for it.
     package func json(extending report: JSONValue) -> JSONValue {
         guard case .object(var object) = report else { return report }
         object["scenario"] = plannedRun.json
@@ -96,6 +96,9 @@ extension Session {
     ) throws {
         let engine = try EngineVersion(of: json)
         let hasFileChanged = loaded.hasOtherProtocolCode(than: stored)
+
+        // The stored counts of events hold only if today's run has the same events. Another engine,
+        // which is a revision of the simulator, or another protocol may count them differently.
         let hasSameEvents = engine.hasSameEvents(as: .current) && !hasFileChanged
 
         // A file of an earlier release keeps that release's behaviour, its *legacy models*. They
@@ -104,12 +107,13 @@ extension Session {
             in: commands, startingFrom: loaded, models: LegacyModel.models(forCommandsIn: json),
             hasSameEvents: hasSameEvents)
         let end = try Self.end(in: json, after: entries, hasSameEvents: hasSameEvents)
-        let digest = try Self.digest(in: json)
+        let storedDigest = try Self.digest(in: json)
         let scenario = try loaded.adoptingModels(
             impliedBy: json, commands: entries.map(\.liveCommand))
-        self.init(
-            scenario: scenario, entries: entries, end: end, digest: hasFileChanged ? nil : digest,
-            engine: engine)
+
+        // The digest identifies the stored run, which changed code need not repeat.
+        let digest = hasFileChanged ? nil : storedDigest
+        self.init(scenario: scenario, entries: entries, end: end, digest: digest, engine: engine)
 
         readCommonFacts(in: json, hasFileChanged: hasFileChanged)
         let wasStoppedEarly = json.value(at: "partial") != nil
@@ -136,7 +140,9 @@ extension Session {
 
     private mutating func readReportedDigest(in json: JSONValue) {
         reportedDigest = json.value(at: "digest")
-        // The head of a trace has no digest that could show a difference, so warn at once.
+
+        // The head of a trace has no digest that could show a difference. So warn at once if the
+        // simulation has been corrected since the trace's version in a way that affects this run.
         if reportedDigest == nil { protocolWarning = correctionWarning }
     }
 
@@ -190,8 +196,8 @@ extension Session {
         return end
     }
 
-    /// Reads `{"us": 9000000, "events": 5120}`. Another engine or protocol may count events
-    /// differently, so without `hasSameEvents`, the count is ignored unless it is 0.
+    /// Reads `{"us": 9000000, "events": 5120}`. Without `hasSameEvents`, the count is ignored
+    /// unless it is 0.
     private static func moment(
         in json: JSONValue, of name: String, hasSameEvents: Bool
     ) throws -> WatchedRun.Moment {

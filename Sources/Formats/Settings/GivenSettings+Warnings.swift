@@ -8,7 +8,8 @@ package import Engine
 ///     '--rest' has no effect here: with '--rate 0', there are no clients
 ///     '--recovery 5000' means 5000 seconds, where 10 s is usual: write 5000ms or 5000s
 ///
-/// The same settings may give several scenarios, as in a sweep.
+/// The same settings may give several scenarios, as in a sweep. An option that has no use at all in
+/// a scenario may be *refused* instead of accepted; `refusedSettings(in:)` lists those options.
 extension GivenSettings {
     /// The ratio to the usual value above which a number without a unit gets a warning.
     private static let suspiciousRatio: Int64 = 15
@@ -71,11 +72,18 @@ extension GivenSettings {
             return "'\(given.option)' has no effect here: \(reason)"
         }
 
-        // What memberlist calls its gossip interval is our batch interval.
+        return gossipIntervalWarning(about: given, in: scenario)
+    }
+
+    /// Returns a warning if `given` is `--gossip-interval` under memberlist, whose users mean our
+    /// batch interval by that name; nil if `--batch-interval` is given too.
+    private func gossipIntervalWarning(about given: GivenSetting, in scenario: Scenario) -> String?
+    {
         guard given.option == "--gossip-interval" else { return nil }
-        // Only under memberlist is the option usually spelled `--push-pull-interval`.
-        let setsPushPullInterval = scenario.usualSpelling(of: [given.option]) != [given.option]
-        guard setsPushPullInterval, !contains("batch-interval") else { return nil }
+
+        // Only memberlist has another usual spelling of the option: `--push-pull-interval`.
+        let isMemberlist = scenario.usualSpelling(of: [given.option]) != [given.option]
+        guard isMemberlist, !contains("batch-interval") else { return nil }
         return "'--gossip-interval' sets memberlist's push/pull interval here, like "
             + "'--push-pull-interval'; the gossip interval of Consul and of 'advise' is "
             + "'--batch-interval'"
@@ -89,8 +97,8 @@ extension GivenSettings {
         for setting in Setting.all {
             guard let given = settingsByName[setting.name] else { continue }
             let isPlainNumber = Double(given.text) != nil
-            guard isPlainNumber,
-                let activeScenario = scenarios.first(where: { setting.inactivity($0) == nil }),
+            func isActive(in scenario: Scenario) -> Bool { setting.inactivity(scenario) == nil }
+            guard isPlainNumber, let activeScenario = scenarios.first(where: isActive),
                 let warning = unitWarning(about: given, of: setting, in: activeScenario)
             else { continue }
             warnings.append(warning)
@@ -178,8 +186,7 @@ extension Scenario {
     fileprivate func reasonToIgnore(_ name: String) -> String? {
         let singleValueReason = "the run spreads a single value until it converges"
         switch name {
-        case "rate":
-            if workload.rate == 0 { return nil }
+        case "rate" where workload.rate != 0:
             if endsAtConvergence { return singleValueReason }
             if workload.valueInterval != nil {
                 return "'--value-interval' sets the times of values"

@@ -17,6 +17,7 @@ extension Overlay {
 
     /// Returns this unedited topology with the edits in `text`, such as `+n0-n24` or `=25+node`.
     func withEdits(in text: Substring) throws -> Overlay {
+        // `=25` in `=25+node`; empty if there is no size.
         let sizeText = text.prefix { !Self.beginsEdit($0) }
         // Each match is one edit: `+node` and `~n7` in `+node~n7`.
         let matches = text[sizeText.endIndex...].matches(of: #/[+~][^+~]*/#)

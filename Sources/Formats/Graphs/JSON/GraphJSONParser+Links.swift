@@ -27,7 +27,8 @@ extension GraphJSONParser {
     mutating func readNodeLinkGraph(
         nodes: [Element], nodeNames: [String]?, links: [Element], isYUpwards: Bool
     ) throws(GraphFileError) {
-        // The ends come first, because they help to tell the nodes and their ids.
+        // The ends are read before the nodes, because they show which key of a node holds its id.
+        // Link i has its source at 2i, and its target at 2i + 1.
         let ends = try allEnds(of: links)
 
         if let nodeNames {
@@ -113,18 +114,19 @@ extension GraphJSONParser {
     // MARK: Finding the nodes of the ends
 
     /// Returns the node at each end, by the first rule that applies. A node is *listed* if the
-    /// file's list of nodes has it.
+    /// file's list of nodes has it. The examples are for `"nodes": ["a", "b"]`.
     ///
-    /// 1. Every end is the name of a listed node: those nodes.
-    /// 2. Every end is the index of a listed node: those nodes.
-    /// 3. There are listed nodes, but no end names any of them: an error.
-    /// 4. The ends are names, and a name that is not listed adds a node.
+    /// 1. Every end is the name of a listed node, as in `["a", "b"]`: those nodes.
+    /// 2. Every end is the index of a listed node, as in `[0, 1]`: those nodes.
+    /// 3. There are listed nodes, but no end names any of them, as in `["x", "y"]`: an error.
+    /// 4. The ends are names, and a name that is not listed adds a node, as in `["a", "c"]`.
     private mutating func resolveEnds(_ ends: [Element]) throws(GraphFileError) -> [Int] {
         let listedCount = builder.nodeNames.count
         let listedNodes = ends.map { $0.nodeName.flatMap(builder.existingNode) }
-        // Without a list of nodes, it is normal that the links introduce them.
-        let firstUnlisted = listedCount > 0 ? listedNodes.firstIndex(of: nil) : nil
 
+        // Rules 2 and 3 need a list of nodes, and an end that names none of them. Without a list,
+        // it is normal that the links introduce the nodes.
+        let firstUnlisted = listedCount > 0 ? listedNodes.firstIndex(of: nil) : nil
         if let firstUnlisted {
             // Rule 2.
             let indices = ends.compactMap(\.value.integer)
@@ -143,7 +145,7 @@ extension GraphJSONParser {
             }
         }
 
-        // Rules 1 and 4.
+        // Rules 1 and 4 both take the ends for names.
         var nodes: [Int] = []
         for (end, listed) in zip(ends, listedNodes) {
             let node = if let listed { listed } else { try findOrAddNode(end.nodeName, at: end) }

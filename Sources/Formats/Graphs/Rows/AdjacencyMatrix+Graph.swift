@@ -2,8 +2,8 @@ import Text
 
 /// The links that the entries of a matrix stand for.
 ///
-/// An entry of 0 is no link. Routing exercises also write "no link" as -1, or as a large cost that
-/// stands for infinity. In `0 5 999 1`, the first node has links to the second and the fourth.
+/// An entry of 0 is no link, a *gap*. Routing exercises also write a gap as -1, or as a large cost
+/// that stands for infinity. In `0 5 999 1`, the first node has links to the second and the fourth.
 extension AdjacencyMatrix {
     /// The size from which an entry that stands out is never taken for a weight.
     private static var certainInfinity: Double { 1e9 }
@@ -13,12 +13,12 @@ extension AdjacencyMatrix {
     func graph(isFormatGiven: Bool) -> (graph: NeighborListGraph, doubt: GraphFileError?) {
         let entries = entriesOffDiagonal
         if let large = Self.possibleInfinity(among: entries) {
-            return graph(judging: large, isFormatGiven: isFormatGiven)
+            return interpret(largeEntry: large, isFormatGiven: isFormatGiven)
         }
 
         let hasTwoKindsOfGap = entries.contains(-1) && entries.contains(0) && !isLaplacian
         let doubt = GraphFileError("the entry -1 is taken for a missing link, as 0 is")
-        return (graph(infinity: nil), hasTwoKindsOfGap ? doubt : nil)
+        return (links(omitting: nil), hasTwoKindsOfGap ? doubt : nil)
     }
 
     /// Returns the links of a matrix whose entry `large` may stand for infinity. The first rule
@@ -26,10 +26,11 @@ extension AdjacencyMatrix {
     ///
     /// 1. From 10⁹ on, the entry is a missing link.
     /// 2. If the format is given, it is a weight.
-    /// 3. If it begins with a 9, or the graph is connected without it, it is a missing link.
-    /// 4. Otherwise, it is a weight.
-    private func graph(
-        judging large: Double, isFormatGiven: Bool
+    /// 3. If it begins with a 9, like 999, or the graph is connected without it, it is a missing
+    ///    link.
+    /// 4. Otherwise, it is a weight, like a 1000 on the only link between two halves of the graph.
+    private func interpret(
+        largeEntry large: Double, isFormatGiven: Bool
     ) -> (graph: NeighborListGraph, doubt: GraphFileError?) {
         let text = large.compactText
         let beginsWithNine = text.hasPrefix("9")
@@ -37,30 +38,30 @@ extension AdjacencyMatrix {
         let takenForWeight = "the entry \(text) is taken for a weight: write 0 for a missing link"
 
         if large >= Self.certainInfinity {
-            return (graph(infinity: large), GraphFileError(takenForGap))
+            return (links(omitting: large), GraphFileError(takenForGap))
         }
         if isFormatGiven {
-            return (graph(infinity: nil), beginsWithNine ? GraphFileError(takenForWeight) : nil)
+            return (links(omitting: nil), beginsWithNine ? GraphFileError(takenForWeight) : nil)
         }
 
-        let sparse = graph(infinity: large)
-        if beginsWithNine || sparse.isWeaklyConnected {
+        let withoutLarge = links(omitting: large)
+        if beginsWithNine || withoutLarge.isWeaklyConnected {
             let advice = "if it is a weight, give '--topology-format matrix'"
-            return (sparse, GraphFileError("\(takenForGap): \(advice)"))
+            return (withoutLarge, GraphFileError("\(takenForGap): \(advice)"))
         }
         let advice = "or confirm it with '--topology-format matrix'"
-        return (graph(infinity: nil), GraphFileError("\(takenForWeight), \(advice)"))
+        return (links(omitting: nil), GraphFileError("\(takenForWeight), \(advice)"))
     }
 
     /// Returns the links, leaving out those whose entry is `infinity`.
-    private func graph(infinity: Double?) -> NeighborListGraph {
+    private func links(omitting infinity: Double?) -> NeighborListGraph {
         let isMinusOneLink = isLaplacian
         func isLink(_ value: Double) -> Bool {
             value != 0 && value != infinity && (value != -1 || isMinusOneLink)
         }
         let isWeighted = entriesOffDiagonal.contains { isLink($0) && abs($0) != 1 }
-        // Only in a matrix of 0 and 1 does the diagonal have links. Among weights, it is what a
-        // node keeps for itself.
+        // Only in a matrix of 0 and 1 does the diagonal have links. In a matrix of weights, such as
+        // a mixing matrix, it is the share that a node does not send.
         let keepsDiagonal = isBinary
 
         let lists = values.indices.map { row in
@@ -68,6 +69,7 @@ extension AdjacencyMatrix {
                 isLink(values[row][column]) && (column != row || keepsDiagonal)
             }
             let neighbors = columns.map { column in
+                // `rows` has the same entries as `values`, but as the file spells them.
                 let weightText = isWeighted ? rows[row][column] : nil
                 return NeighborList.Neighbor(names[column], weight: weightText)
             }

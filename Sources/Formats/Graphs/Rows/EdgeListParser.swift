@@ -94,7 +94,7 @@ struct EdgeListParser {
     }
 
     /// Splits rows such as `(0, 1)  2.5`, in which SciPy prints a sparse matrix. It works upwards
-    /// from the last row, and stops at the first row of another form.
+    /// from the last row until a row has another form, so any headings above stay as they are.
     private mutating func splitCoordinates() {
         for index in rows.indices.reversed() {
             let row = rows[index]
@@ -126,7 +126,8 @@ struct EdgeListParser {
 
     // MARK: Rows with arrows
 
-    /// True if one of the first rows is like `a -> b`. With a separator, the last row must be too.
+    /// True if one of the first three rows has an arrow as its second field: `a -> b`. In a file
+    /// with a separator, as in `a,->,b`, the last row needs an arrow there too.
     private var hasArrows: Bool {
         func hasArrow(_ row: TableRow) -> Bool { Self.arrows[row[1]] != nil }
 
@@ -138,8 +139,11 @@ struct EdgeListParser {
     /// True for rows such as `Node 1 -> Node 2`, whose names have several words.
     ///
     /// The sign could also be a column, as in `a b - 5`, or follow other text, as in `INFO a -> b`.
-    /// So each of the first rows needs an arrow, and some name of several words after an arrow must
-    /// also begin a row, or have the same first word and length as the name before that arrow.
+    /// So each of the first rows needs an arrow, and one *target*, the words after an arrow, must
+    /// be recognizable as a name of several words. There are two ways:
+    ///
+    /// - It has the same first word and word count as its source: `Node 1 -> Node 2`.
+    /// - It is also a source: `New York -> Los Angeles` and `Los Angeles -> Boston`.
     private var hasArrowsBetweenLongNames: Bool {
         guard separator == nil else { return false }
 
@@ -236,7 +240,8 @@ struct EdgeListParser {
     /// 2. The names are numbers that fit that many nodes, and each link has a further field, so the
     ///    line looks unlike them: `5 2` above `1 2 0.5` and `2 4 1.5`.
     ///
-    /// If only the first half of a rule holds, the line stays a link, with a warning.
+    /// If the names fit, but the links are too few (rule 1) or lack the further field (rule 2), the
+    /// line stays a link. It then gets a warning, unless the format is given.
     private mutating func removeCounts() throws(GraphFileError) {
         let links = rows.dropFirst()
         guard let first = rows.first, first.fields.count == 2, let nodeCount = Int(first[0]),
@@ -254,9 +259,9 @@ struct EdgeListParser {
         let areNamesInRange =
             numbers.count == names.count && nodeCount <= GraphBuilder.maximumNodeCount
             && numbers.allSatisfy { $0 >= firstNumber && $0 - firstNumber < nodeCount }
-        let areLinksWider = links.allSatisfy { $0.fields.count > 2 }
+        let hasFurtherFields = links.allSatisfy { $0.fields.count > 2 }
 
-        if (isNumberOfNames && hasEnoughLinks) || (areNamesInRange && areLinksWider) {
+        if (isNumberOfNames && hasEnoughLinks) || (areNamesInRange && hasFurtherFields) {
             rows.removeFirst()
             warn(
                 "the line is taken for the numbers of nodes and links, not for a link", about: first
