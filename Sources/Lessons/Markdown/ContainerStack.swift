@@ -95,7 +95,7 @@ struct ContainerStack {
 
     /// Returns true if `item` may begin a list right below a line of a paragraph. It needs content,
     /// and its number must be 1, because a paragraph's line may begin with `1986.` (§5.2, §5.3).
-    /// Unlike in CommonMark, a task may have any number.
+    /// Unlike in CommonMark, a task, such as `2. [x] Pull`, may have any number.
     private static func mayInterruptParagraph(_ item: Item, _ content: Substring) -> Bool {
         guard !content.isEmpty else { return false }
         return item.number == nil || item.number == 1 || content.taskListItem != nil

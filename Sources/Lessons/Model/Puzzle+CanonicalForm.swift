@@ -24,8 +24,10 @@ extension Puzzle {
     {
         let links = linkChanges(to: scenario)
         let linkCommands = links.added.map { "link \($0)" } + links.removed.map { "unlink \($0)" }
-        let linkMoves = linkCommands.map {
-            Self.usingNodeNames(scenario.disambiguatingNodeNames($0), in: scenario)
+        let linkMoves = linkCommands.map { command in
+            // If the nodes are called `n1`, `n2` …, the position `n0` must be written as `n1`.
+            let unambiguous = scenario.disambiguatingNodeNames(command)
+            return Self.usingNodeNames(unambiguous, in: scenario)
         }
 
         let faults = crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message)
@@ -90,8 +92,8 @@ extension Puzzle {
 
         // Textbook gossip, such as `protocol push`, stands for several settings, which the puzzle
         // may not allow one by one. If the options fall short of it, start again with its name.
-        if let name = target.textbookGossipName, allowedChanges.contains(.setting("dissemination"))
-        {
+        let mayChangeProtocol = allowedChanges.contains(.setting("dissemination"))  // `--protocol`
+        if mayChangeProtocol, let name = target.textbookGossipName {
             let reachedProtocol = scenarioIfAllowed(with: options)?.broadcastProtocol
             if reachedProtocol != target.broadcastProtocol {
                 options = optionsLeading(to: target, startingWith: [["--protocol", name]])
@@ -149,19 +151,21 @@ extension Puzzle {
             removed: Self.links(in: before, butNotIn: after, isUndirected: isUndirected))
     }
 
-    /// Returns the ends of each link that only the first neighbour lists have.
+    /// Returns the ends of each link that only the first neighbour lists have: `n0 n4`, or
+    /// `n0>n4` in a directed graph.
     private static func links(
         in neighbors: [[NodeID]], butNotIn otherNeighbors: [[NodeID]], isUndirected: Bool
     ) -> [String] {
         var links: [String] = []
-        for source in neighbors.indices where neighbors[source] != otherNeighbors[source] {
-            let excluded = NodeSet(otherNeighbors[source])
-            for destination in neighbors[source] where !excluded.contains(destination) {
+        for index in neighbors.indices where neighbors[index] != otherNeighbors[index] {
+            let source = NodeID(index)
+            let excluded = NodeSet(otherNeighbors[index])
+            for destination in neighbors[index] where !excluded.contains(destination) {
                 if !isUndirected {
-                    links.append("n\(source)>\(destination)")
-                } else if source < destination.index {
+                    links.append("\(source)>\(destination)")
+                } else if index < destination.index {
                     // An undirected link is in the lists of both its ends, but is one move.
-                    links.append("n\(source) \(destination)")
+                    links.append("\(source) \(destination)")
                 }
             }
         }

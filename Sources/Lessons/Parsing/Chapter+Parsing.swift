@@ -46,19 +46,20 @@ extension Chapter {
         var textBlocks = blocks
         textBlocks.remove(at: codeIndex)
         try readTexts(in: textBlocks, fields)
-        try checkTextsSuit(fields)
+        try checkTexts(against: fields)
     }
 
     /// Throws if a field does not fit the question or its absence, or the introduction is missing.
-    private func checkTextsSuit(_ fields: ChapterFields) throws(LessonError) {
+    private func checkTexts(against fields: ChapterFields) throws(LessonError) {
         if let field = fields["ask"], question == nil {
             throw field.error("'ask' needs a question: a heading '### …?' with a list of answers")
         }
 
         let firstStop = question?.instant ?? end
         if let field = fields["from"], start >= firstStop {
+            let stopName = question == nil ? "end" : "question"
             throw field.error(
-                "'from' must be earlier than the \(question == nil ? "end" : "question") at "
+                "'from' must be earlier than the \(stopName) at "
                     + "\(firstStop.sinceStart.inSeconds.compactText) s")
         }
 

@@ -55,7 +55,7 @@ extension Lesson {
             do {
                 let chapter = try Self.chapter(from: source, files: files, within: budget)
                 try Self.checkNames(of: chapter, among: lineOfName)
-                for name in chapter.names { lineOfName[name] = chapter.line }
+                for chapterName in chapter.names { lineOfName[chapterName] = chapter.line }
                 chapters.append(chapter)
             } catch {
                 errors.append(error)

@@ -52,8 +52,8 @@ struct SceneRunner {
             }
         }
 
-        // An exhausted budget comes before the errors of single runs, because it depends on timing
-        // which runs have noticed it.
+        // Which runs notice an exhausted budget depends on timing. So that error is thrown here,
+        // before the errors of single runs.
         try budget.spend(0)
         return try results.map { try $0.get() }
     }
