@@ -19,10 +19,9 @@ import Text
 extension ProtocolFile {
     private struct LoadedFile {
         let file: ProtocolFile
-        /// The `sourceVersions` at the time of loading.
-        let sourceVersions: [FileVersion?]
+        let versionsAtLoading: [FileVersion?]
 
-        var isUpToDate: Bool { sourceVersions == file.sourceVersions }
+        var isUpToDate: Bool { versionsAtLoading == file.sourceVersions }
     }
 
     /// The latest version of each file, by its path. A sweep names the same file in thousands of
@@ -45,7 +44,7 @@ extension ProtocolFile {
         // The file itself is the first source. Its version from before the reading is kept, so that
         // a save during the loading counts as a change.
         let versions = [versionBeforeReading] + file.sourceVersions.dropFirst()
-        loadedFiles.withLock { $0[path] = LoadedFile(file: file, sourceVersions: versions) }
+        loadedFiles.withLock { $0[path] = LoadedFile(file: file, versionsAtLoading: versions) }
         return file
     }
 
