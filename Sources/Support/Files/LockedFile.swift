@@ -15,7 +15,7 @@ package struct LockedFile: ~Copyable, Sendable {
 
     /// Opens the file at `path`. If `mode` is `.readOnly`, other programs can still read it.
     ///
-    /// Throws if that is impossible or another program is using the file.
+    /// Throws if the file cannot be opened, or another program has a conflicting lock.
     init(
         path: String, _ mode: FileDescriptor.AccessMode,
         options: FileDescriptor.OpenOptions = []
