@@ -20,9 +20,11 @@ extension Explanation {
         let absences = journey.absences.filter { !excused.contains($0.node) }
 
         // A real node may fail to show a value although a message has brought it there.
-        var facts = lastReads?.failureFacts(in: journey) ?? []
-        if absences.isEmpty { return facts.isEmpty ? arrivalFacts : facts }
+        let readFailures = lastReads?.failureFacts(in: journey) ?? []
+        if absences.isEmpty && readFailures.isEmpty { return arrivalFacts }
+        if absences.isEmpty { return readFailures }
 
+        var facts = readFailures
         facts.append(missingFact(for: absences))
         facts += adviceFacts
         if !isValueHidden { facts += reasonFacts(for: absences) }
@@ -94,6 +96,8 @@ extension Explanation {
     /// explains the nodes to which no path leads. The value's state explains all others.
     private func causes(of absences: [ValueJourney.Absence]) -> [String] {
         let scenario = journey.scenarioAtBroadcast ?? scenario
+        // The topology is blamed only if the value spreads no further. `disconnection` is nil if
+        // the topology is connected, or if the protocol does not send along its links.
         guard journey.state.hasStopped, let disconnection = scenario.unreachableNodesWarning,
             let origin = journey.learnings.first?.node
         else { return causesInState(of: absences) }
@@ -115,6 +119,7 @@ extension Explanation {
         switch journey.state {
         case .complete: return []
         case .unknown: return observedDrops(before: absences)
+        // `.lost` is a value that nobody will send again. Its payload says what stopped it.
         case .lost where journey.heldCount == 0: return ["Every node that had it has crashed"]
         case .lost(.cut):
             return ["A cut stopped it\(cutText(for: absences))\(lackOfRepair)"]
@@ -128,7 +133,8 @@ extension Explanation {
         }
     }
 
-    /// Returns a sentence about the first dropped message, for nodes whose plans are not known.
+    /// Returns a sentence about the first dropped message. That is all that can be said if it is
+    /// unknown whether the nodes will send the value again, as with real programs.
     private func observedDrops(before absences: [ValueJourney.Absence]) -> [String] {
         guard let drop = absences.flatMap(\.mishaps).earliest else { return [] }
         return switch drop.reason {
@@ -144,6 +150,7 @@ extension Explanation {
         let drops = absences.flatMap(\.mishaps).filter { $0.reason == .cut }
         guard let drop = drops.earliest else { return "" }
 
+        // With `.fromAll`, a cut names a node only if it separates that node from all others.
         let cutsOfLink = journey.faults.blockedPeriods(
             from: drop.carrier.source, to: drop.carrier.destination, isolation: .fromAll)
         guard let cut = cutsOfLink.last(where: { $0.period.start <= drop.at }) else { return "" }

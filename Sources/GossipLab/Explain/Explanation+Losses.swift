@@ -7,8 +7,10 @@ import Text
 ///     forgotten    n3 forgot it when it crashed at 2.000 s
 ///     n19          no message that carried it arrived: n24>n19 cut at 1.657 s
 ///
-/// A *mishap* is a dropped message to a node that lacked the value. An *exchange* is a repair such
-/// as anti-entropy, as opposed to the *dissemination* of new values.
+/// `journey` is the record of the value. In it, a *carrier* is a message with the value, a
+/// *learning* is a node getting the value, and a *mishap* is a dropped message to a node that
+/// lacked it. An *exchange* is a repair such as anti-entropy, as opposed to the *dissemination* of
+/// new values.
 extension Explanation {
     /// The most dropped messages that a line lists for all nodes, and for one node.
     private static let maxListedDrops = 4
@@ -165,6 +167,7 @@ extension Explanation {
 
     /// The nodes that are down at the end of a simulated run that is judged by its live nodes.
     var excusedNodes: NodeSet {
+        // Only runs of real nodes record their last reads.
         let isSimulated = lastReads == nil
         return scenario.convergesOnLiveNodes && isSimulated ? journey.outages.downNodes : NodeSet()
     }

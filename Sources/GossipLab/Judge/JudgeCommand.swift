@@ -9,7 +9,8 @@ import Workloads
 /// `gossip-lab judge`: judges histories that were recorded elsewhere.
 ///
 /// A *history* lists the operations of clients with their outcomes, and its *workload*, such as
-/// `lin-kv`, decides which rules apply. The path leads to one of three inputs, tried in this order:
+/// `lin-kv`, decides which rules apply. Transactions are judged by consistency *models*, such as
+/// `serializable`. The path leads to one of three inputs, tried in this order:
 ///
 /// 1. The log of a run of `gossip-lab test`: `judgeTestLog`.
 /// 2. A file with a history in each line: `judgeEachLine`.
@@ -96,6 +97,7 @@ struct JudgeCommand: ParsableCommand {
         if let status = try judgeTestLog(models: models) { throw ExitCode(status) }
 
         var file = try HistoryFile(path: path)
+        // An unfinished run gets no verdict, but its keys can still be explained.
         if explain == nil, file.hasUnfinishedLog { try refuseUnfinished(file.path) }
 
         let validity: Validity
@@ -183,9 +185,9 @@ struct JudgeCommand: ParsableCommand {
         }
         try checkOptions(for: workload)
 
-        let recorded = try models == nil ? recordedModels(besideHistoryAt: path) : nil
+        let choice = try chooseModels(requested: models, forHistoryAt: path)
         var options = WorkloadOptions()
-        setRules(of: &options, models: models ?? recorded)
+        setRules(of: &options, models: choice.models)
 
         let check = HistoryCheck(workload: workload, options: options, explaining: explain)
         let isFinished = try file.readOperations(check.add) && !file.hasUnfinishedLog
@@ -197,10 +199,7 @@ struct JudgeCommand: ParsableCommand {
             if !isFinished { throw Self.noVerdict }
         } else {
             if !isFinished { try refuseUnfinished(path) }
-            // The report says where the models come from, unless the user has named them.
-            let fallbackSource = recorded == nil ? "the default" : RecordedCommand.logFileName
-            let modelSource = models == nil ? fallbackSource : nil
-            try format.write(check.text(modelSource: modelSource), check.json)
+            try format.write(check.text(modelSource: choice.source), check.json)
         }
         return check.verdict.validity
     }
@@ -220,6 +219,25 @@ struct JudgeCommand: ParsableCommand {
     }
 
     // MARK: The rules
+
+    /// The models by which a history is judged.
+    private struct ModelChoice {
+        /// Nil for the default.
+        let models: [ConsistencyModel]?
+        /// Their origin, for the report; nil if the user has named them.
+        let source: String?
+    }
+
+    /// Chooses the `requested` models, or else those of the run's command, or else the default.
+    private func chooseModels(requested: [ConsistencyModel]?, forHistoryAt path: String) throws
+        -> ModelChoice
+    {
+        if let requested { return ModelChoice(models: requested, source: nil) }
+        if let recorded = try recordedModels(besideHistoryAt: path) {
+            return ModelChoice(models: recorded, source: RecordedCommand.logFileName)
+        }
+        return ModelChoice(models: nil, source: "the default")
+    }
 
     /// Returns the models after `--consistency-models`; nil if the option is not given.
     private func requestedModels() throws -> [ConsistencyModel]? {
@@ -259,22 +277,28 @@ struct JudgeCommand: ParsableCommand {
 
     /// Throws if an option about registers does not apply to the workload.
     private func checkOptions(for workload: any MaelstromWorkload) throws {
-        /// Returns the names of the workloads that have `option`; nil if `workload` has it.
-        func otherWorkloads(with option: WorkloadOption) -> String? {
-            let supporting = Workloads.all.filter { $0.supportedOptions.contains(option) }
-            let names = supporting.map { $0.name }
-            return names.contains(workload.name) ? nil : names.sorted().joined(separator: " and ")
+        func workloadNames(with option: WorkloadOption) -> [String] {
+            Workloads.all.filter { $0.supportedOptions.contains(option) }.map { $0.name }
+        }
+        func workloadLacks(_ option: WorkloadOption) -> Bool {
+            !workloadNames(with: option).contains(workload.name)
+        }
+        func listOfWorkloads(with option: WorkloadOption) -> String {
+            workloadNames(with: option).sorted().joined(separator: " and ")
         }
 
         let asksForKeyOrder = linearizableKeys || sequentialKeys
-        if asksForKeyOrder, let others = otherWorkloads(with: .keyOrder) {
+        if asksForKeyOrder, workloadLacks(.keyOrder) {
             let option = linearizableKeys ? "--linearizable-keys" : "--sequential-keys"
+            let others = listOfWorkloads(with: .keyOrder)
             throw InputFailure("'\(option)' is for \(others), and not for \(workload.name).")
         }
-        if initialValue != nil, let others = otherWorkloads(with: .initialValue) {
+        if initialValue != nil, workloadLacks(.initialValue) {
+            let others = listOfWorkloads(with: .initialValue)
             throw InputFailure("'--initial-value' is for \(others).")
         }
-        if initialValue == "any", let others = otherWorkloads(with: .anyInitialValue) {
+        if initialValue == "any", workloadLacks(.anyInitialValue) {
+            let others = listOfWorkloads(with: .anyInitialValue)
             throw InputFailure("'--initial-value any' is for \(others): give a value.")
         }
     }

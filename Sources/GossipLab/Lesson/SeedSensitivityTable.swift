@@ -66,12 +66,14 @@ struct SeedSensitivityTable {
         let shareWidth = "     \(seedCount) of \(seedCount)".count
         let (low, high) = boundTexts(of: claim)
 
-        // A number is never wrong, so its line has only the range of its values.
+        // A number is never wrong, so its line has no share of seeds in front. It has only the
+        // range of its values, such as `13 to 39` or `always 25`.
         if claim.kind == .number {
             let values = low == high ? "always \(low)" : "\(low) to \(high)"
             let hasGaps = claim.passingSeedCount < seedCount
             let gaps = hasGaps ? "; it has a value with \(share) seeds" : ""
-            return "\("".rightAligned(to: shareWidth))  \(claim.text): \(values)\(gaps)"
+            let indent = String(repeating: " ", count: shareWidth)
+            return "\(indent)  \(claim.text): \(values)\(gaps)"
         }
 
         var line = share.rightAligned(to: shareWidth)

@@ -15,7 +15,9 @@ extension RaceReport {
     /// It names the contender that wins all its pairs, or else those that lose none.
     static func winnerText(ofPairs pairs: [RaceReport]) -> String {
         let first = pairs[0]
-        guard !first.heats.isEmpty, first.a.scenario.hasClients else { return first.verdictText }
+        // If there is nothing to judge, the verdict on the first pair says why.
+        let canBeJudged = !first.heats.isEmpty && first.a.scenario.hasClients
+        guard canBeJudged else { return first.verdictText }
         if pairs.allSatisfy({ $0.verdict.validSideCount == 0 }) {
             return "no contender is valid in all runs."
         }
@@ -51,20 +53,28 @@ extension RaceReport {
         guard a.scenario.hasClients else {
             return "none: without clients, only the table compares them."
         }
+
         let verdict = verdict
         let areAllRunsValid = verdict.validSideCount == 2
 
-        // A side may have saved time and messages merely by leaving nodes out.
-        let mayMissNodes = !areAllRunsValid || endsEarly
-        if mayMissNodes, let side = sideWithLowerReach {
-            let opening = areAllRunsValid ? "on average" : "\(validityText) On average"
-            return "\(opening), \(unequalReachText(lowerSide: side))\(repairText)"
+        // In runs that are invalid or end early, a side may have saved time and messages merely by
+        // leaving nodes out. Cost and speed are then not compared.
+        guard areAllRunsValid else {
+            if let side = sideWithLowerReach {
+                return
+                    "\(validityText) On average, \(unequalReachText(lowerSide: side))\(repairText)"
+            }
+            let comparisonText = advantagesText(in: verdict, declaresWinner: false) ?? tieText
+            return "\(validityText) Otherwise, \(comparisonText)\(repairText)"
+        }
+        if endsEarly, let side = sideWithLowerReach {
+            return "on average, \(unequalReachText(lowerSide: side))\(repairText)"
         }
 
-        let canWin = areAllRunsValid && verdict.areLatenciesKnown
+        // Fewer messages alone do not win a race.
+        let canWin = verdict.areLatenciesKnown
         let comparisonText = advantagesText(in: verdict, declaresWinner: canWin) ?? tieText
-        let opening = areAllRunsValid ? "" : "\(validityText) Otherwise, "
-        return opening + comparisonText + repairText
+        return comparisonText + repairText
     }
 
     /// True if the script of a scenario has ended any run before it could be judged.
@@ -131,6 +141,7 @@ extension RaceReport {
             ? "no run of both has a latency to compare"
             : "no significant difference in \(speedName)"
 
+        // The verdict knows which side is better, and joins the phrases that apply.
         let advantages = verdict.text(
             names: [a.name, b.name], verb: declaresWinner ? "wins" : nil,
             cost: (better: cheaper, equal: sameCost),

@@ -9,7 +9,8 @@ import Formats
 extension CombinationNames {
     struct VariedOption {
         let name: String
-        /// The values in all combinations, with `.absent` if the option is inactive in some.
+        /// The values in all combinations, with `.absent` if the option is *inactive* in some: it
+        /// has no effect there, like a gossip interval without anti-entropy.
         let values: Set<SettingValue>
 
         var isNumeric: Bool { values.allSatisfy { $0.numericValue != nil || $0 == .absent } }
@@ -26,8 +27,8 @@ extension CombinationNames {
         // An option does not count as varied just because it is inactive in some combinations,
         // unless the other options cannot tell all combinations apart.
         let essential = differing.filter { values[$0].subtracting([.absent]).count > 1 }
-        let areEssentialEnough = table.distinctCount(of: essential) == combinationCount
-        let indices = areEssentialEnough ? essential : differing
+        let essentialTellAllApart = table.distinctCount(of: essential) == combinationCount
+        let indices = essentialTellAllApart ? essential : differing
 
         return indices.filter { !onlyFollowsLeader(optionAt: $0, in: table) }
             .map { VariedOption(name: table.optionNames[$0], values: values[$0]) }
@@ -42,8 +43,9 @@ extension CombinationNames {
         return table.distinctCount(of: [leader, index]) <= table.distinctCount(of: [leader])
     }
 
-    /// Returns the presets that name the combinations, by scenarios with seed 0; empty unless each
-    /// combination has a preset, and at least two presets differ.
+    /// Returns the name of each combination's preset; empty unless each combination has one, and at
+    /// least two differ. A key is a scenario with its seed set to 0. `variedCount` is the number of
+    /// varied options.
     static func presets(in report: SweepReport, variedCount: Int) -> [Scenario: String] {
         let scenarios = report.combinations.map { $0.scenario.seeded(0) }
         func canNameCombinations(_ presets: [Scenario: String]) -> Bool {
@@ -52,6 +54,8 @@ extension CombinationNames {
         }
 
         if canNameCombinations(report.chosenPresets) { return report.chosenPresets }
+
+        // A single varied option is enough to name the combinations.
         guard variedCount > 1 else { return [:] }
 
         // Stored runs do not always name a preset, but their combinations may all equal presets.
@@ -125,13 +129,18 @@ extension CombinationNames {
         return candidates.max { $0.values.count < $1.values.count }?.name
     }
 
-    /// Returns the `numeric` options along which lines may run. On chosen axes, an option on an
-    /// axis comes first, and a condition last.
+    /// Returns the `numeric` options along which lines may run, by the first rule that gives any.
+    /// `axes` are the chart's x and y if the user has chosen them; otherwise only rule 3 applies.
+    ///
+    /// 1. The options that are on an axis.
+    /// 2. Those that are not *conditions*, which make the task harder or easier, like `node-count`.
+    /// 3. All of them.
     private static func lineCandidates(among numeric: [VariedOption], on axes: SweepReport.Axes?)
         -> [VariedOption]
     {
         guard let axes else { return numeric }
 
+        // An axis shows either a measurement or a setting, whose name is like `--batch-interval`.
         let axisOptions = [axes.x, axes.y].filter { $0.metric.subject == .settings }
             .map { String($0.metric.name.trimmingPrefix("--")) }
         let onAxes = numeric.filter { axisOptions.contains($0.name) }

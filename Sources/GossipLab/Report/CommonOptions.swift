@@ -31,7 +31,8 @@ struct CommonOptions {
         }
 
         let baseline = Self.baseline(for: report, beginningWith: first)
-        // Extra options are not in the table of settings, such as those of a protocol file.
+        // The shared options have the same value everywhere, so the first scenario stands for all.
+        // Its *extra* options, such as those of a protocol file, are not in the table of settings.
         let extraNames = [first].extraOptionNames
         let actualOptions = first.reportedOptions(adding: extraNames)
         let defaultOptions = baseline.scenario.reportedOptions(adding: extraNames)
@@ -57,15 +58,17 @@ struct CommonOptions {
     {
         var baseline = Baseline()
 
-        // Runs that end once the gossip has converged are compared with the preset `epidemic`.
+        // Runs that end once the gossip has converged are compared with the preset `epidemic`,
+        // whatever their protocols are.
         if report.endsAtConvergence {
             baseline.scenario = NamedScenario.epidemic.scenario
             baseline.shorthands = [Option(name: "preset", value: "epidemic")]
             baseline.basicNames = ["node-count", "topology", "gossip-mode"]
         }
 
-        // Textbook gossip, such as `push-pull`, is one name for several options. In an epidemic
-        // sweep, `gossip-mode` already tells the kind of gossip.
+        // Textbook gossip, such as `push-pull`, is one name for several options. The name is not
+        // needed if the sweep `isEpidemic`: its runs end at convergence and also spread values by
+        // gossip alone, so that `gossip-mode` already tells the kind of gossip.
         if !report.isEpidemic, let gossipName = first.textbookGossipName {
             baseline.scenario = baseline.scenario.adoptingProtocol(called: gossipName)
             if report.combinations.allSatisfy({ $0.scenario.protocolName == gossipName }) {
@@ -76,7 +79,8 @@ struct CommonOptions {
         // A rule for spreading values may bring its own defaults: GossipSub turns anti-entropy off.
         // A report on the latency and cost per delivery lists the rule in place of them.
         let ruleName = first.broadcastProtocol.rule.name
-        if report.isAboutDeliveries, first.broadcastProtocol.traits.tuning.hasOwnDefaults,
+        let hasOwnDefaults = first.broadcastProtocol.traits.tuning.hasOwnDefaults
+        if report.isAboutDeliveries, hasOwnDefaults,
             let rule = DisseminationRule.all.first(where: { $0.name == ruleName })
         {
             baseline.scenario.broadcastProtocol.switchRule(rule)

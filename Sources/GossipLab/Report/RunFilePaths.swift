@@ -36,14 +36,14 @@ struct RunFilePaths {
     /// The start that all paths share, up to its last `/`, `-` or `_`. A file with this start
     /// probably matches the pattern that the user has typed.
     var stem: String {
-        var shared = all[0]
-        for path in all {
-            let equalPairs = zip(shared, path).prefix(while: ==)
-            shared = String(equalPairs.map { character, _ in character })
-        }
-
+        let shared = all.reduce(all[0], Self.commonPrefix)
         guard let separator = shared.lastIndex(where: "/-_".contains) else { return "" }
         return String(shared[...separator])
+    }
+
+    private static func commonPrefix(_ first: String, _ second: String) -> String {
+        let equalPairs = zip(first, second).prefix(while: ==)
+        return String(equalPairs.map { character, _ in character })
     }
 
     /// A pattern for the shell that matches exactly the files, such as `shard-*.ndjson` or else

@@ -112,20 +112,24 @@ struct RunCommand: ParsableCommand {
     /// Prints the line of `job`, and succeeds even if the run is invalid. The warnings about the
     /// scenario are left out, because they have come with the list of jobs.
     private func runJob(_ job: SweepJob) throws {
-        let line = ProgressLine()
-        let report = RunResults(running: request.scenario, hasDetails: false, showing: line).report
-        let json = try job.line(measuring: report) { line.update { "measuring the metrics" } }
-        line.clear()
+        let progressLine = ProgressLine()
+        let report = RunResults(running: request.scenario, hasDetails: false, showing: progressLine)
+            .report
+        let json = try job.line(measuring: report) {
+            progressLine.update { "measuring the metrics" }
+        }
+        progressLine.clear()
 
         guard !report.isInterrupted, let json else { throw ExitCode.interrupted }
         try StandardOutput.writeJSON(json.description)
     }
 
     private func runOnce(_ request: RunRequest) throws {
-        let line = ProgressLine()
-        let results = RunResults(running: request.scenario, hasDetails: !asSweep, showing: line)
+        let progressLine = ProgressLine()
+        let results = RunResults(
+            running: request.scenario, hasDetails: !asSweep, showing: progressLine)
         let report = results.report
-        line.clear()
+        progressLine.clear()
 
         // A saved session has the digest of its run, a hash of the events. If another version has
         // saved it, today's digest may differ. The session is then run again, with its commands
@@ -154,13 +158,13 @@ struct RunCommand: ParsableCommand {
     }
 
     private func runSeries(of count: Int) throws {
-        let line = ProgressLine()
+        let progressLine = ProgressLine()
         ProtocolConsole.nameRuns { "seed \($0.seed)" }
         let report = SeriesReport(running: request.scenario, seedCount: count) { progress in
-            line.update { progress().text(totalCount: count) }
+            progressLine.update { progress().text(totalCount: count) }
         }
-        let membership = measureFailureDetection(after: report, showing: line)
-        line.clear()
+        let membership = measureFailureDetection(after: report, showing: progressLine)
+        progressLine.clear()
 
         Scenario.warnAboutUnusedCommands(in: report.outcomes)
         request.printResultWarnings(nil, digest: report.outcomes.first?.digest)
@@ -176,7 +180,7 @@ struct RunCommand: ParsableCommand {
     /// Runs the seeds of `series` again to follow the failure detector; nil if the scenario has no
     /// failure detector, or if the series was interrupted.
     private func measureFailureDetection(
-        after series: SeriesReport, showing line: ProgressLine
+        after series: SeriesReport, showing progressLine: ProgressLine
     ) -> MembershipSeries? {
         guard series.scenario.detectsFailures, !series.isPartial else { return nil }
 
@@ -184,7 +188,7 @@ struct RunCommand: ParsableCommand {
         let scenario = series.scenario.forFailureDetection(endsEarly: endsEarly)
         let count = series.requestedCount
         return MembershipSeries(of: scenario, seedCount: count) { finishedCount in
-            line.update { "failure detection: \(finishedCount) of \(count) runs" }
+            progressLine.update { "failure detection: \(finishedCount) of \(count) runs" }
         }
     }
 }

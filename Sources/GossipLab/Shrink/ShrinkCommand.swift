@@ -70,7 +70,9 @@ struct ShrinkCommand: ParsableCommand {
         guard let word = log, word != "-" else { return }
 
         let mayBeLog = LineFile.exists(at: word) && !BareWord.isProtocolFile(word)
-        guard !mayBeLog, let option = BareWord.option(for: word) else { return }
+        if mayBeLog { return }
+
+        guard let option = BareWord.option(for: word) else { return }
         try options.addBareWord(option, word)
         log = nil
     }
@@ -155,7 +157,8 @@ struct ShrinkCommand: ParsableCommand {
         }
         guard let head = try? JSONValue(parsing: first.bytes[...]), TestRecord.Reader.canRead(head)
         else {
-            // The log may have been cut off within its first line, even within these bytes.
+            // The log may have been cut off within its first line, even within `{"trace":`. So
+            // `zip` compares only as many bytes as both have.
             let beginsLikeLog = zip(first.bytes, #"{"trace":"#.utf8).allSatisfy { $0 == $1 }
             if beginsLikeLog && first.end == .endOfFile { throw TestShrinker.cutOffLog(in: path) }
             throw InputFailure("'\(path)' is not the log of a run of 'gossip-lab test'.")

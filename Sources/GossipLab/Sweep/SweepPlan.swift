@@ -5,12 +5,14 @@ import Search
 
 /// The runs of a sweep: every combination of the values of its options, each with every seed.
 ///
-/// `--topology grid,heap --batch-interval 0ms,100ms --runs 3` has 4 combinations and 12 runs. Any
-/// option can be varied, because the values go through the same parser as those of `run`.
+/// `--topology grid,heap --batch-interval 0ms,100ms --runs 3` has 4 combinations and 12 runs. An
+/// option with its values is an *axis*. Any option can be varied, because the values go through the
+/// same parser as those of `run`.
 ///
-/// A sweep that an earlier release has begun continues with the behaviour of that release, its
-/// `legacyModels`. Most models have a flag that selects them, such as `--legacy-memberlist`. The
-/// plan keeps its arguments so that it can be made again with such models.
+/// A *model* is one way in which earlier releases simulated differently, such as memberlist sending
+/// values to nodes that were declared dead. Most have a flag that selects them, here
+/// `--legacy-memberlist`. A sweep that such a release has begun continues with its models, so the
+/// plan keeps its arguments, to be made again with them.
 struct SweepPlan {
     private static let defaultSeedCount = 10
 
@@ -35,9 +37,10 @@ struct SweepPlan {
     let givenSettings: GivenSettings
     /// The warnings about options without an effect in any combination, and about ambiguous values.
     let warnings: [String]
-    /// The presets that were named, by the combinations with seed 0.
+    /// The name of the preset, if any, that was given for each combination. A key is a combination
+    /// whose seed is set to 0, so that the runs with all seeds share it.
     private(set) var presets: [Scenario: String] = [:]
-    /// The challenges that were named, by the combinations with seed 0.
+    /// The challenge, if any, that was given for each combination, with the keys of `presets`.
     private(set) var challenges: [Scenario: BroadcastChallenge] = [:]
 
     private let arguments: [String]
@@ -69,7 +72,8 @@ struct SweepPlan {
         try Self.checkRunCount(of: axes, seedCount: allSeeds.count)
 
         // 2. The combinations, each as its run with the first seed. Under an earlier model, values
-        // that differ today may give the same run.
+        // that differ today may give the same run. `space` sets `skipsInactive` for a combination
+        // in which an option has no effect, like a gossip interval without anti-entropy.
         let space = try ParameterSpace(axes)
         let found = try space.combinations(mayRepeat: !models.isEmpty) { settings, skipsInactive in
             try settings.firstRun(
@@ -175,8 +179,8 @@ struct SweepPlan {
         if let seedCount { allArguments += ["--runs", String(seedCount)] }
         if let commands { allArguments += ["--do", commands] }
 
-        // A report cannot tell which runs are missing from a file with runs in a legacy form.
-        // In an outline, a count of 0 means "unknown".
+        // If stored runs have other flags than the combinations, a report cannot tell which runs
+        // are missing. In an outline, a count of 0 means "unknown".
         let combinationCount = hasRunsInLegacyForm ? 0 : combinations.count
         return SweepOutline(
             id: SweepOutline.id(of: combinations), combinationCount: combinationCount,
@@ -203,8 +207,9 @@ struct SweepPlan {
             return self
         }
 
-        // A stored sweep is this sweep if the models of its first combination give us its ID.
-        // `.current` limits the models to those that a run of any release may have.
+        // The ID of a sweep depends on its combinations, and so on its models. Try the models of
+        // each stored sweep's first combination, until the IDs are equal. With `.current` as the
+        // release, no model is tried that only the files of old releases can have.
         for sweep in collection.namedSweeps {
             guard let firstIndex = sweep.combinationIndices.min() else { continue }
             let stored = collection.combinations[firstIndex]

@@ -34,7 +34,8 @@ extension Fact {
         for outcome in MessageOutcome.allCases {
             let sum = runs.map { $0.amount(of: outcome) }.reduce(0, +)
             guard sum > 0 else { continue }
-            let mean = (sum / Double(runs.count)).fixedOrBound(isPerOperation ? 2 : 0)
+            let decimalCount = isPerOperation ? 2 : 0
+            let mean = (sum / Double(runs.count)).fixedOrBound(decimalCount)
             terms.append("\(mean) \(outcome.rawValue)".nonBreaking)
         }
         guard !terms.isEmpty else { return nil }

@@ -11,13 +11,14 @@ import Maelstrom
 extension Session {
     /// Creates the session that the dashboard exported as `json`, and runs it again.
     ///
-    /// `text` is the whole file. Throws an error about the first line that differs from a new
-    /// export.
+    /// `contents` is the whole `file`, read as one long line. Throws an error about the first line
+    /// that differs from a new export.
     init(
-        _ json: JSONValue, replaying text: LineReader.Line, of file: borrowing NumberedLines,
+        _ json: JSONValue, replaying contents: LineReader.Line, of file: borrowing NumberedLines,
         protocolFiles: [ProtocolFile] = []
     ) throws(InputFailure) {
         let advice = "export the session again with gossip-tui"
+        // The version that wrote the file.
         let origin: Provenance
         do {
             origin = try Provenance(of: json)
@@ -28,19 +29,23 @@ extension Session {
             throw InputFailure("'\(file.path)': \(error): \(advice).")
         }
 
-        // `origin` is the version that wrote the file. It may have written other JSON members, and
-        // may explain a difference.
-        let expected = origin.comparableJSON(from: newExport(like: json), like: text.text)
+        // Another version may have written other JSON members, so the new export is reshaped to
+        // have those of the file.
+        let storedText = contents.text
+        let expected = origin.comparableJSON(from: newExport(like: json), like: storedText)
+
+        // If the texts differ, the error says whether that version is the likely cause.
         let cause = origin.mismatchCause(in: scenario, commands: entries.map(\.liveCommand))
+        let firstLineNumber = 1
         try file.check(
-            text.text, from: 1, is: expected.prettyDescription, cause: cause?.reason,
+            storedText, from: firstLineNumber, is: expected.prettyDescription, cause: cause?.reason,
             advice: cause?.advice ?? advice)
     }
 
     /// Runs the session again, and returns its export, with the optional details that `stored` has.
     private func newExport(like stored: JSONValue) -> JSONValue {
-        // `history` runs the session to its end, as a `RunHistory`. Other subcommands run a session
-        // as a `Script`, so a replay checks one of these runners against the other.
+        // Reading `history` runs the session to its end, as the dashboard does. Other subcommands
+        // turn a session's commands into a script, so a replay checks one way against the other.
         let run = history.run
 
         // The end and the digest come from the new run, and the rest from the stored session.

@@ -44,6 +44,7 @@ struct TraceCommand: ParsableCommand {
     @OptionGroup(title: "Scenario")
     var options: ScenarioOptions
 
+    /// The options, such as `--do`, that repeat a session: a run with the user's commands.
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 

@@ -24,7 +24,7 @@ struct TraceFile: ~Copyable {
     private static let malformedFileAdvice = "give the file as 'gossip-lab trace' wrote it"
 
     let scenario: Scenario
-    /// The program that wrote the trace.
+    /// The version and the engine that wrote the trace; `.current` if they are this program's.
     let origin: Provenance
     /// The advice for a wrong file, unless `mismatchCause` has a better one: the command that
     /// writes it again or, for an engine with other events, the version that repeats it.
@@ -35,10 +35,14 @@ struct TraceFile: ~Copyable {
     /// The likely cause of a difference from the new run, with advice; nil if none is known.
     private var mismatchCause: MismatchCause?
 
-    /// False if a new run could differ from what the file says, or would need a protocol file.
+    /// True if `verify` can be used, by the first rule that applies:
     ///
-    /// If the protocol was corrected after the trace was written, most of its runs are still
-    /// unchanged. Such a trace is therefore verified in a pass of its own, unless it is in a pipe.
+    /// 1. The engine that wrote the trace gave other runs, or a protocol file is needed: false.
+    /// 2. The protocol has not been corrected since the trace was written: true.
+    /// 3. The file cannot be read twice, like a pipe: false.
+    /// 4. Most runs are unchanged by a correction, so try it: true if a new run matches the file.
+    ///
+    /// The last case is slow, because it runs the whole scenario.
     var canBeRepeated: Bool {
         guard origin.engineMismatchCause == nil, scenario.protocolFile == nil else { return false }
 
@@ -74,7 +78,8 @@ struct TraceFile: ~Copyable {
         let rewriteAdvice = "write the trace again with '\(command)'"
 
         // The head is verified like any other line: it must be what `trace` writes for the scenario
-        // that was parsed from it.
+        // that was parsed from it. Another version may have written other members, so the new head
+        // is first reshaped to have those of the file.
         let newHead = Array(NDJSONTrace(head.scenario, python: head.python).header.utf8)
         let expected = origin.comparableLine(from: newHead, like: first, except: origin.ignoredKeys)
         try lines.check(first, is: expected, advice: rewriteAdvice)
@@ -156,6 +161,7 @@ struct TraceFile: ~Copyable {
 
         try checkNext(is: Array(encoder.footer(of: run).utf8), except: origin.ignoredKeys)
 
+        // Any further line is a mistake, so none of its bytes are needed.
         let hasExtraLine = try lines.next(maxLength: 0) != nil
         if hasExtraLine {
             throw lines.failure(
@@ -197,6 +203,7 @@ struct TraceFile: ~Copyable {
             throw missingEnd(advice: generalAdvice)
         }
 
+        // A line of another version is compared only in the members that it has.
         let expected =
             isCurrent
             ? newLine : origin.comparableLine(from: newLine, like: line, except: exceptions)
