@@ -77,7 +77,8 @@ struct PeriodSearch {
             candidates[index].hasUnknownPeriods && candidates[index].badCost < lowestCost
         }
 
-        // A dominated candidate waits, because the misses of the other may save it some runs.
+        // A candidate waits while an open one *dominates* it by sending more, as a fan-out of 4
+        // does against 3. The misses of that one may save it some runs.
         return openIndices.filter { index in
             !openIndices.contains { other in dominates(candidates[other], candidates[index]) }
         }
