@@ -42,7 +42,8 @@ extension EDNReader {
         word.first == UInt8(ascii: ":") && entryTypes.contains { $0.elementsEqual(word) }
     }
 
-    /// Reads the whole text as one entry, such as `3 :info :write 2 :net-timeout`.
+    /// Reads the whole text as one entry, such as `3 :info :write 2 :net-timeout`. Returns nil if
+    /// its values do not make an entry.
     private mutating func readTableRow(
         at index: Int
     ) throws(HistoryError) -> HistoryEntryPairer.Entry? {

@@ -37,6 +37,7 @@ struct EDNReader {
             position += 1
             if bytes[position] == UInt8(ascii: "{") { return .array(try readList()) }
             if bytes[position] == UInt8(ascii: "\"") { return .string(try readString()) }
+            // Skip the second `#` of `##Inf`.
             position += 1
             return readWord()
         default: return readWord()
@@ -68,6 +69,7 @@ struct EDNReader {
                 position += 1
                 try skipValue()
             } else if byte == UInt8(ascii: "#"), try isAtTag() {
+                // Skip the tag.
                 _ = readWord()
             } else {
                 return byte

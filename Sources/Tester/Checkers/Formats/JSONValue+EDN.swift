@@ -37,6 +37,7 @@ extension JSONValue {
         (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
     }
 
+    /// Returns the text for the inside of a string literal. A scalar whose escape is nil is kept.
     private static func escaped(_ text: String) -> String {
         text.escaping { scalar in
             switch scalar {

@@ -36,8 +36,8 @@ struct DependencyGraph {
         let source: Int32
         let target: Int32
         let kind: Kinds
-        /// The version that was written or read; `noVersion` for an ordering edge, and for an edge
-        /// to an auxiliary node.
+        /// The *version*, one value of one key, that was written or read; `noVersion` for an
+        /// ordering edge, and for an edge to an auxiliary node.
         let version: Int32
     }
 
@@ -62,8 +62,9 @@ struct DependencyGraph {
         edges.reserveCapacity(transactionCount * 4)
     }
 
-    /// Adds an edge. Of the edges from a transaction to itself, only a register's `writeRead` is
-    /// kept, in `loops`.
+    /// Adds an edge. One from a transaction to itself never enters `edges`, and is ignored without
+    /// registers. With registers, a `writeRead` is kept in `loops`: the transaction has read a
+    /// value that it wrote only later.
     mutating func add(
         _ kind: Kinds, from source: Int32, to target: Int32, version: Int32 = Edge.noVersion
     ) {
@@ -120,7 +121,14 @@ struct DependencyGraph {
     /// Connects the groups through two chains of auxiliary nodes.
     ///
     /// A source that is also a target must reach every target but itself. It gets an edge to the
-    /// chain of the targets before it, and another to the chain of the targets after it.
+    /// chain of the targets before it, and another to the chain of the targets after it. For
+    /// the targets A, B, C and D, the source C gets edges to p1 and s0, and a source E only to p3:
+    ///
+    ///     p0 ◀─ p1 ◀─ p2 ◀─ p3     the prefix nodes
+    ///     ▼     ▼     ▼     ▼
+    ///     A     B     C     D
+    ///     ▲     ▲     ▲     ▲
+    ///     s3 ─▶ s2 ─▶ s1 ─▶ s0     the suffix nodes
     private mutating func connectThroughChains(
         _ kind: Kinds, from sources: [Int32], to targets: [Write]
     ) {
@@ -146,6 +154,7 @@ struct DependencyGraph {
             let countAfter = targets.count - 1 - span.last
             if countBefore > 0 { add(kind, from: source, to: prefixNodes[countBefore - 1]) }
             if countAfter > 0 { add(kind, from: source, to: suffixNodes[countAfter - 1]) }
+            // A source may be a target several times. The chains miss the targets in between.
             for target in targets[span.first...span.last] {
                 add(kind, from: source, to: target.transaction, version: target.version)
             }
@@ -180,28 +189,30 @@ struct DependencyGraph {
     /// form a timeline: a completion leads into the timeline, and the timeline leads to each later
     /// invocation.
     mutating func addRealtime(_ events: [Event]) {
+        // The newest node of the timeline, and whether it already leads to an invocation.
         var timelineEnd: Int32?
-        var hasInvocationAfterEnd = false
+        var endLeadsToInvocation = false
         for event in events {
             guard event.isCompletion else {
                 if let timelineEnd {
                     addContinuation(from: timelineEnd, to: event.transaction)
-                    hasInvocationAfterEnd = true
+                    endLeadsToInvocation = true
                     orderingKinds.formUnion(.realtime)
                 }
                 continue
             }
 
-            // Completions without an invocation between them share a node.
+            // Completions without an invocation between them share a node. After an invocation, a
+            // completion needs a new node, or it would seem to precede that invocation.
             let node: Int32
-            if let timelineEnd, !hasInvocationAfterEnd {
+            if let timelineEnd, !endLeadsToInvocation {
                 node = timelineEnd
             } else {
                 node = addAuxiliaryNode()
                 if let timelineEnd { addContinuation(from: timelineEnd, to: node) }
             }
             timelineEnd = node
-            hasInvocationAfterEnd = false
+            endLeadsToInvocation = false
 
             let edge = Edge(
                 source: event.transaction, target: node, kind: .realtime, version: Edge.noVersion)

@@ -3,6 +3,9 @@
 /// A line of *evidence* says what one transaction did, such as `read 3, then wrote 4 in key 1`.
 /// A *step* is one read or write of a transaction, and a *version* is one value of one key.
 /// Transactions, keys and versions are passed as their numbers in the log.
+///
+/// A key holds a register or a list. A step that read a list has no `version`. It has a range,
+/// `step.elements`, in the log's array `elements`, which stores the versions of all such lists.
 extension TransactionLog {
     /// The most steps that one line shows.
     private static var maxShownStepCount: Int { 5 }
@@ -32,13 +35,16 @@ extension TransactionLog {
     /// Returns a line on a contradiction within one transaction: a read, and the step on its key
     /// that it contradicts, as in `wrote 4, then read 3 in key 1`.
     func internalEvidence(_ read: Step, in transaction: Int32) -> Evidence {
-        func matchesRead(_ step: Step) -> Bool {
+        /// Returns true if `step` has the same value, or the same list, as `read`.
+        func hasValueOfRead(_ step: Step) -> Bool {
             step.version == read.version && step.elements == read.elements
         }
 
         let accesses = steps(of: transaction).filter { $0.key == read.key }
+        // `read` does not know its position, so look for the first read of that value that follows
+        // a step with another value.
         for (previous, step) in zip(accesses, accesses.dropFirst()) {
-            guard step.isRead, matchesRead(step), !matchesRead(previous) else { continue }
+            guard step.isRead, hasValueOfRead(step), !hasValueOfRead(previous) else { continue }
             return evidence(
                 in: transaction,
                 "\(text(of: previous)), then \(text(of: step)) in key \(name(ofKey: read.key))")
@@ -168,6 +174,7 @@ extension TransactionLog {
                 if !step.isRead {
                     writtenKeys.insert(step.key)
                 } else if step.hasVersion || step.elements != nil {
+                    // The read returned a value or a list.
                     return false
                 } else if writtenKeys.contains(step.key) {
                     readsOwnWrite = true

@@ -3,7 +3,8 @@ import Engine
 /// The values that one node has exchanged with one peer, as that node sees them.
 ///
 /// `TrafficAudit` asks it why a message may be redundant. If the node learned 7 from the peer and
-/// now sends 7 to it, that message is *sent back*, and another message with 7 is a *retry*.
+/// now sends 7 to it, that message is *sent back*, and another message with 7 is a *retry*. If it
+/// learned 7 elsewhere, and the peer already has it, the first message took a *second path*.
 ///
 /// A node sends values in three ways: in a reply, in a *whole set*, which repeats about all that it
 /// holds, or else in a *push*.

@@ -96,7 +96,8 @@ extension Diagnosis {
         let duplicates = duplicates
         guard let duplicate = duplicates.first else { return nil }
         guard let clock = IdentifierClock(identifiers), clock.isOnlyChangingPart else { return nil }
-        guard FloatRounding(identifiers) == nil else { return nil }
+        let mayBeRounded = FloatRounding(identifiers) != nil
+        if mayBeRounded { return nil }
 
         let doNodesCollide = duplicates.contains { !$0.isFromOneNode }
         return duplicate.second.call.mistake(
@@ -131,7 +132,8 @@ extension Diagnosis {
         if let clock = IdentifierClock(identifiers) {
             sentences.append("The identifiers contain the time in \(clock.unit.name)s")
         }
-        if FloatRounding(identifiers) != nil {
+        let mayBeRounded = FloatRounding(identifiers) != nil
+        if mayBeRounded {
             sentences.append("All are above 2^53, and are values that a 64-bit float can have")
         }
 

@@ -53,8 +53,10 @@ extension Diagnosis {
                 relevant = bestMessages(among: sent, mentioning: terms) ?? sent
             }
 
+            // The head and the tail may overlap, but the selection holds each message only once.
             let headAndTail = Array(relevant.prefix(headCount) + relevant.suffix(tailCount))
             selection.add(headAndTail)
+
             let shownCount = min(relevant.count, linesPerCall)
             if shownCount < sent.count { selection.isPartial = true }
 

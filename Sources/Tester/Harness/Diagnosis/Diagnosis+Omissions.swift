@@ -31,7 +31,9 @@ extension Diagnosis {
             }
         }
 
-        let arrival = lastStop(among: arrivals, lackingNodes: lackingNodes, sentByNode) ?? addition
+        let arrival =
+            lastStop(among: arrivals, lackingNodes: lackingNodes, sentByNode: sentByNode)
+            ?? addition
         let sent = sentByNode[arrival.destination] ?? []
         return describeReceivers(of: sent, thatOmitted: value, after: arrival)
     }
@@ -93,34 +95,38 @@ extension Diagnosis {
     /// Returns the arrival of a value at the holder where it stopped, by the first rule that
     /// applies:
     ///
-    /// 1. The last holder that should have told a lacking node, preferring a relay.
+    /// 1. The last holder that should have told a lacking node, preferring a relay. If n0 and the
+    ///    lacking n4 both send values to the hub n2, which sends values only to n0, that is n2.
     /// 2. The last relay, if it told several nodes, and none of them passed the value on. These are
-    ///    then taken for leaves, which have nobody to tell.
-    /// 3. The last holder.
+    ///    then taken for leaves, which have nobody to tell. If n0 told n1 and n2, that is n0.
+    /// 3. The last holder. If n0 told only n1, that is n1.
     ///
+    /// An arrival's `destination` is a holder, and its `sender` has told that holder the value.
     /// `sentByNode` has each node's messages with values.
     private func lastStop(
-        among arrivals: [Message], lackingNodes: Set<String>, _ sentByNode: [String: [Message]]
+        among arrivals: [Message], lackingNodes: Set<String>, sentByNode: [String: [Message]]
     ) -> Message? {
         let arrivals = arrivals.sorted { ($0.arrivalOrder ?? 0) < ($1.arrivalOrder ?? 0) }
-        guard let last = arrivals.last else { return nil }
+        guard let lastArrival = arrivals.last else { return nil }
         let relays = Set(arrivals.map(\.sender))
         let receiversByNode = sentByNode.mapValues { Set($0.map(\.destination)) }
 
-        // Rule 1.
-        let atSuspects = arrivals.filter { arrival in
-            shouldHaveTold(anyOf: lackingNodes, holder: arrival.destination, receiversByNode)
+        // 1. A holder that should have told a lacking node.
+        let arrivalsAtSuspects = arrivals.filter { arrival in
+            shouldHaveTold(
+                anyOf: lackingNodes, holder: arrival.destination, receiversByNode: receiversByNode)
         }
-        let atSuspectRelay = atSuspects.last { relays.contains($0.destination) }
-        if let arrival = atSuspectRelay ?? atSuspects.last { return arrival }
+        let arrivalAtRelay = arrivalsAtSuspects.last { relays.contains($0.destination) }
+        if let arrival = arrivalAtRelay ?? arrivalsAtSuspects.last { return arrival }
 
-        // Rule 2.
-        let lastRelay = last.sender
+        // 2. A relay that told only leaves.
+        let lastRelay = lastArrival.sender
         let toldNodes = arrivals.filter { $0.sender == lastRelay }.map(\.destination)
         let areLeaves = toldNodes.count > 1 && relays.isDisjoint(with: toldNodes)
         if areLeaves { return arrivals.first { $0.destination == lastRelay } }
 
-        return last
+        // 3. The last holder.
+        return lastArrival
     }
 
     /// Returns true if one of the `lackingNodes` sends values to `holder`, and `holder` exchanges
@@ -129,7 +135,7 @@ extension Diagnosis {
     ///
     /// `receiversByNode` has the nodes to which each node has sent values.
     private func shouldHaveTold(
-        anyOf lackingNodes: Set<String>, holder: String, _ receiversByNode: [String: Set<String>]
+        anyOf lackingNodes: Set<String>, holder: String, receiversByNode: [String: Set<String>]
     ) -> Bool {
         func sendsToHolder(_ node: String) -> Bool {
             receiversByNode[node, default: []].contains(holder)

@@ -6,7 +6,9 @@ import Text
 /// Rules that explain a wrong counter whose nodes send each other their sums or deltas.
 ///
 /// A *delta* is the number in one client's `add`. A node's *sum* is the total of its own clients'
-/// deltas, which it may send as `{"type":"sum","sum":7}`. That node is the sum's *owner*.
+/// deltas, which it may send as `{"type":"sum","sum":7}`. That node is the sum's *owner*. Such a
+/// message is an *update*, and each number in it is an *entry*, in a *field* such as `sum`.
+/// `counterUpdates` has the updates that were sent to each node.
 ///
 /// The code of a node is unknown, so each rule first needs a `CounterModel`: a guess at how the
 /// node merges such numbers, which reproduces every read of every node with a wrong final read.
@@ -31,7 +33,7 @@ extension Diagnosis {
         guard let failure = counterFailure, let model = fitCounterModel(.adding) else { return nil }
 
         func total(of updates: [CounterModel.Update]) -> Int {
-            updates.flatMap(model.entries).reduce(0) { $0 &+ $1.number }
+            updates.flatMap(model.entries(of:)).reduce(0) { $0 &+ $1.number }
         }
         func lostUpdates(to node: String) -> [CounterModel.Update] {
             (counterUpdates[node] ?? []).filter {
@@ -41,11 +43,11 @@ extension Diagnosis {
 
         for read in failure.wrongReads {
             let corrected = read.value &+ total(of: lostUpdates(to: read.node))
-            let isExplainedByLosses = failure.deviation(of: corrected) == 0
+            let isExplainedByLosses = failure.isAcceptable(corrected)
 
             // With a retry, the messages would carry more than clients have added.
             let otherNodes = nodeNames.filter { $0 != read.node }
-            let addedElsewhere = otherNodes.map(failure.total).reduce(0, +)
+            let addedElsewhere = otherNodes.map(failure.total(at:)).reduce(0, +)
             let isEachSentOnce = total(of: counterUpdates[read.node] ?? []) == addedElsewhere
             guard isExplainedByLosses, isEachSentOnce else { return nil }
         }
@@ -102,7 +104,7 @@ extension Diagnosis {
 
             var corrected = read.value
             for sum in displaced { corrected &+= sum.newest.number &- sum.kept.number }
-            guard failure.deviation(of: corrected) == 0 else { return nil }
+            guard failure.isAcceptable(corrected) else { return nil }
 
             if first == nil { first = displaced.first }
         }
@@ -244,10 +246,13 @@ extension Diagnosis {
         // Only the maximum is tried in variants: with and without an initial 0 for each owner, and
         // with and without merging what others say about the node's own sum.
         let hasVariants = mergeRule == .maximum
+        let zeroChoices = hasVariants ? [true, false] : [true]
+        let ownEntryChoices = hasVariants ? [false, true] : [false]
+
         var models: [CounterModel] = []
         for field in fields {
-            for startsAtZero in hasVariants ? [true, false] : [true] {
-                for mergesOwnEntry in hasVariants ? [false, true] : [false] {
+            for startsAtZero in zeroChoices {
+                for mergesOwnEntry in ownEntryChoices {
                     models.append(
                         CounterModel(
                             mergeRule: mergeRule, field: field, mergesOwnEntry: mergesOwnEntry,
@@ -303,6 +308,9 @@ extension Diagnosis {
 }
 
 extension CounterFailure {
+    /// Returns true if a final read of `sum` would have been right.
+    fileprivate func isAcceptable(_ sum: Int) -> Bool { deviation(of: sum) == 0 }
+
     fileprivate var areWrongReadsAllTooHigh: Bool {
         wrongReads.allSatisfy { deviation(of: $0.value) > 0 }
     }

@@ -69,6 +69,7 @@ extension ArraySlice<UInt8> {
 extension Instant {
     /// The time since the start as text, such as `1.250 s`.
     var secondsText: String {
+        // This borrows the format of the times in a history. The index is not printed.
         HistoryOperation.Moment(index: 0, nanoseconds: microseconds * 1_000).text
     }
 }

@@ -150,7 +150,7 @@ package final class WatchedProgram: Sendable {
         return nil
     }
 
-    /// Returns the least path that was added, removed or changed; nil if there is none.
+    /// Returns the alphabetically first path that was added, removed or changed; nil if none was.
     private static func firstDifference(between old: Versions, and new: Versions) -> String? {
         let paths = Set(new.keys).union(old.keys)
         return paths.filter { new[$0] != old[$0] }.min()

@@ -27,6 +27,7 @@ extension ProcessRun {
             node: node, client: message.source, receiver: message.destination, body: message.body,
             at: timeOfRun)
         pendingNotifications.append(.forwarded(forwarded))
+        // The log keeps both the node that really sent it and the client in its `src`.
         trafficLog.recordSend(
             message.body, message.body.bytes, from: node, source: message.source,
             to: message.destination, at: timeOfRun)

@@ -122,26 +122,4 @@ extension ProcessRun {
         guard namedTypes.count == 1 else { return nil }
         return arrivals.last { namedTypes.contains($0.type) }
     }
-
-    // MARK: Load
-
-    /// The longest time that a node has waited for a CPU since the clients began; zero if unknown.
-    var longestCPUWait: TimeSpan {
-        var longest = TimeSpan.zero
-        for (nodeIndex, initialWait) in initialCPUWaits.enumerated() {
-            longest = max(longest, machine.totalCPUWait(of: nodeIndex) - initialWait)
-        }
-        return longest
-    }
-
-    /// Returns a line about machine load if the node is runnable and has waited long for a CPU; an
-    /// empty string otherwise.
-    func busyMachineAdvice(for nodeIndex: Int) -> String {
-        let wait = machine.starvedCPUWait(of: nodeIndex)
-        guard wait >= .seconds(1) else { return "" }
-
-        let node = plan.nodeNames[nodeIndex]
-        return "\nOr the machine is too busy: \(node) has waited \(Int(wait.inSeconds)) s "
-            + "for a CPU. Then try again later, or with fewer nodes."
-    }
 }

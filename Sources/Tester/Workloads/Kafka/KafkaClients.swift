@@ -39,6 +39,7 @@ struct KafkaClients: WorkloadClients {
     private static let assignmentPeriod = 64
 
     private var clients: [Client]
+    /// The keys in use. Each is in a *slot*, where a fresh key replaces it after some sends.
     private var keys: KeyPool
     private var progress = KafkaProgress()
     private var random: RandomStream
@@ -56,7 +57,8 @@ struct KafkaClients: WorkloadClients {
         clients = Array(repeating: Client(), count: setup.clientCount)
         keys = KeyPool(setup.options)
         random = setup.random
-        maxCrashInterval = .microseconds(60_000_000 / Int64(setup.clientCount))
+        let microsecondsPerMinute: Int64 = 60_000_000
+        maxCrashInterval = .microseconds(microsecondsPerMinute / Int64(setup.clientCount))
     }
 
     // MARK: Requests

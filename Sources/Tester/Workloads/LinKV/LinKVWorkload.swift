@@ -22,7 +22,8 @@ package struct LinKVWorkload: MaelstromWorkload {
     package init() {}
 
     package func setupProblem(in setup: WorkloadSetup) -> String? {
-        // A group has 2 clients per node, and all must fit among the 20 processes of its key.
+        // Clients share a key in groups of 2 per node. Each counts as one of the at most 20
+        // processes that may use the key, so a larger group does not fit.
         let groupSize = LinKVClients.clientsPerNode * setup.nodeCount
         if groupSize > LinKVClients.maxProcessesPerKey {
             return "lin-kv needs 10 nodes or fewer: with more, Maelstrom never starts"

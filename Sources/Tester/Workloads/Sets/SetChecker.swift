@@ -10,7 +10,7 @@ import Text
 ///
 /// - A value is *known* once its addition, or a read that contains it, has succeeded.
 /// - It is *stable* if the last read without it was invoked before the last read with it.
-/// - It is *lost* if it was known and the very last read lacks it.
+/// - It is *lost* if the last read lacks it, and was invoked after the value was known.
 /// - Otherwise it was *never read*.
 ///
 /// A lost value makes the history invalid: `2 of 10 values were lost: 5 7`.
@@ -44,8 +44,13 @@ struct SetChecker: HistoryChecker {
         var lastPresent: Step?
     }
 
-    /// Live clients add 0, 1, 2 …, which serve as their own IDs. Values at or above this limit, and
-    /// values that are not integers, are interned with higher IDs. The limit can grow until the
+    /// The bound between the two kinds of IDs that stand for values in sets:
+    ///
+    ///     value                          ID
+    ///     7                              7                    an integer below the limit
+    ///     "a", -1 or a large integer     directIDLimit + n    the nth value in `interned`, from 0
+    ///
+    /// Live clients add 0, 1, 2 …, so they need only the first kind. The limit can grow until the
     /// first value is interned.
     private var directIDLimit = 1 << 17
     private var interned = Interner()
@@ -109,7 +114,8 @@ struct SetChecker: HistoryChecker {
         let entryCount = step.end.index
         let plausibleIDLimit = min(entryCount, directIDLimit)
 
-        // A compact set has no duplicates, so if all its values are plausible, nothing is wrong.
+        // A read may come *compact*: as a set of IDs, in place of a JSON list. A set has no
+        // duplicates, so if all its values are plausible, nothing is wrong.
         let compact = operation.compactReadValues as? ValueSet
         if let compact, compact.count(below: plausibleIDLimit) == compact.count {
             keep(Read(step: step, values: compact))
@@ -122,7 +128,8 @@ struct SetChecker: HistoryChecker {
         var firstUnexpected: JSONValue?
         for element in elements {
             let id = id(of: element)
-            // The last test is for plausible numbers that are too large to be their own IDs.
+            // A value may have been added if it is a plausible number that is its own ID, if its
+            // addition has ended, or if it is a plausible number that had to be interned.
             let mayHaveBeenAdded =
                 id.index < plausibleIDLimit || addedValues.contains(id)
                 || (0..<entryCount).contains(element.integer ?? -1)
@@ -216,12 +223,13 @@ struct SetChecker: HistoryChecker {
         var result = Classification(attemptCount: ids.count)
         for id in ids {
             guard let state = states[id] else { continue }
-            let absentIndex = state.lastAbsent?.begin.index ?? -1
-            let presentIndex = state.lastPresent?.begin.index ?? -1
-            if absentIndex < presentIndex {
+            // The entries at which the two reads were invoked; -1 if there is no such read.
+            let lastAbsentIndex = state.lastAbsent?.begin.index ?? -1
+            let lastPresentIndex = state.lastPresent?.begin.index ?? -1
+            if lastAbsentIndex < lastPresentIndex {
                 let latency = Self.milliseconds(from: state.knownSince, to: state.lastAbsent)
                 result.stableLatencies.append(latency)
-            } else if let knownSince = state.knownSince, knownSince.index < absentIndex {
+            } else if let knownSince = state.knownSince, knownSince.index < lastAbsentIndex {
                 let latency = Self.milliseconds(from: knownSince, to: state.lastPresent)
                 result.lost.append(id)
                 result.lostLatencies.append(latency)
@@ -288,6 +296,7 @@ struct SetChecker: HistoryChecker {
             "never-read-count": JSONValue(values.neverRead.count),
             "never-read": .array(values.neverRead.map(value(of:))),
             "stale-count": JSONValue(values.stableLatencies.count { $0 > 0 }),
+            // Maelstrom does not notice duplicates, so they get only a note.
             "duplicated-count": 0,
         ]
         results.appendQuantiles(of: values.stableLatencies, as: "stable-latencies")

@@ -98,6 +98,7 @@ package struct Judge: Sendable {
 
     private mutating func count(_ operation: HistoryOperation) {
         let type = operation.function
+        // A new type gets a new entry at the end.
         let index = countsByType.firstIndex { $0.type == type } ?? countsByType.count
         if index == countsByType.count { countsByType.append((type, OperationCounts())) }
         countsByType[index].counts.add(operation.outcome)
@@ -128,10 +129,14 @@ package struct Judge: Sendable {
         for read in finalReads { checker.add(read.operation) }
         var findings = checker.findings()
 
+        // The run has finished, but without its final reads. It keeps its validity, and the worst
+        // anomaly that is certain becomes the reason.
         if recorder.lacksFinalReads {
             findings.anomalies.removeAll { !$0.isCertain }
             findings.reason = findings.worstForbiddenAnomaly?.summary ?? findings.reason
         }
+
+        // The run was cut short, so even its validity is unknown.
         if isPartial && workload.hasFinalReads {
             findings.validity = .unknown
             findings.reason = "missing values may still have been in flight"
