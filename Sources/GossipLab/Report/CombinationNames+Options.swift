@@ -140,7 +140,8 @@ extension CombinationNames {
     {
         guard let axes else { return numeric }
 
-        // An axis shows either a measurement or a setting, whose name is like `--batch-interval`.
+        // An axis shows a measurement or a setting. A setting with the name of a metric has dashes
+        // in front, as in `--latency`.
         let axisOptions = [axes.x, axes.y].filter { $0.metric.subject == .settings }
             .map { String($0.metric.name.trimmingPrefix("--")) }
         let onAxes = numeric.filter { axisOptions.contains($0.name) }
