@@ -8,7 +8,7 @@ import Search
 ///                  (meets the goal in 31 of 40 runs)
 ///     Mimir, Loki  -memberlist.gossip-interval=150ms -memberlist.retransmit-factor=6
 extension AdviceReport {
-    /// The headline and a blank line, if the baseline settings are the answer:
+    /// The headline and a blank line, if the answer is to change nothing:
     /// `Keep the defaults of Consul: they suffice in 31 of 40 runs.`
     ///
     /// It names the programs that can keep their settings, and is omitted if there are none.
@@ -25,13 +25,20 @@ extension AdviceReport {
             subject += hasGivenSettings ? " in \(names)" : " of \(names)"
         }
 
-        let trials = [shownTrial] + unchanged.compactMap(\.recommendedTrial)
-        let lowestShare = trials.compactMap(\.runsMeetingGoals).min { left, right in
+        let runs = lowestShareText(among: [shownTrial] + unchanged.compactMap(\.recommendedTrial))
+        return ["Keep \(subject): they suffice\(runs).", ""]
+    }
+
+    /// Returns ` in 31 of 40 runs` for the trial in which the lowest share of runs meets the goals;
+    /// empty if all runs meet them.
+    private func lowestShareText(among trials: [Trial]) -> String {
+        // Only a trial in which some run misses the goals has these counts.
+        let counts = trials.compactMap(\.runsMeetingGoals)
+        let lowestShare = counts.min { left, right in
             // This compares the fractions `metCount / runCount` without dividing.
             left.metCount * right.runCount < right.metCount * left.runCount
         }
-        let runs = lowestShare.map { " in \($0.metCount) of \($0.runCount) runs" } ?? ""
-        return ["Keep \(subject): they suffice\(runs).", ""]
+        return lowestShare.map { " in \($0.metCount) of \($0.runCount) runs" } ?? ""
     }
 
     /// Returns the line for the program's users to copy, or the reason why there is none. Remarks
@@ -59,16 +66,20 @@ extension AdviceReport {
         return applies ? caveat.words : nil
     }
 
-    /// Returns the words for a program that needs no change, was not simulated, or cannot meet the
-    /// goals.
+    /// Returns why a program has no line to copy, by the first case that applies:
+    ///
+    /// 1. It meets the goals as it is.
+    /// 2. It was not simulated.
+    /// 3. The user's settings keep it from meeting the goals.
+    /// 4. It cannot meet the goals.
     private func reasonForNoConfiguration(_ result: ProgramAdvice) -> String {
         var measured = ""
         if let trial = result.recommendedTrial ?? result.baselineTrial {
             measured = " (\(quantityText(search.goals[0].quantity, of: trial)))"
         }
 
-        // Settings that meet the goals without any configuration are the program's defaults.
-        if result.recommendedTrial != nil { return "keep the defaults\(measured)" }
+        let meetsGoals = result.recommendedTrial != nil
+        if meetsGoals { return "keep the defaults\(measured)" }
 
         guard result.isSimulated else {
             let maxBytes = result.program.maxGossipValueBytes

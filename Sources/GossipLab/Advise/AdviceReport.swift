@@ -1,11 +1,10 @@
 import Engine
 import Files
 import Formats
-import Maelstrom
 import Search
 import Text
 
-/// The result of `advise`, as one screen of text or as JSON.
+/// The result of `advise`, as one screen of text.
 ///
 ///     goal         99 % of the values are at all nodes within 1 s
 ///     cluster      30 nodes, links 20 ms, 20 requests/s (assumed: --rate)
@@ -15,9 +14,12 @@ import Text
 ///                  p99 830 ms (792 to 880), 30.10 msgs/op, max 28.8 s, from 40 runs
 ///
 /// A chart of nearby intervals follows, then a line for each program that is built on memberlist,
-/// and last the command that repeats the runs. A *trial* is a choice of settings with the results
-/// of its runs under each *condition*, such as each node count in a list. A `Fact` is one line
-/// of the screen: a name such as `cluster`, and the text beside it.
+/// and last the command that repeats the runs.
+///
+/// - A *trial* is a choice of settings with the results of its runs under each *condition*, such as
+///   each node count in a list.
+/// - The *baseline* is the user's scenario, before the search has changed any setting.
+/// - A `Fact` is one line of the screen: a name such as `cluster`, and the text beside it.
 struct AdviceReport {
     let advice: Advice
     let question: AdviceQuestion
@@ -37,7 +39,7 @@ struct AdviceReport {
 
     var search: SettingSearch { question.search }
 
-    /// The scenario under the first condition, before the search has changed any setting.
+    /// The baseline under the first condition.
     var baselineScenario: Scenario { question.scenarios[0] }
 
     /// The answer, or else the trial that comes closest to the goals.
@@ -139,13 +141,13 @@ struct AdviceReport {
     private var resultsText: String {
         var text = quantitiesText(of: shownTrial)
         if !question.isAboutFailureDetection {
-            // If the text has a `max` already, that is the median over the runs, so the maximum
-            // over the runs needs another label.
+            // A goal on the max latency has put a `max` into the text: that of the median run. The
+            // worst run then needs another label.
             let showsMedianOfMax = quantities.contains { $0.metric == .timeToAllNodes(1) }
             let label = showsMedianOfMax ? "at worst" : "max"
             text += ", \(label) \(maxLatencyText)"
         }
-        return text + ", from \(shownTrial.runs[0].count) runs"
+        return text + ", from \(shownTrial.runCountOfFirstCondition) runs"
     }
 
     /// The max latency over all runs, such as `1.2 s`.
@@ -214,9 +216,9 @@ struct AdviceReport {
 
     /// Returns the command that repeats the runs of a scenario. For failure detection it repeats
     /// only the first run, because a different node crashes in each.
-    private func command(repeating scenario: Scenario, of trial: Trial) -> String {
+    func command(repeating scenario: Scenario, of trial: Trial) -> String {
         let runOptions =
-            question.isAboutFailureDetection ? [] : ["--runs", "\(trial.runs[0].count)"]
+            question.isAboutFailureDetection ? [] : ["--runs", "\(trial.runCountOfFirstCondition)"]
         return search.scenarioForRun(0, of: scenario).command(extraOptions: runOptions)
     }
 
@@ -244,55 +246,24 @@ struct AdviceReport {
         return settingsText + ", " + text(ofSetting: "probe-timeout", value: "\(timeout)")
     }
 
-    /// Returns the time-out for the probe interval among `settings`: half the baseline's interval
-    /// implies half its time-out. Nil if there is no interval, if the user has given the time-out,
-    /// or if these are the shown settings and they keep the baseline's interval.
+    /// Returns the time-out that goes with the probe interval among `settings`: half the baseline's
+    /// interval implies half its time-out. Nil if there is no time-out to mention.
     private func probeTimeout(impliedBy settings: [SearchSpace.SettingChoice]) -> TimeSpan? {
-        guard question.givenValues["probe-timeout"] == nil,
-            let chosen = settings.first(where: { $0.name == "probe-interval" }),
+        let hasUserGivenTimeout = question.givenValues["probe-timeout"] != nil
+        if hasUserGivenTimeout { return nil }
+
+        guard let chosen = settings.first(where: { $0.name == "probe-interval" }),
             let interval = OptionText.timeSpan(chosen.text[...])
         else { return nil }
 
         let baseline = baselineScenario.membership
-        if settings == shownTrial.settings && interval == baseline.probeInterval { return nil }
+        let isAnswerWithUnchangedInterval =
+            settings == shownTrial.settings && interval == baseline.probeInterval
+        if isAnswerWithUnchangedInterval { return nil }
         return baseline.probeTimeout(following: interval)
     }
+}
 
-    // MARK: JSON
-
-    var json: JSONValue {
-        let rows = advice.trials.enumerated().map { index, trial in
-            json(of: trial, isAnswer: index == advice.bestIndex)
-        }
-        let results: JSONObject = [
-            "goals": .array(search.goals.map { .string(GoalText.sentence(for: $0)) }),
-            "scenario": baselineScenario.json,
-            "run-count": JSONValue(advice.runCount),
-            "rows": .array(rows),
-            "keeps-settings": .bool(advice.keepsCurrent),
-            "programs": .array(programAdvice.map { json(of: $0) }),
-        ]
-        return .report(by: Provenance.current.jsonMembers, results)
-    }
-
-    private func json(of trial: Trial, isAnswer: Bool) -> JSONValue {
-        let settings = trial.settings.map { ($0.name, JSONValue.string($0.text)) }
-        let figures = quantities.map { (name(of: $0), estimate(of: $0, in: trial).json) }
-        return [
-            "settings": JSONValue(members: settings),
-            "figures": JSONValue(members: figures),
-            "meets-goals": .bool(trial.meetsGoals),
-            "is-answer": .bool(isAnswer),
-            "command": .string(command(repeating: trial.scenarios[0], of: trial)),
-        ]
-    }
-
-    private func json(of result: ProgramAdvice) -> JSONValue {
-        [
-            "name": .string(result.program.name),
-            "meets-goals": .bool(result.recommendedTrial != nil),
-            "line": result.configurationLine.map { .string($0) } ?? .null,
-            "condition": caveat(for: result).map { .string($0) } ?? .null,
-        ]
-    }
+extension Trial {
+    fileprivate var runCountOfFirstCondition: Int { runs[0].count }
 }

@@ -31,7 +31,7 @@ struct MemberlistProgram: Sendable {
     }
 
     let name: String
-    /// A value for every setting of the protocol, so that none comes from the question.
+    /// A value for every setting of the protocol, so that none comes from the user's scenario.
     let defaults: SettingValues
     /// Our name and the program's name for each setting that it exposes, in output order.
     var exposedSettings: [(name: String, nameInProgram: String)] = []
@@ -102,6 +102,8 @@ struct MemberlistProgram: Sendable {
         where effectiveValues[name] != effectiveDefaults[name] {
             changes.append(Assignment(name: nameInProgram, value: values[name] ?? ""))
         }
+
+        // Over TCP, slow links may need more writers or longer time-outs.
         changes += Self.transportFlags(for: scenarios)
         if changes.isEmpty { return "" }
 

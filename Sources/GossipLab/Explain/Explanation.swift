@@ -113,7 +113,8 @@ struct Explanation {
         if !isInterrupted, let scriptEnd = scenario.script?.end {
             text = scenario.earlyEndText(after: scriptEnd.sinceStart)
         } else {
-            let unit = lastReads == nil ? "simulated seconds" : "s"
+            let isSimulated = lastReads == nil
+            let unit = isSimulated ? "simulated seconds" : "s"
             text = "ended after \(journey.now.sinceStart.inSeconds.fixed(3)) \(unit)"
         }
 

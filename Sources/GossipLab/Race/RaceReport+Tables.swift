@@ -52,7 +52,7 @@ extension RaceReport {
             rows.insert(protocols, at: index)
         }
 
-        // Latency maps with the same name may have different contents.
+        // Contenders always differ, and the settings cover all but the contents of a latency map.
         if rows.isEmpty {
             return [DifferenceRow(title: "latency-map", a: "the file's contents differ", b: "")]
         }
@@ -83,11 +83,12 @@ extension RaceReport {
         let bothEndAtConvergence = a.scenario.endsAtConvergence && b.scenario.endsAtConvergence
         if bothEndAtConvergence, comparison(by: .rounds).a.mean != nil { metrics.append(.rounds) }
 
-        let validSides = verdict.complete
-        let hasInvalidRuns = validSides.count < 2
+        let hasInvalidRuns = sidesWithoutInvalidRuns.count < 2
         if hasInvalidRuns { metrics += [.reachedShare, .lost, .incomplete] }
         return metrics + recorded
     }
+
+    private var sidesWithoutInvalidRuns: [Side] { verdict.complete }
 
     /// Returns true for a number that a user's protocol records, which its unit shows.
     private static func isRecorded(_ metric: Metric) -> Bool { metric.unit == .real }
@@ -156,7 +157,7 @@ extension RaceReport {
             endsEarly ? "-" : "\(difference)", "", "",
         ]
 
-        let validSides = verdict.complete
+        let validSides = sidesWithoutInvalidRuns
         let onlyValidSide = validSides.count == 1 ? validSides[0] : nil
         return Self.row("valid runs", cells, better: columnName(of: onlyValidSide))
     }
@@ -174,6 +175,9 @@ extension RaceReport {
     private static var seriesCellWidth: Int { 11 }
 
     /// Returns the table with a column for each contender, and the metrics of all `pairs`.
+    ///
+    /// A race of more than two contenders is reported as `pairs`, each a race of two. An *entrant*
+    /// is a contender with its runs.
     static func tableLines(ofPairs pairs: [RaceReport]) -> [String] {
         let entrants = entrants(ofPairs: pairs)
         let names = entrants.map(\.contender.name)

@@ -16,7 +16,8 @@ import Text
 /// Options are spelled without their `--`. A sweep has *chosen axes* if the user has picked the two
 /// quantities of its chart.
 struct CombinationNames {
-    /// The options in which combinations differ, in the order of `Scenario.settingValues`.
+    /// The options in which combinations differ, in the order of `Scenario.settingValues`. Those
+    /// that differ only as a side effect, as `d-low` follows `d`, are left out.
     let variedOptions: [String]
     /// The options that name a combination: the `variedOptions`, but with `preset` or `protocol` in
     /// place of the options that follow from it.
@@ -35,7 +36,9 @@ struct CombinationNames {
     private static let maxPanelCount = 4
     private static let maxSubtitleColumns = 110
 
+    /// Chooses the options of the names, by the rules in `CombinationNames+Options.swift`.
     init(_ report: SweepReport) {
+        // The table has a column for each option, and a row for each combination.
         let table = report.combinations.lazy.map(\.scenario).optionColumns
         let varied = Self.variedOptions(in: table, combinationCount: report.combinations.count)
         variedOptions = varied.map(\.name)
@@ -48,6 +51,7 @@ struct CombinationNames {
         lineOption = Self.lineOption(among: numeric, on: report.chosenAxes)
         isNodeCountSweep = lineOption == "node-count" && report.chosenAxes == nil
 
+        // An option that differs only as a side effect is not varied, but not common either.
         let differing = Set(table.differingIndices.map { table.optionNames[$0] })
         common = CommonOptions(of: report, without: differing)
         isPartial = report.isPartial
@@ -192,7 +196,8 @@ struct CombinationNames {
         return panelNames.count <= Self.maxPanelCount ? options : []
     }
 
-    /// Returns the clusters of each series by ascending size, the series in the order of `report`.
+    /// Returns the series of a sweep over the node count, in the order of `report`. The `clusters`
+    /// of a series are its combinations, by ascending node count.
     func combinationsBySeries(of report: SweepReport) -> [(
         series: String, clusters: [SweepReport.Combination]
     )] {

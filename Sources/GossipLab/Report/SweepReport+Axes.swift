@@ -64,6 +64,7 @@ extension SweepReport {
         return Axes(x: Quantity(.messages), y: Quantity(recordedMean ?? .bytes))
     }
 
+    /// The axes that the runs call for, as in the table at the top of this file.
     private var defaultAxes: Axes {
         if !hasClients { return axesWithoutClients }
         return isAboutDeliveries ? Self.deliveryAxes : axes
@@ -74,22 +75,31 @@ extension SweepReport {
     func choosingAxes(x: Quantity? = nil, y: Quantity? = nil) -> SweepReport {
         var report = self
         let hasUserChoice = x != nil || y != nil
-        if !hasUserChoice && hasClients {
-            // A sweep over the node count keeps the standard axes, because only with these does it
-            // get its chart of how latency and cost grow.
-            if isAboutDeliveries, !CombinationNames(self).isNodeCountSweep {
-                report.chosenAxes = Self.deliveryAxes
-            }
-            return report
+        if hasUserChoice || !hasClients {
+            report.chosenAxes = completingAxes(x: x, y: y)
+        } else if prefersDeliveryAxes {
+            report.chosenAxes = Self.deliveryAxes
         }
-
-        // If the user has taken one axis's default for the other axis, the defaults change places:
-        // with the messages per operation as x, the latency becomes y.
-        let defaults = defaultAxes
-        let defaultX = y?.metric == defaults.x.metric ? defaults.y : defaults.x
-        let defaultY = x?.metric == defaults.y.metric ? defaults.x : defaults.y
-        report.chosenAxes = Axes(x: x ?? defaultX, y: y ?? defaultY)
         return report
+    }
+
+    /// A sweep over the node count keeps the standard axes even if it is about deliveries, because
+    /// only with these does it get its chart of how latency and cost grow.
+    private var prefersDeliveryAxes: Bool {
+        isAboutDeliveries && !CombinationNames(self).isNodeCountSweep
+    }
+
+    /// Returns the axes `x` and `y`, with a default for each that is nil.
+    ///
+    /// The default avoids the metric of the other axis. If the user puts the messages per operation
+    /// on x, y becomes the latency, and not the messages per operation again.
+    private func completingAxes(x: Quantity?, y: Quantity?) -> Axes {
+        let defaults = defaultAxes
+        let isDefaultXTaken = y?.metric == defaults.x.metric
+        let isDefaultYTaken = x?.metric == defaults.y.metric
+        let fallbackX = isDefaultXTaken ? defaults.y : defaults.x
+        let fallbackY = isDefaultYTaken ? defaults.x : defaults.y
+        return Axes(x: x ?? fallbackX, y: y ?? fallbackY)
     }
 
     // MARK: The best combinations

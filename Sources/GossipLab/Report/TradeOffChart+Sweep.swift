@@ -42,6 +42,7 @@ extension TradeOffChart {
         let axes = report.axes
         let front = Set(report.paretoFronts(names).joined())
         let panelOptions = names.panelOptions(of: report)
+        // The cheapest combination that passes a challenge, such as 3d, is marked as its winner.
         let winners = report.challengeSets.map { set in
             (challengeName: set.name, scenario: report.cheapest(passing: set.challenges)?.scenario)
         }

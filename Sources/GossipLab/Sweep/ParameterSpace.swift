@@ -37,7 +37,7 @@ struct ParameterSpace {
         self.axes = axes
 
         // Each value is parsed once: that is slow, and there are many more combinations than
-        // values.
+        // values. `isTyped` says that the user typed it, so it may name a protocol file to run.
         settingsPerAxis = try axes.map { axis in
             try axis.argumentsPerValue.map { arguments in
                 try ScenarioOptions.parse(reading: arguments, isTyped: true).given

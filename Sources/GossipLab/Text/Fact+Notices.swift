@@ -12,7 +12,7 @@ extension Fact {
     /// Returns the lines that say why the results may mislead, for each of these that applies:
     ///
     /// 1. A run uses a flawed model of an earlier release. The notice suggests a run with today's
-    ///    models, for whose scenario `command` returns the shell command.
+    ///    models, and `command` turns that scenario into a shell command.
     /// 2. The metrics of a protocol file were read after the time limit had ended the faults.
     /// 3. The values are so large that the protocol's model is unreliable.
     /// 4. Batches arrive just as the timers of their receivers tick.

@@ -11,10 +11,12 @@ extension Scenario {
     /// of two forms. Both name the `challenge` of the run.
     ///
     /// - The *long form* lists the scenario's options.
-    /// - The *short form* has only the differences from a preset or from the defaults. It is tried
-    ///   for a `preset`, a `challenge` or an endless script, but not every scenario has one.
+    /// - The *short form* has only the differences from a preset or from the defaults:
+    ///   `--preset blog-heap --node-count 9`. It is tried for a `preset`, a `challenge` or an
+    ///   endless script, but not every scenario has one.
     ///
-    /// A script, the run's timed commands, comes last: `--do 'kill n3@5s end@9s'`.
+    /// A script, the run's timed commands, comes last: `--do 'kill n3@5s end@9s'`. It is *endless*
+    /// if the clients have no time limit.
     func command(
         _ name: String = "run", extraOptions options: [String], preset: String? = nil,
         challenge: BroadcastChallenge? = nil
@@ -34,19 +36,24 @@ extension Scenario {
 
         if let script {
             // Without a preset, '--do' would begin with the dashboard's defaults.
-            if isLongForm, challenge == nil {
-                words += ["--preset", NamedScenario.maelstromGrid.name]
-            }
+            let namesNoPreset = isLongForm && challenge == nil
+            if namesNoPreset { words += ["--preset", NamedScenario.maelstromGrid.name] }
 
-            // The script may need words before it: `version=0.14.0`, or `endless`, which lifts the
-            // time limit of a preset. The short form of an endless run has no limit to lift.
+            // The short form of an endless run begins from a scenario without a time limit.
             let mustLiftTimeLimit = isEndless && isLongForm
-            let prefix = run.linePrefixWords(
-                hasEnd: script.end != nil, isEndless: mustLiftTimeLimit)
-            words += ["--do", (prefix + script.lines).joined(separator: " ")]
+            words += ["--do", run.doArgument(for: script, liftsTimeLimit: mustLiftTimeLimit)]
         }
 
         return (["gossip-lab", name] + options + words).shellCommand
+    }
+}
+
+extension PlannedRun {
+    /// Returns the value of `--do`: the commands of `script`, after any words that they need, such
+    /// as `version=0.14.0`, or `endless`, which lifts the time limit of a preset.
+    fileprivate func doArgument(for script: Script, liftsTimeLimit: Bool) -> String {
+        let prefix = linePrefixWords(hasEnd: script.end != nil, isEndless: liftsTimeLimit)
+        return (prefix + script.lines).joined(separator: " ")
     }
 }
 

@@ -1,0 +1,44 @@
+import Engine
+import Formats
+import Maelstrom
+import Search
+
+/// The result of `advise` as JSON: the goals, a row for each *trial*, which is a choice of settings
+/// with its results, and the advice for each program that is built on memberlist.
+extension AdviceReport {
+    var json: JSONValue {
+        let rows = advice.trials.enumerated().map { index, trial in
+            json(of: trial, isAnswer: index == advice.bestIndex)
+        }
+        let results: JSONObject = [
+            "goals": .array(search.goals.map { .string(GoalText.sentence(for: $0)) }),
+            "scenario": baselineScenario.json,
+            "run-count": JSONValue(advice.runCount),
+            "rows": .array(rows),
+            "keeps-settings": .bool(advice.keepsCurrent),
+            "programs": .array(programAdvice.map { json(of: $0) }),
+        ]
+        return .report(by: Provenance.current.jsonMembers, results)
+    }
+
+    private func json(of trial: Trial, isAnswer: Bool) -> JSONValue {
+        let settings = trial.settings.map { ($0.name, JSONValue.string($0.text)) }
+        let figures = quantities.map { (name(of: $0), estimate(of: $0, in: trial).json) }
+        return [
+            "settings": JSONValue(members: settings),
+            "figures": JSONValue(members: figures),
+            "meets-goals": .bool(trial.meetsGoals),
+            "is-answer": .bool(isAnswer),
+            "command": .string(command(repeating: trial.scenarios[0], of: trial)),
+        ]
+    }
+
+    private func json(of result: ProgramAdvice) -> JSONValue {
+        [
+            "name": .string(result.program.name),
+            "meets-goals": .bool(result.recommendedTrial != nil),
+            "line": result.configurationLine.map { .string($0) } ?? .null,
+            "condition": caveat(for: result).map { .string($0) } ?? .null,
+        ]
+    }
+}
