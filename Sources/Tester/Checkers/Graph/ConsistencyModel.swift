@@ -3,8 +3,8 @@
 /// An anomaly is identified by its *type*, which is its name in Maelstrom. For example,
 /// `read-committed` forbids the cycle `G1c` and the aborted read `G1a`, but allows `lost-update`.
 ///
-/// Most anomalies are cycles of transactions that depend on each other. A cycle has a *form*; the
-/// most severe first, these are G0, G1c, G-single, G-nonadjacent and G2. Besides dependencies on
+/// Most anomalies are cycles of transactions that depend on each other. A cycle has a *form*: G0,
+/// G1c, G-single, G-nonadjacent or G2, from the most to the least severe. Besides dependencies on
 /// data, it may have *ordering edges*: none, those from the order in which each client sent its
 /// transactions (`process`), or also those from real time (`realtime`). A stronger model forbids
 /// more forms, or counts more edges.

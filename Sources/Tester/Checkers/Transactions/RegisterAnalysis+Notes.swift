@@ -36,6 +36,10 @@ extension RegisterAnalysis {
     /// Both wrote the same two keys, and had completed before a third transaction read one key from
     /// each. Whichever came last, one of its writes is missing. Maelstrom overlooks this, because
     /// it orders versions only by transactions that read and write a key.
+    ///
+    ///     [["w", 1, 10], ["w", 2, 11]]
+    ///     [["w", 1, 20], ["w", 2, 21]]
+    ///     [["r", 1, 10], ["r", 2, 21]]    key 1 from the first, but key 2 from the second
     mutating func noteInterleavedWrites() {
         let readsOfTransactions = GroupedLists(reads, count: log.transactions.count) {
             $0.transaction

@@ -121,7 +121,7 @@ struct TransactionLog: Sendable {
         }
     }
 
-    /// Returns true for the function of a read; Knossos writes it in full.
+    /// Returns true for the function of a read; Jepsen's checker Knossos writes it in full.
     private static func isRead(_ function: String) -> Bool { function == "r" || function == "read" }
 
     private mutating func noteChangedReply(_ operation: HistoryOperation) {
@@ -270,7 +270,7 @@ struct TransactionLog: Sendable {
     func addTimeEdges(to graph: inout DependencyGraph, _ levels: Set<Cycle.OrderingLevel>) {
         if levels.contains(.process) {
             var latestOfProcess: [Int: Int32] = [:]
-            // As in Elle, only successful transactions count, not indeterminate transactions.
+            // As in Jepsen's checker Elle, indeterminate transactions do not count.
             for transaction in successfulTransactions {
                 let process = self[transaction: transaction].process
                 if let previous = latestOfProcess.updateValue(transaction, forKey: process) {

@@ -107,8 +107,8 @@ struct CounterFailure {
     /// Returns the sum of all adds that clients have sent to a node.
     func total(at node: String) -> Int { (adds[node] ?? []).reduce(0) { $0 + $1.delta } }
 
-    /// Returns the adds, among a node's latest ones, that are open at a position in the traffic
-    /// log.
+    /// Returns the adds, among a node's latest ones, that it has received but not yet answered at
+    /// a position in the traffic log.
     func openAdds(of node: String, at position: Int) -> [Add] {
         let started = (adds[node] ?? []).between(-1, and: position, by: \.start)
         return started.suffix(Self.maxSearchedAdds).filter { $0.end > position }

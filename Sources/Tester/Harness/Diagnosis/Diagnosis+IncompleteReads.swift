@@ -21,7 +21,8 @@ extension Diagnosis {
         completedCalls("read", by: node).filter(\.answer.isOk)
     }
 
-    /// Returns the flow of values; nil for other workloads, or if the traffic log is incomplete.
+    /// Finds out which messages carried each value; nil for other workloads, or if the traffic log
+    /// is incomplete.
     func traceValueFlow() -> ValueFlow? {
         guard workload.spreadsValues, trafficLog.isComplete else { return nil }
 

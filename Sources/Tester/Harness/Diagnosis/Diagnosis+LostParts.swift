@@ -14,6 +14,8 @@ extension Diagnosis {
     /// Returns the first dangling reference: a read of a key that a stored value names but the
     /// service lacks. Reads that the node retries do not count.
     ///
+    /// For example, n0 stores `{"7":"n0-4"}` under `"root"` before it has written the key `"n0-4"`:
+    ///
     ///     n1 read "n0-4", which the value of "root" names, and lin-kv did not have it
     func danglingReference() -> Observation? {
         // For each string in a stored value, the first change that stored it.
@@ -56,12 +58,19 @@ extension Diagnosis {
     // MARK: Dropped parts
 
     /// Returns the first change of a list or an object that drops a part of it, or restores an
-    /// older part.
+    /// older part:
+    ///
+    ///     {"7":[3,4]} → {"7":[4]}                                           drops the 3
+    ///     {"a":1,"b":0,"c":0} → {"a":2,"b":0,"c":0} → {"a":1,"b":5,"c":0}   restores the 1
+    ///
+    /// Changes during a `commit_offsets` are ignored, since commits do not count for the verdict.
     func droppedParts() -> Observation? {
-        // Only these workloads never write the same value twice.
+        // Only these workloads never write the same value twice. In any other, an older value may
+        // rightly come back.
         let areValuesUnique =
             workload.replyFieldsByType["txn"] != nil || (counterFailure?.isGrowOnly ?? false)
 
+        // For each key, the leaves of the values that earlier changes have replaced.
         var pastLeaves: [StoreAccess.StoreKey: Set<StoredLeaf>] = [:]
         for change in storeAccesses.lazy.filter(\.isAcceptedChange).prefix(Limit.changesForParts) {
             // Only lists and objects, whose depth is above 0, have parts.

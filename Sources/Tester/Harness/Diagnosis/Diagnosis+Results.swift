@@ -91,7 +91,8 @@ extension Diagnosis {
                 && repliedAt < time + .milliseconds(20)
         }
 
-        // Prefer the call that lacks the fewest of the operation's numbers, and then the nearest.
+        // Prefer the call that lacks the fewest of the operation's numbers, 3 and 4 in the example
+        // above, and then the nearest in time.
         let operationText = String(line.text.prefix { $0 != "(" && $0 != ";" })
         let numbers = operationText.digitRuns
         func mismatch(of call: CompletedCall) -> (missingCount: Int, microseconds: Int64) {

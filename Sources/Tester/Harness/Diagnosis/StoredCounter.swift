@@ -17,7 +17,7 @@ struct StoredCounter {
 
     init(_ allAccesses: [StoreAccess], for counter: CounterFailure) {
         // There may be one key per node, including a key that is never read. So a key counts as
-        // read if any key of its family is.
+        // read if any key of its family is, such as `"sum-n1"` for `"sum-n0"`.
         let readKeys = Set(allAccesses.filter(\.isRead).map(\.storeKey))
         let readFamilies = Set(readKeys.map(Self.family))
         let values = Self.lastValuesOfPlausibleKeys(in: allAccesses, for: counter)

@@ -108,8 +108,8 @@ struct ThreadErrors: Sendable {
 
     private var hasManyErrors: Bool { count > 2 }
 
-    /// The kind of mistake. Many errors suggest one thread per message, so other threads are
-    /// unaffected.
+    /// The kind of mistake. Many errors suggest that each message has its own thread, whose end
+    /// does not affect the others.
     var kind: Mistake.Kind { hasManyErrors ? .uncaughtError : .threadEnded }
 
     /// Returns the errors as a mistake of the node with this name. The caller may pass another kind

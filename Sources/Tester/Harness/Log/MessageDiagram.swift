@@ -35,6 +35,7 @@ struct MessageDiagram {
             // Other events, such as a delivery, may still concern a message in the picture.
             break
         }
+        // The log uses the number only for the events that are messages.
         log.fold(entry.event, number: messageCount - 1, at: entry.instant)
     }
 

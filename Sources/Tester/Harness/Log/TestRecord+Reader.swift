@@ -32,6 +32,7 @@ extension TestRecord {
             change(&plan.options)
 
             record = TestRecord(plan)
+            // This holds until `read` gets the end line.
             record.lacksEndLine = true
             trace = TraceReader(nodeNames: plan.addresses, scenario: plan.scenario)
         }

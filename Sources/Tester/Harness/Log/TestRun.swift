@@ -115,7 +115,8 @@ package final class TestRun {
         var news = takeUpdates()
         anomalyMonitor?.observe(news, at: now)
 
-        // If a node has exited after the tracer refused it an operation, the test will be repeated.
+        // Tracing denies some operations to a program. If a node has exited after such a denial,
+        // the test will be repeated, so this run need not go on.
         if state == .running && failedDueToTracing { news += stopAsInvalid() }
         news += reactToAnomaly()
 
@@ -192,9 +193,11 @@ package final class TestRun {
     /// Adds the pending notifications to the record and the log. Returns them, followed by the
     /// mistakes that their replies show.
     private func takeUpdates() -> [ProcessRun.Notification] {
-        var news = processRun.takeUpdates()
+        let updates = processRun.takeUpdates()
         let names = processRun.addresses
-        for notification in news {
+
+        var news = updates
+        for notification in updates {
             messageReader.read(notification)
             guard case .event(let entry, let text, let message) = notification else {
                 recordAndLog(notification)
@@ -202,20 +205,29 @@ package final class TestRun {
             }
 
             diagram.record(entry, text: text, message)
-            let body = loggedBody(of: entry.event, text: text, message)
-            store.append { bytes in
-                entry.writeJSON(into: &bytes, nodeNames: names, client: message?.client, body: body)
-                bytes.append(UInt8(ascii: "\n"))
-            }
+            logEvent(entry, text: text, message, nodeNames: names)
 
-            let (operations, mistake) = record.record(entry, message)
+            // The record turns clients' events into the operations of the history.
+            let (operations, mistakeInReply) = record.record(entry, message)
             store.append(operations)
-            if let mistake {
-                recordAndLog(.mistake(mistake))
-                news.append(.mistake(mistake))
+            if let mistakeInReply {
+                recordAndLog(.mistake(mistakeInReply))
+                news.append(.mistake(mistakeInReply))
             }
         }
         return news
+    }
+
+    /// Appends the line of an event to the log. `text` is the body of a message between nodes, and
+    /// `message` a client's request or its reply.
+    private func logEvent(
+        _ entry: TimedEvent, text: [UInt8]?, _ message: ClientMessage?, nodeNames: [String]
+    ) {
+        let body = loggedBody(of: entry.event, text: text, message)
+        store.append { bytes in
+            entry.writeJSON(into: &bytes, nodeNames: nodeNames, client: message?.client, body: body)
+            bytes.append(UInt8(ascii: "\n"))
+        }
     }
 
     /// Returns the JSON text that belongs to an event in the log; nil if there is none.
@@ -254,12 +266,7 @@ package final class TestRun {
         record.nodeExits = processRun.collectExits()
         record.skippedTime = processRun.machine.skippedTime
         longestCPUWait = processRun.machine.takeLongestCPUWait()
-
-        // A plan has a `reasonForRealTime` if tracing was given up. If the nodes do not complete
-        // their setup in real time either, tracing was not the problem, so that reason is dropped.
-        let isSetupComplete = processRun.clientTracker.pendingSetupCalls.isEmpty
-        let reasonForRealTime = isSetupComplete ? record.plan.reasonForRealTime : nil
-        record.virtualTimeObstacle = reasonForRealTime ?? processRun.machine.virtualTimeObstacle
+        record.virtualTimeObstacle = virtualTimeObstacle
 
         // The diagnosis comes before the kill, because it takes the stacks of running nodes.
         var news = takeUpdates()
@@ -276,6 +283,15 @@ package final class TestRun {
         return news
     }
 
+    /// The reason why the run used real time in place of virtual time; nil if there is none.
+    private var virtualTimeObstacle: String? {
+        // If tracing was given up before this run, the plan has the reason. But if the nodes do not
+        // complete their setup without tracing either, tracing was not the problem.
+        let isSetupComplete = processRun.clientTracker.pendingSetupCalls.isEmpty
+        if isSetupComplete, let reason = record.plan.reasonForRealTime { return reason }
+        return processRun.machine.virtualTimeObstacle
+    }
+
     /// Computes the verdict, its cause and the observations. Returns the mistakes that it finds or
     /// withdraws.
     private func diagnose() -> [ProcessRun.Notification] {
@@ -285,6 +301,8 @@ package final class TestRun {
         record.lateness = processRun.lateness(
             diagnosis, traffic: record.measurements.traffic, cpuWait: longestCPUWait)
 
+        // A run that was aborted or is still active gets causes only after a message storm, or if
+        // provisional causes must be confirmed or withdrawn.
         var news: [ProcessRun.Notification] = []
         let needsCauses =
             processRun.state == .over || processRun.monitor.hasMessageStorm

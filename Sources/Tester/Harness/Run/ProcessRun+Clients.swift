@@ -28,10 +28,12 @@ struct NodeReply {
 /// * It is *indeterminate*: it may or may not have taken place. The client then continues as a new
 ///   process of the history.
 ///
-/// A `job` is an operation with its client, and a `call` is one of its requests that awaits a
-/// reply; `call.call` is the request itself. A client that is *replaced* makes no more requests,
-/// and is *retired* when its successor begins. `clientMessages` keeps each request and reply for
-/// the event that the simulation then reports.
+/// A `job` is an operation with its client, and a `call` is one of its requests while that awaits a
+/// reply. Each request and reply is kept in `clientMessages` until the simulation reports the event
+/// to which it belongs.
+///
+/// After an indeterminate operation, most workloads also *replace* the client: its next request
+/// comes from a new name, such as `c9` in place of `c3`. From then on, the old name is *retired*.
 extension ProcessRun {
     /// An operation that ends without any request.
     struct ImmediateEnd {
@@ -142,7 +144,9 @@ extension ProcessRun {
     private func takeNextStep(
         after reply: NodeReply, to call: ClientTracker.PendingCall, of job: ClientTracker.Job
     ) {
-        let step = clients.receive(reply.body, to: call.call, by: call.slot)
+        let answeredRequest = call.call
+        let clientNumber = call.slot
+        let step = clients.receive(reply.body, to: answeredRequest, by: clientNumber)
         if case .send(let request) = step {
             clientMessages[job.operation.number] = nil
             let followUp = clientTracker.beginFollowUp(call, with: request)
@@ -180,49 +184,6 @@ extension ProcessRun {
         }
     }
 
-    /// The fast path for a long, well-formed reply to a set read, equivalent to `handleReply`.
-    /// Returns false and does nothing for any other line.
-    ///
-    ///     {"src":"n0","dest":"c3","body":{"type":"read_ok","in_reply_to":7,"messages":[0,1,2,…]}}
-    func receiveLongReadReply(_ line: ArraySlice<UInt8>, from nodeIndex: Int) -> Bool {
-        let canUseFastPath = plan.workload.spreadsValues && !plan.reportsClientMessages
-        guard canUseFastPath, line.count <= maxReplyLength else { return false }
-
-        // 1. With its list emptied, the line is a message from this node to a client.
-        guard let parts = ReadListParser.Parts(line) else { return false }
-        let lineWithEmptyList = parts.rest[...]
-        guard let message = try? PrintedMessage(parsing: lineWithEmptyList),
-            !message.hasTrailingText,
-            message.source == plan.nodeNames[nodeIndex], idsByAddress[message.destination] == nil
-        else { return false }
-
-        // 2. It is a well-formed reply to that client's pending read.
-        let body = message.body
-        guard case .reply(let call) = clientTracker.disposition(of: body, by: message.destination),
-            let job = call.job, job.operation.action == .read,
-            case .ok = plan.workload.check(body, to: call.call.type)
-        else { return false }
-
-        // 3. The list is the result of the read, and has only distinct values that were broadcast.
-        guard let key = plan.workload.replyFieldsByType[call.call.type]?.first?.name,
-            body[key] == [],
-            let values = readListParser.values(in: parts.list, of: nodeIndex, below: valueCount)
-        else { return false }
-
-        trafficLog.recordSend(
-            body, parts.shortText(of: body), from: message.source, to: message.destination,
-            at: timeOfRun)
-        trafficLog.attachReadList(values, byteCount: parts.list.count)
-
-        clientTracker.end(call)
-        clientMessages[job.operation.number] = .values(values, key: key, in: body)
-        continueClient(after: job, isIndeterminate: false)
-        let newValues = readListParser.takeNewValues(in: values, of: nodeIndex)
-        simulation?.complete(job.operation, showing: newValues, by: NodeID(nodeIndex))
-        queueSimulationEvents()
-        return true
-    }
-
     // MARK: The end of an operation
 
     /// Ends an operation that needs no further request. `node` sent the last reply.
@@ -243,10 +204,11 @@ extension ProcessRun {
         }
     }
 
-    /// Ends an operation after an error or a malformed reply. `isCertain` is true if the operation
-    /// has had no effect.
+    /// Ends an operation after an error or a malformed reply. `isCertain` is true if the reply or
+    /// the type of the operation rules out an effect.
     private func fail(_ call: ClientTracker.PendingCall, of job: ClientTracker.Job, isCertain: Bool)
     {
+        // In a workload without definite errors, every failure is indeterminate.
         let isRefused = isCertain && plan.workload.hasDefiniteErrors
         clientTracker.end(call, isReplaced: !isRefused && !clients.keepsClientNames)
         continueClient(after: job, isIndeterminate: !isRefused)
@@ -278,7 +240,7 @@ extension ProcessRun {
     /// Prepares a client's next operation: as a new process if this operation `isIndeterminate`,
     /// and with another final read if needed. Must be called before the operation ends, because the
     /// run ends with its last operation.
-    private func continueClient(after job: ClientTracker.Job, isIndeterminate: Bool) {
+    func continueClient(after job: ClientTracker.Job, isIndeterminate: Bool) {
         guard let client = job.client else { return }
         if isIndeterminate { clients.replaceProcess(client) }
 

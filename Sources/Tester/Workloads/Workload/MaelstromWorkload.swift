@@ -141,8 +141,8 @@ extension MaelstromWorkload {
         return historyValue(of: reply, to: read).arrayOrEmpty
     }
 
-    /// True for a workload such as `broadcast`, whose nodes spread a set of values.
-    /// No other has keys under which messages carry values.
+    /// True for a workload such as `broadcast`, whose nodes spread a set of values. Only such a
+    /// workload has `valueKeys`.
     package var spreadsValues: Bool { !valueKeys.isEmpty }
 }
 
