@@ -26,8 +26,8 @@ extension Overlay {
         return tree(arity: arity)
     }
 
-    /// Other names, each written as its `normalizedName`: in lower case, and without hyphens. `tree` is
-    /// Maelstrom's name.
+    /// Other names, each written as its `normalizedName`: in lower case, and without hyphens.
+    /// `tree` is Maelstrom's name.
     private static let synonyms = [
         "tree": tree2, "binarytree": tree2, "full": total, "fullmesh": total, "complete": total,
         "fullnetwork": total, "fullyconnected": total, "alltoall": total, "chain": line,

@@ -37,7 +37,7 @@ package struct Script: Hashable, Sendable {
     /// It is initially the time of the last step, since no later command can heal a fault. A script
     /// that is created with an `end` starts with nil. A session of the dashboard keeps waiting,
     /// because the user may heal a fault at any time, and its replay must do the same.
-    /// `Session.replayed` and `RunFile` adjust the value to match the stored run.
+    /// `Session.replayScenario()` and `RunFile` adjust the value to match the stored run.
     package var faultsPermanentAfter: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {
