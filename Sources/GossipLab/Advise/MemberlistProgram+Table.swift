@@ -74,8 +74,9 @@ extension MemberlistProgram {
             ("rejoin-interval", "rejoin-interval"),
         ], syntax: .flags("-memberlist."))
 
-    /// Alertmanager's fan-out is half the number of `--cluster.peer` options, and at least 3. So is
-    /// the retransmit multiplier of its own updates; membership updates use the library's.
+    /// Alertmanager's fan-out is half the number of `--cluster.peer` options, and at least 3. Its
+    /// own updates use that number as their retransmit multiplier too. Membership updates, on which
+    /// failure detection depends, use the library's multiplier of 4.
     private static func alertmanager(isAboutFailureDetection: Bool) -> MemberlistProgram {
         MemberlistProgram(
             name: "Alertmanager",

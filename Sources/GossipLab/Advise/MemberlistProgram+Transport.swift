@@ -60,7 +60,8 @@ extension MemberlistProgram {
 
     /// Returns the milliseconds of a round trip over the slowest links, plus a margin of 50 %.
     private static func roundTripWithMargin(in scenario: Scenario) -> Int {
-        3 * scenario.maxLatencyMilliseconds
+        let roundTrip = 2 * scenario.maxLatencyMilliseconds
+        return roundTrip + roundTrip / 2
     }
 }
 

@@ -56,7 +56,9 @@ struct TranslatedArguments {
                 arguments[index] = Self.replacingOption(in: word, with: "--\(name)")
                 continue
             }
-            guard !MemberlistNames.isOtherMemberlistOption(option) else {
+
+            // A setting that has no translation, such as `-memberlist.bind-port`.
+            if MemberlistNames.isOtherMemberlistOption(option) {
                 throw ValidationError(
                     "'\(option)' does not affect how fast changes spread. These do: "
                         + "--gossip-interval, --gossip-nodes, --retransmit-mult, "

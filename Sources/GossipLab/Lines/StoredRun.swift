@@ -38,7 +38,8 @@ struct StoredRun {
         add(other.outcome.readings)
     }
 
-    /// Adds those of `readings` that the run does not have yet.
+    /// Adds those of `readings` that the run does not have yet. A *reading* is a further
+    /// measurement that the user has asked for, such as `reached at 1.5`.
     mutating func add(_ readings: [String: Double?]) {
         outcome.readings.merge(readings) { own, _ in own }
     }

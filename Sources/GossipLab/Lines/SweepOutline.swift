@@ -82,7 +82,8 @@ extension SweepOutline {
         ]
     }
 
-    /// Creates the outline from an object with its `members`; nil if one is missing or wrong.
+    /// Creates the outline from an object with its `members`; nil if one is missing or wrong. The
+    /// goals and the axes are optional.
     ///
     ///     {"id":"9f2c…","combinations":2,"seeds":"42..61","arguments":["--topology","grid,heap"]}
     init?(_ json: JSONValue) {

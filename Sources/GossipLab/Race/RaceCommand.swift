@@ -72,6 +72,7 @@ struct RaceCommand: ParsableCommand {
         guard let race else { throw ExitCode.internalError }
         let scenarios = race.contenders.map(\.scenario)
         printWarnings(about: race, with: scenarios)
+        // Lines that a protocol file prints will begin with the options and the seed of their run.
         CombinationNames.labelProtocolOutput(of: scenarios)
 
         let runCount = scenarios.count * race.seeds.count

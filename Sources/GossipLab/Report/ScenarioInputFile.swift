@@ -1,7 +1,8 @@
 import Engine
 import Formats
 
-/// A file from which a scenario was made: a protocol file, a graph or a latency map.
+/// A file from which a scenario was made: a protocol file, a graph, a latency map, or the latencies
+/// of a graph's links.
 ///
 /// If the user edits `p.py` between two sweeps, the stored runs have two versions under one name.
 /// A report then gives each version its own rows, and prints a caution.

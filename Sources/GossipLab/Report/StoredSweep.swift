@@ -12,10 +12,11 @@ import Engine
 /// counted by scenario and not by number: a run belongs to the sweep if it has one of the sweep's
 /// seeds and one of its combinations. A combination is known to belong to it in three cases:
 ///
-/// - A line with that combination names the sweep.
-/// - The stored combinations are exactly the sweep's. The outline's `id`, a hash of the sweep's
-///   combinations, shows that.
-/// - It belongs to a smaller sweep in the same file, such as `--topology grid` for the sweep above.
+/// 1. A line with that combination names the sweep (`add`).
+/// 2. The stored combinations are exactly the sweep's. The outline's `id`, a hash of the sweep's
+///    combinations, shows that (`matchesID`).
+/// 3. It belongs to a smaller sweep in the same file, such as `--topology grid` for the sweep above
+///    (`addCombinationsOfSmallerSweeps`).
 struct StoredSweep {
     /// The outline in the last line, which has the latest goals.
     private(set) var outline: SweepOutline
@@ -116,8 +117,10 @@ struct StoredSweep {
         }
         let candidates = combinationIndices.union(smallerSweeps.flatMap(\.combinationIndices))
 
-        // Only a matching `id` may show that all combinations are known, and it has not matched.
-        guard candidates.count < outline.combinationCount else { return }
+        // This guess must not complete the set. Only a matching `id` proves that all combinations
+        // are known, and it has not matched.
+        let wouldSeemComplete = candidates.count >= outline.combinationCount
+        if wouldSeemComplete { return }
 
         // The same options name other combinations once an input file has been edited.
         let scenarios = candidates.map { collection.combinations[$0] }
@@ -126,11 +129,12 @@ struct StoredSweep {
         combinationIndices = candidates
     }
 
-    /// Returns true if all runs of `other` belong to this sweep too, and it has kept at least one
-    /// of them without writing a line of its own for it. So no sweep continues itself.
+    /// Returns true if this sweep has taken over the runs of `other`; false for the sweep itself.
     fileprivate func continues(_ other: StoredSweep) -> Bool {
         let otherRuns = other.ownRuns.keys
         guard otherRuns.allSatisfy(includes) else { return false }
+
+        // It must have kept at least one of them, without writing a line of its own for it.
         return otherRuns.contains { !ownRuns.keys.contains($0) }
     }
 }

@@ -18,16 +18,21 @@ import Text
 /// in both latency and cost.
 extension SweepReport {
     /// Returns the best combination for each challenge and for both, and the command that repeats
-    /// the last. It begins with the ends of the Pareto front if the limits of 3d and 3e do not
-    /// apply, or if the challenges are undecided.
+    /// the last. The ends of the Pareto front come first, unless the limits of 3d and 3e apply and
+    /// the challenges are decided.
     func answerLines(_ names: CombinationNames, columns: Int) -> [String] {
-        guard !challenges.isEmpty else { return frontEndFacts(names).map(\.line) }
+        guard !challenges.isEmpty else { return paretoExtremeFacts(names).map(\.line) }
 
         var lines: [String] = []
+        // The user may choose a challenge for any sweep. But the limits of 3d and 3e apply only to
+        // one with their cluster and load.
         let doLimitsApply = isChallenge
-        if !doLimitsApply || areChallengesUndecided { lines = frontEndFacts(names).map(\.line) }
+        if !doLimitsApply || areChallengesUndecided {
+            lines = paretoExtremeFacts(names).map(\.line)
+        }
 
         lines.append("fewest messages per operation among the combinations that pass:")
+        // A set is one challenge or, at the end, 3d and 3e together.
         for set in challengeSets {
             lines += winnerLines(titled: set.name, in: set.challenges, names, columns: columns)
         }
@@ -55,7 +60,7 @@ extension SweepReport {
     }
 
     /// Returns the fastest and the cheapest combination or, on chosen axes, the lowest on each.
-    private func frontEndFacts(_ names: CombinationNames) -> [Fact] {
+    private func paretoExtremeFacts(_ names: CombinationNames) -> [Fact] {
         if chosenAxes != nil { return lowestOnAxesFacts(names) }
 
         // The cluster size is a given, not a setting to optimize.

@@ -39,7 +39,7 @@ final class SweepFile: Sendable {
 
     let format: Format
     /// The sweep that the file belongs to. If an earlier version started the file, the plan has
-    /// the models of that version, so that the new runs behave like the stored ones.
+    /// the simulation models of that version, so that the new runs behave like the stored ones.
     let plan: SweepPlan
     /// The runs that were in the file when it was opened, by their indices in the plan.
     let storedRuns: [Int: StoredRun]

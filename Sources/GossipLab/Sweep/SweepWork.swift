@@ -25,7 +25,8 @@ struct SweepWork {
     /// True if some runs were stored with other *criteria*, the goals and the chart's axes, and the
     /// answer will come from `gossip-lab report`, which takes the criteria from the stored runs.
     private let hasOtherCriteria: Bool
-    /// The file that has given the plan its models; nil if those of `--skip` have.
+    /// The file that a warning about legacy models names: that of `--output`, or nil if the models
+    /// come from the files of `--skip`.
     private let pathWithModels: String?
 
     /// Opens the files that `command` names, and finds their runs of `plan`. The runs in the files
@@ -34,14 +35,17 @@ struct SweepWork {
         let outputPath = Self.outputPath(of: command)
         let skipped = try Self.readSkipFiles(of: command, except: outputPath)
 
-        // 1. Settle the plan. The skipped files, and then the output, may each add models to it.
+        // 1. Settle the plan. The typed plan adopts the legacy models of the skipped files, and
+        // then those of the output.
         let planOfSkipped = typedPlan.withLegacyModels(ofSweepIn: skipped)
         let use: LineFile.Use = command.listJobs ? .reading : .appending
         let file = try outputPath.map { try SweepFile(path: $0, plan: planOfSkipped, for: use) }
         let plan = file?.plan ?? planOfSkipped
         self.file = file
         self.plan = plan
-        pathWithModels = planOfSkipped.legacyModels.isEmpty ? outputPath : nil
+
+        let areModelsFromSkipped = !planOfSkipped.legacyModels.isEmpty
+        pathWithModels = areModelsFromSkipped ? nil : outputPath
 
         // 2. Pick this command's runs from the plan.
         let criteria = command.axes.criteriaText
@@ -52,9 +56,12 @@ struct SweepWork {
 
         // 3. Find their stored results. The outline, which identifies the sweep, is in every job.
         let skippedRuns = SkippedRuns(skipped, outline: jobInPlan(0).outline)
-        let storedRuns = zip(planIndices, runs).map { index, run -> StoredRun? in
-            if let own = file?.storedRuns[index] { return own }
-            return skippedRuns.result(of: run, hasFirstSeed: index < plan.combinations.count)
+        let storedRuns = zip(planIndices, runs).map { planIndex, run -> StoredRun? in
+            if let inOutput = file?.storedRuns[planIndex] { return inOutput }
+
+            // The plan runs every combination of options with one seed before it takes the next.
+            let hasFirstSeed = planIndex < plan.combinations.count
+            return skippedRuns.result(of: run, hasFirstSeed: hasFirstSeed)
         }
         sweep = Sweep(runs: runs) { storedRuns[$0]?.outcome }
         origins = storedRuns.map { $0?.origin ?? .current }
@@ -125,6 +132,7 @@ struct SweepWork {
         let models = plan.legacyModels.map(\.optionOrSubject).joined(separator: " and ")
         var remark = "\(subject) begun with an earlier model, so the sweep continues with \(models)"
 
+        // Another version has continued the file without the models, so it has both kinds of run.
         if let version = plan.versionWithoutLegacyModels {
             remark += "; its runs from \(version) lack that, and only 'report' keeps them apart"
         }

@@ -13,7 +13,7 @@ import Workloads
 /// A *run* starts the nodes once, with one seed. A *test* is a single run (`runOnce`) or a series
 /// with many seeds (`runSeries`), followed by the runs that `--must-pass` adds
 /// (`finishMustPassTest`). `--test-count` repeats the test, and `--watch` repeats it after each
-/// edit (`runWatchMode`).
+/// edit (`runWatchMode`). A *challenge* is a Gossip Glomers exercise, such as 3d.
 struct TestCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "test",
@@ -177,6 +177,7 @@ struct TestCommand: ParsableCommand {
     {
         let progress = ProgressLine()
         do {
+            // `update` returns false after Ctrl-C.
             try work { progress.update { "building" } }
             progress.clear()
             return true

@@ -23,8 +23,11 @@ extension TestRecord {
 ///
 /// `verdict` has the checker's findings, and `judgement` puts them into words. An *observation* is
 /// something that was seen in the run. A *mistake* is an error of the nodes, which is either proven
-/// or a *hypothesis* that a rule has inferred. Proofs come first, and a hypothesis follows the
-/// observations.
+/// or a *hypothesis* that a rule has inferred. A *missed limit* is the mistake of correct nodes
+/// that are too slow or too costly for their challenge.
+///
+/// The *main mistake* is the one that the verdict is about. If it is proven, it is in the
+/// `headline`. A hypothesis is usually *postponed* until after the observations.
 private struct ResultText {
     private static let maxOtherMistakes = 3
     private static let maxListedNodes = 5
@@ -42,7 +45,7 @@ private struct ResultText {
             caution,
             counterexample,
             observations,
-            hypothesis,
+            postponedCause,
             anomalies,
             otherMistakes,
             challengeLines,
@@ -79,8 +82,8 @@ private struct ResultText {
         judgement.reason.contains(mistake.finding)
     }
 
-    /// Returns true if the mistake is printed after the observations, as the `hypothesis`. A
-    /// hypothesis stays in the headline only if the run is valid and its reason states it.
+    /// Returns true if the mistake is a hypothesis that is printed after the observations. It stays
+    /// in the headline only if the run is valid and the verdict's reason states it.
     private func isPostponed(_ mistake: Mistake) -> Bool {
         guard mistake.kind.isHypothesis else { return false }
         let staysInHeadline = isValid && isInReason(mistake)
@@ -133,7 +136,8 @@ private struct ResultText {
     /// The observations that the headline does not show, each with its evidence.
     private var observations: [String] {
         // The causes of missed limits say more about the traffic than its summary does.
-        let isTrafficExplained = !missedLimits.isEmpty && run.trafficFindings?.outcomes != nil
+        let areMessagesClassified = run.trafficFindings?.outcomes != nil
+        let isTrafficExplained = !missedLimits.isEmpty && areMessagesClassified
 
         var lines: [String] = []
         for observation in run.observations where observation != mainObservation {
@@ -145,8 +149,8 @@ private struct ResultText {
         return lines
     }
 
-    /// The inferred cause, with its evidence and advice.
-    private var hypothesis: [String] {
+    /// The main mistake with its evidence and advice, if the headline has left it out.
+    private var postponedCause: [String] {
         guard let mistake = mainMistake, isPostponed(mistake) else { return [] }
         guard mistake.kind.isMissedLimit else {
             return Fact("cause", mistake.sentence).lines() + details(of: mistake)

@@ -45,8 +45,9 @@ struct TestSeries {
         return plan
     }
 
-    /// Performs `count` runs. Stops early after a failure if `endsWithFailure` is true, or when
-    /// `shouldContinue`, which is called on several threads, returns false.
+    /// Performs `count` runs. Stops early after a failure if `endsWithFailure` is true, when the
+    /// pool has an `obstacle` such as an unusable store, or when `shouldContinue`, which is called
+    /// on several threads, returns false.
     mutating func run(
         count: Int, endsWithFailure: Bool, while shouldContinue: @escaping @Sendable () -> Bool
     ) {
@@ -67,7 +68,8 @@ struct TestSeries {
             if !isVirtualTime { load.concurrency = max(load.concurrency, group.count) }
             load.lateness = max(load.lateness, lateness)
 
-            // A program that does not start with two seeds will not start with others.
+            // A program that does not start with the seeds of the first group will not start with
+            // others.
             if !outcomes.contains(where: \.hasStarted) { break }
             if endsWithFailure && outcomes.contains(where: { $0.failure != nil }) { break }
 
