@@ -162,7 +162,7 @@ package struct RunTimeline: Sendable {
         var holders = NodeSet()
         for step in steps {
             switch step.entry.event {
-            case .learned(let node, value, _): holders.insert(node)
+            case .learned(let node, let learned, _) where learned == value: holders.insert(node)
             case .nodes(let nodes, .killed): for node in nodes { holders.remove(node) }
             default: break
             }
@@ -192,7 +192,9 @@ package struct RunTimeline: Sendable {
     }
 
     /// Returns the first line of `focus`, which begins with a request, and its last lines, which
-    /// lead up to the mistake.
+    /// lead up to the mistake:
+    ///
+    ///     (omitted)  start  (omitted)  tailStart … end  (omitted)
     private static func excerpt(of lines: [TimelineEntry], during focus: ClosedRange<Instant>)
         -> [TimelineEntry]
     {

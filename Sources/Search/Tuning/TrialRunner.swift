@@ -7,7 +7,8 @@ import Engine
 /// its settings are inconsistent.
 ///
 /// A trial's *verdict* is that the goals are met or missed. It is *close* if a metric is so near
-/// its limit that other seeds might change it, and only then are many seeds worth their time.
+/// its limit that other seeds might change it, and only then are many seeds worth their time. It
+/// is *undecided* if the goals are missed, but their limits are within the confidence intervals.
 struct TrialRunner: Sendable {
     /// The goals, all to be met under each condition.
     let goals: [Goal]
