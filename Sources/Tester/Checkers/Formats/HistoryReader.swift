@@ -80,6 +80,7 @@ package struct HistoryReader {
 
     /// Ends the text. Returns the remaining operations, completed before open.
     package mutating func finish() throws(HistoryError) -> [HistoryOperation] {
+        // `text` still has the file's last line, because a step that reaches the end is repeated.
         let mark = Self.unfinishedMark.utf8
         let longestLineEnding = "\r\n".utf8.count
         isUnfinished = text.suffix(mark.count + longestLineEnding).firstRange(of: mark) != nil
@@ -137,8 +138,8 @@ package struct HistoryReader {
                 return Step(nextStage: .table, entry: try reader.nextLoggedEntry(at: pairer.count))
             }
             guard pairer.count > 0 else {
-                // No line was an entry, so the error is about the file as a whole. Locating it at
-                // the start of the file keeps `readText` from moving it to the current text.
+                // No line was an entry, so the error belongs at the start of the file. An error is
+                // located only once, so `readText` will leave it there.
                 let error = HistoryError(EDNReader.expectedEntryMessage, at: 0, in: [])
                 throw error.locatedInFile(textOrigin: .startOfFile)
             }

@@ -8,14 +8,16 @@ import Text
 package struct TrafficFindings: Hashable, Sendable {
     /// The number of messages with each role; empty if the values could not be found.
     var countsByRole: [MessageRole: Int] = [:]
-    /// True if nodes got values that the log's events do not list in any message to them.
+    /// True if a node got a *hidden* value: one that no message to that node seemed to contain.
     var hasHiddenValues = false
-    /// The fields in which those values were found; empty if there are none.
+    /// The fields in which a later search found values, such as `gossip.seen`; empty for none.
     var valueFields: [String] = []
     /// The lines of the recommendation; empty unless the run has missed a limit.
     var advice: [String] = []
-    /// The msgs/op that the recommendation would leave; nil without one. The advice in logs of
-    /// 0.12.0 has none, and is not shown, because it can make a node lose values.
+    /// The msgs/op that the recommendation would leave; nil without one.
+    ///
+    /// Logs of version 0.12.0 have advice without this number. Such advice is not shown, because it
+    /// can make a node lose values.
     var predictedCost: Double?
 
     /// The messages by outcome, which is coarser than a role: a retry is merely redundant. Nil if

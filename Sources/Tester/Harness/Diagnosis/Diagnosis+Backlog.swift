@@ -4,14 +4,15 @@ import Text
 /// Nodes that lose no value, but cannot pass values on as fast as clients add them.
 ///
 /// The symptom is that final reads lack values which were never sent to their node. The evidence
-/// comes from the *quiet time*, between the last addition and the final reads: a node with a
-/// backlog is still sending old values at its end. A node that clears its outbox has the same
-/// symptom, but is ruled out because it falls silent once the clients stop.
+/// comes from the *quiet time*, between the clients' last new value and the final reads: when that
+/// time ends, a node with a backlog is still sending old values. A node that clears its outbox has
+/// the same symptom, but is ruled out because it falls silent once the clients stop.
 extension Diagnosis {
     /// A link on which values were still waiting at the final reads.
     struct Backlog {
-        /// The last two messages before the final reads that carried a value for the first time.
+        /// The last message with new values before `lastMessage`.
         let previousMessage: Message
+        /// The last message before the final reads with values that were new on the link.
         let lastMessage: Message
         /// A value of `lastMessage` that the sender had already when it sent `previousMessage`.
         let heldBackValue: ValueID
@@ -108,8 +109,8 @@ extension Diagnosis {
         let startOfLastQuarter = quietTime.upperBound - quietDuration / 4
         guard last.message.sentAt >= startOfLastQuarter else { return nil }
 
-        // Slow gossip is late too. It is ruled out by a value that was held back, because each of
-        // its messages has all that its sender knows.
+        // Slow gossip is late too, but sends all that the node knows in each message. So look for a
+        // value that the sender already had, and yet left out of the previous message.
         let previous = batches[batches.count - 2].message
         for value in last.values {
             guard let arrival = arrivals[value], arrival.time < previous.sentAt else { continue }
@@ -154,7 +155,8 @@ extension Diagnosis {
             evidence: Message.timeline([backlog.arrival, backlog.previousMessage, last]))
     }
 
-    /// Names the cause of a backlog: nodes send too few values at a time.
+    /// Names the cause of `backlog`, the cached result of `findBacklog`: nodes send too few values
+    /// at a time.
     ///
     ///     cannot keep up: n0 still had 90 values for n1, but its last message had only 1 new value
     func findUndersizedBatches() -> Mistake? {

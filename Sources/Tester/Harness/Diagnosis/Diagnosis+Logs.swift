@@ -58,9 +58,12 @@ extension Diagnosis {
 
         let areAllLate = starts.allSatisfy { $0.actual > $0.requested }
         let areAllEarly = starts.allSatisfy { start in
-            guard start.actual == start.requested else { return start.actual < start.requested }
-            // No poll can begin before the first message.
-            return sendsByOffset[start.poll.key]?[start.requested - 1] == nil
+            if start.actual < start.requested { return true }
+            if start.actual > start.requested { return false }
+
+            // A right start is excused if there is no earlier message to begin with.
+            let previousSend = sendsByOffset[start.poll.key]?[start.requested - 1]
+            return previousSend == nil
         }
         guard areAllLate || areAllEarly else { return nil }
 
@@ -125,8 +128,11 @@ extension Diagnosis {
 
         var swapped: [(poll: LogPoll, send: LogSend)] = []
         for poll in polls {
-            // Each pair is read in reverse.
-            for (message, offset) in poll.messages {
+            for pair in poll.messages {
+                // Suppose that the node has swapped the two numbers.
+                let message = pair.offset
+                let offset = pair.message
+
                 if let send = sendsByMessage[poll.key]?[message] {
                     guard send.offset == offset else { return nil }
                     if message != offset { swapped.append((poll, send)) }

@@ -72,6 +72,8 @@ extension Diagnosis {
             for (offset, message) in poll.messages {
                 let sendOfMessage = sendsByMessage[message]
                 let sendAtOffset = sendsByOffset[offset]
+
+                // A message without an acknowledged send is wrong only at another send's offset.
                 let isMismatch =
                     if let sendOfMessage {
                         sendOfMessage.offset != offset

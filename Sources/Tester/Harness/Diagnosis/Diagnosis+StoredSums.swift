@@ -53,8 +53,12 @@ extension Diagnosis {
 
     private static let maxShownReads = 10
 
-    /// Shows the node's last answered read of each key before a client's wrong read, and its reads
-    /// since that request that the reply did not wait for.
+    /// Shows what a node had read from the service when it gave a client the wrong sum `read`:
+    ///
+    /// - For each cell, the last read that was answered in time.
+    /// - The *unawaited* reads, whose replies the node did not wait for.
+    ///
+    /// For example:
     ///
     ///     n1 answered 12 at 4.000 s, and had never read "n1". Its last reads from the service were
     ///     these
@@ -62,8 +66,8 @@ extension Diagnosis {
         -> Observation
     {
         let call = read.call
-        let readsPerCell = stored.reads(for: call)
-        let answeredReads = readsPerCell.compactMap(\.last)
+        let answeredReadsPerCell = stored.reads(for: call)
+        let answeredReads = answeredReadsPerCell.compactMap(\.last)
         let unawaitedReads = unawaitedStoreReads(of: call)
         let lines =
             answeredReads.map(\.line) + unawaitedReads.map { line(ofUnawaitedRead: $0, of: call) }
@@ -90,6 +94,8 @@ extension Diagnosis {
             guard message.sender == call.node, message.type == "read", !isNode(message.destination)
             else { return false }
 
+            // These are all positions in the traffic log. The node got the client's request at
+            // `call.start`, and answered it at `call.end`.
             let replyArrival = trafficLog.answer(to: message)?.arrivalOrder ?? .max
             return message.sendOrder > call.start && replyArrival > call.end
         }

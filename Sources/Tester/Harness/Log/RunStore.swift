@@ -196,8 +196,8 @@ package final class RunStore {
         }
     }
 
-    /// Appends the latest entries of operations to the history, in Maelstrom's form. With that
-    /// file, Elle, Porcupine and Maelstrom can check our verdicts.
+    /// Appends a line to the history for each operation: its outcome or, if it is open, its
+    /// request. The form is Maelstrom's, so Elle, Porcupine and Maelstrom can check our verdicts.
     func append(_ operations: [HistoryOperation]) {
         // While the file is out of `history`, its buffer grows without being copied.
         guard failure == nil, var file = history.take() else { return }
@@ -299,7 +299,8 @@ package final class RunStore {
         guard firstBytes.elementsEqual(headerStart) else { return false }
 
         let tailLength: Int64 = 1 << 20
-        let tail = FilePart(of: path, atMost: tailLength) { length in max(0, length - tailLength) }
+        let tail = FilePart(
+            of: path, atMost: tailLength, start: { fileLength in max(0, fileLength - tailLength) })
         let linesFromEnd = tail.bytes.split(separator: UInt8(ascii: "\n")).reversed().lazy.map {
             (try? JSONValue(parsing: $0)) ?? .null
         }

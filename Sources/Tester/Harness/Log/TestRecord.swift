@@ -9,9 +9,13 @@ package import Workloads
 /// It is a fold of the run's log, so it is the same during the run and when the log is read back.
 ///
 /// The *verdict* is Maelstrom's, and follows from the clients' operations. A *mistake*, such as a
-/// line that is not a message, may explain it. A run is not judged if it could not start or
-/// continue (`failure`), if a node has exited (`nodeExits`), or if it was ended early, for example
-/// by Ctrl-C (`isPartial`).
+/// line that is not a message, may explain it; a *decisive* mistake explains a wrong result.
+///
+/// A run is not judged in three cases:
+///
+/// - It could not start or continue (`failure`).
+/// - A node has exited (`nodeExits`).
+/// - It was ended early, for example by Ctrl-C (`isPartial`).
 package struct TestRecord: Sendable {
     /// The plan of the run. Options that an old log lacks have their default values.
     package let plan: TestPlan
@@ -107,7 +111,7 @@ package struct TestRecord: Sendable {
         return Mistake(kind, of: name, at: entry.instant, remark.finding, advice: remark.advice)
     }
 
-    /// Records a mistake, a withdrawal or a forwarded message.
+    /// Adds a mistake, removes one that has proved false, or counts a forwarded message.
     mutating func record(_ notification: ProcessRun.Notification) {
         switch notification {
         case .mistake(let mistake): mistakes.append(mistake)
@@ -156,7 +160,8 @@ package struct TestRecord: Sendable {
         verdict.findings.anomalies.contains { $0.isForbidden && $0.isCertain }
     }
 
-    /// True if lateness cannot explain a failure: no request timed out, or an anomaly is proven.
+    /// True if a busy machine cannot be blamed should the run have failed: no request timed out, or
+    /// an anomaly is proven.
     var isProvenInvalid: Bool {
         isJudged && (measurements.traffic.timeOutCount == 0 || hasProvenAnomaly)
     }
@@ -202,7 +207,8 @@ package struct TestRecord: Sendable {
     /// True if the history has all operations of the run, or the run never started.
     var isHistoryComplete: Bool { phase == .finished || (eventCount == 0 && failure != nil) }
 
-    /// True if operations were made, but not all of them, so that missing values prove nothing.
+    /// True if the run stopped midway, because it was ended early or could not continue. Missing
+    /// values then prove nothing.
     private var isCutShort: Bool { isPartial || (failure != nil && eventCount > 0) }
 
     /// True if Maelstrom would give a verdict.
@@ -232,18 +238,23 @@ package struct TestRecord: Sendable {
         }
     }
 
-    /// The mistake that explains why the run is not valid; nil if it is valid, or no mistake does.
+    /// The mistake that explains why the run is not valid, by the first rule that applies:
+    ///
+    /// 1. The run is valid: nil.
+    /// 2. There is a decisive mistake: the first one.
+    /// 3. Nodes that share data gave a wrong result, which only a decisive mistake explains: nil.
+    /// 4. Otherwise the worst mistake, if there is any.
     package var likelyCause: Mistake? {
         if isJudged && verdict.validity == .valid { return nil }
 
         let candidates = mistakesToReport
         if let decisive = candidates.first(where: \.kind.isDecisive) { return decisive }
 
-        // If nodes that share data give a wrong result, only a decisive mistake counts as its
-        // cause. For other failures, the worst mistake does.
         let findings = verdict.findings
         let hasWrongResult = findings.validity == .invalid || findings.worstForbiddenAnomaly != nil
-        if hasWrongResult && plan.workload.needsReplication { return nil }
+        let nodesShareData = plan.workload.needsReplication
+        if hasWrongResult && nodesShareData { return nil }
+
         return candidates.first
     }
 }

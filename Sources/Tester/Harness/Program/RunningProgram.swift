@@ -122,6 +122,7 @@ final class RunningProgram {
     /// Reads what the program has printed, at most a buffer full. Returns false if there was
     /// nothing.
     func read(into buffer: inout [UInt8]) -> Bool {
+        // The count is nil if there is nothing yet, and 0 at the end of the output.
         guard let count = machine.read(from: nodeIndex, into: &buffer) else { return false }
         guard count > 0 else {
             hasClosedOutput = true

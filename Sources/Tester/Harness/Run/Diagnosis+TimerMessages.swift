@@ -29,12 +29,14 @@ extension Diagnosis {
         }
         guard isNearLimit, let flow = valueFlow, flow.explainsAllReads else { return roughAmount }
 
-        // The rough amount lets each message grow into `growthFactor` messages. But a batch cannot
-        // split into more messages than it has values, and neither can its reply.
+        // The rough amount lets each message grow into `growthFactor` messages, say 4. But a batch
+        // of 3 values can split into only 3, so 1 is impossible. The same holds for its reply.
         var impossibleMessages = 0.0
         for size in batchSizes(in: flow) {
             impossibleMessages += max(0, growthFactor - Double(size))
         }
+
+        // `measured` stands for all `serverSendCount` messages, so take out the same share of it.
         let overestimate = measured * impossibleMessages / Double(traffic.serverSendCount)
         return max(0, roughAmount - overestimate)
     }
@@ -43,16 +45,21 @@ extension Diagnosis {
     /// forward a single new value, and their replies. Nil unless the messages explain all values.
     func timedMessagesPerOperation(in traffic: TrafficCounts) -> Double? {
         guard let flow = valueFlow, flow.explainsAllReads else { return nil }
+
+        // A batch of one value counts as forwarded at once, without a timer.
         let forwardedCount = batchSizes(in: flow).count { $0 == 1 }
         return traffic.perOperation(peerMessages.count - forwardedCount)
     }
 
-    /// Returns the number of values in each batch, and the same number again for its reply. If a
-    /// node sends a peer `[1]`, `[2, 3]` and `[3, 4]`, and gets replies, the sizes are 1, 1, 2, 2.
+    /// Returns the number of values in each batch, and the same number again for its reply.
     ///
     /// A message is no batch if a timer would have prompted it even without new values. That may be
-    /// so if it repeats a value on its link, like `[3, 4]`, or if its type is also sent without
-    /// values.
+    /// so if it repeats a value on its link, or if its type is also sent without values. For three
+    /// messages on one link, each with a reply:
+    ///
+    ///     [1]       1, 1
+    ///     [2, 3]    2, 2
+    ///     [3, 4]    no sizes, because it repeats 3
     private func batchSizes(in flow: ValueFlow) -> [Int] {
         // A *carrier* is a message with values. Messages are identified by their `sendOrder`.
         let carrierIDs = Set(flow.carriers.map(\.message.sendOrder))
@@ -73,6 +80,8 @@ extension Diagnosis {
 
         return peerMessages.compactMap { message in
             if let size = sizeOfBatch[message.sendOrder] { return size }
+
+            // A reply has the size of the request that it answers.
             guard let requestIndex = message.requestIndex else { return nil }
             return sizeOfBatch[trafficLog.messages[requestIndex].sendOrder]
         }

@@ -20,33 +20,36 @@ extension ProcessRun {
     func lateness(_ diagnosis: Diagnosis, traffic: TrafficCounts, cpuWait: TimeSpan)
         -> MachineLateness
     {
-        // `duration` is the time in which clients work; the whole run includes the recovery period.
-        let wholeRun = diagnosis.trafficLog.timing.end.sinceStart
-        let duration = plan.scenario.workload.timeLimit ?? wholeRun
-        let whileClientsWork = eventLoopDelays.prefix(until: .zero + duration)
+        // A run has the time in which clients work, and then a recovery period.
+        let totalTime = diagnosis.trafficLog.timing.end.sinceStart
+        let workTime = plan.scenario.workload.timeLimit ?? totalTime
+        let delaysInWork = eventLoopDelays.prefix(until: .zero + workTime)
 
-        var lateness = whileClientsWork.lateness(maxLatency: diagnosis.maxLatency, cpuWait: cpuWait)
+        // The time that was lost. The rest matters only for the limits of challenges.
+        var lateness = delaysInWork.lateness(maxLatency: diagnosis.maxLatency, cpuWait: cpuWait)
         let hasLatencies = !diagnosis.findings.stableLatencies.isEmpty
-        guard ChallengeLimits.areMeant(for: plan.scenario), hasLatencies, duration > .zero else {
+        guard ChallengeLimits.areMeant(for: plan.scenario), hasLatencies, workTime > .zero else {
             return lateness
         }
 
-        if whileClientsWork.suspension > .zero {
-            let hidden = hiddenLatency(diagnosis, delays: whileClientsWork, duration: duration)
+        // The latency that suspensions hide.
+        if delaysInWork.suspension > .zero {
+            let hidden = hiddenLatency(diagnosis, delays: delaysInWork, duration: workTime)
             lateness.possibleUnderstatement.median = hidden.median
             lateness.possibleUnderstatement.maximum = hidden.maximum
         }
 
-        // Timers also send messages in the recovery period.
-        let stalledShare = max(
-            whileClientsWork.stall.inSeconds / duration.inSeconds,
-            eventLoopDelays.stall.inSeconds / max(duration, wholeRun).inSeconds)
+        // The messages that stalls hide. Timers also send in the recovery period, so the share of
+        // the whole run counts if it is higher.
+        let shareOfWork = delaysInWork.stall.inSeconds / workTime.inSeconds
+        let shareOfRun = eventLoopDelays.stall.inSeconds / max(workTime, totalTime).inSeconds
+        let stalledShare = max(shareOfWork, shareOfRun)
         lateness.possibleUnderstatement.messagesPerOperation = diagnosis.hiddenMessagesPerOperation(
             in: traffic, stalledShare: stalledShare)
 
         // Lost time excuses only messages that timers prompt. Counting those means searching all
         // messages for values, which takes time, so it is done only if it matters.
-        if mayExplainTooManyMessages(lateness, traffic: traffic, duration: duration) {
+        if mayExplainTooManyMessages(lateness, traffic: traffic, duration: workTime) {
             lateness.timerMessagesPerOperation = diagnosis.timedMessagesPerOperation(in: traffic)
         }
         return lateness
@@ -126,7 +129,8 @@ extension Diagnosis {
     fileprivate var hopCounts: LastHopCounts {
         guard let flow = valueFlow, flow.explainsAllReads else { return LastHopCounts() }
 
-        // The time at which a value was added stands for that value.
+        // A delivery is a value's first arrival at a node. It does not name its value, so its
+        // `start`, the time at which a client added the value, stands for it.
         let deliveriesByValue = Dictionary(grouping: flow.deliveries, by: \.start)
         let lastDeliveries = deliveriesByValue.values.compactMap(\.last)
         let counts = lastDeliveries.map(\.path.hopCount).sorted()

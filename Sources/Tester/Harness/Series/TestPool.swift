@@ -12,8 +12,12 @@ import Synchronization
 /// Virtual time relies on *tracing* the nodes' system calls, which does not work for every program.
 /// The pool learns that from its runs:
 ///
-/// * Once a run has fallen back to real time, later batches count as real-time runs.
-/// * Once the nodes have got ready only without tracing, later runs start untraced.
+/// * Once a run has fallen back to real time, later batches count as real-time runs
+///   (`hasFallenBack`).
+/// * Once the nodes have got ready only without tracing, later runs start untraced
+///   (`reasonForRealTime`).
+///
+/// In a *low-priority* run, which shrinking may ask for, the nodes have a low scheduling priority.
 package final class TestPool: Sendable {
     /// The state that the threads share.
     private struct SharedState {
@@ -22,7 +26,7 @@ package final class TestPool: Sendable {
         /// True if a run has fallen back from virtual to real time.
         var hasFallenBack = false
         /// The reason why the nodes are no longer traced; nil while they are.
-        var reasonForNoTracing: String?
+        var reasonForRealTime: String?
         /// The reason why the program cannot be run, or the store cannot be used.
         var obstacle: String?
         /// True if a low-priority run was discarded, because the machine was busy.
@@ -77,7 +81,7 @@ package final class TestPool: Sendable {
     package var obstacle: String? { shared.withLock(\.obstacle) }
 
     /// The reason why the nodes are no longer traced; nil while they are.
-    package var reasonForRealTime: String? { shared.withLock(\.reasonForNoTracing) }
+    package var reasonForRealTime: String? { shared.withLock(\.reasonForRealTime) }
 
     /// True if a low-priority run was discarded, because the machine was busy.
     var wasBusy: Bool { shared.withLock(\.wasBusy) }
@@ -118,8 +122,8 @@ package final class TestPool: Sendable {
         while batch.shouldContinue(), obstacle == nil, let index = batch.takeNextIndex() {
             let plan = batch.plans[index]
             if isVirtualTime && !plan.usesVirtualTime {
-                // A real-time run mostly sleeps, so it gets its own thread. The virtual-time runs
-                // between such plans keep them from all starting at once.
+                // A real-time run mostly sleeps, so it gets its own thread. Such runs do not all
+                // start at once, because the workers stop for each virtual-time plan between them.
                 batch.startThread(named: "run \(index) in real time") {
                     self.perform(plan, at: index, of: batch)
                 }
@@ -142,8 +146,8 @@ package final class TestPool: Sendable {
             return
         }
 
-        // A rerun is due either to tracing or to a busy machine. A low-priority run is discarded in
-        // the second case.
+        // A rerun is due either to tracing, and its plan then gives the reason, or to a busy
+        // machine. In the second case, a low-priority run is discarded instead.
         let isRerunForLoad = rerun.plan.reasonForRealTime == nil
         if plan.isLowPriority && isRerunForLoad {
             shared.withLock { $0.wasBusy = true }
@@ -189,7 +193,7 @@ package final class TestPool: Sendable {
 
             // If the nodes got ready in an untraced rerun, later runs skip the traced attempt.
             if let reason = plan.reasonForRealTime, run.record.failure == nil {
-                shared.withLock { $0.reasonForNoTracing = reason }
+                shared.withLock { $0.reasonForRealTime = reason }
             }
             return run
         } catch {

@@ -15,9 +15,12 @@ extension TestRecord {
     var failureKinds: [String] {
         if exitStatus == 0 { return [] }
 
-        // `failure` says why the run could not start or continue. If the log has events, the run
-        // was aborted midway, and only a storm of messages does that and leaves a complete log.
-        if failure != nil { return [eventCount > 0 ? "a message storm" : Self.neverReadyKind] }
+        // `failure` says why the run could not start or continue.
+        if failure != nil {
+            // Only a storm of messages aborts a run midway and still leaves a complete log.
+            let wasAbortedMidway = eventCount > 0
+            return [wasAbortedMidway ? "a message storm" : Self.neverReadyKind]
+        }
         if !nodeExits.isEmpty { return ["a node ended by itself"] }
 
         let verdict = verdict
@@ -43,11 +46,15 @@ extension TestRecord {
     }
 
     /// The reason why the run does not pass, whatever Maelstrom's verdict is; nil if there is none.
-    /// It is a proven defect or else, in a valid run, an exceeded limit of a challenge.
+    ///
+    /// It is the `defect`, a clause that proves the nodes broken. In a valid run without one, it is
+    /// an exceeded limit of a challenge, such as on latency.
     var objection: TestPool.Objection? {
         if let defect { return TestPool.Objection(kind: kind(ofDefect: defect), text: defect) }
 
         guard exitStatus == 0, !judgement.exceededLimits.isEmpty else { return nil }
+
+        // The decisive results are those of the challenges of which the run must pass one.
         let challengeNames = judgement.decisiveResults.map(\.name).joined(separator: " and ")
         return TestPool.Objection(
             kind: TestPool.Objection.exceededLimitsKind,
@@ -66,7 +73,10 @@ extension TestRecord {
     }
 
     /// True if the replies have an anomaly that neither a short run nor a small cluster excuses.
+    ///
     /// A crash or a time-out is no proof: a node may rely on the size of its challenge's cluster.
+    /// An anomaly that later operations could disprove (not `isCertain`) counts only in a run
+    /// without time-outs, and without mistakes other than those that a rule has inferred.
     var hasConclusiveAnomaly: Bool {
         guard isJudged else { return false }
 
