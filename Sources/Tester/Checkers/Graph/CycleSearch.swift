@@ -137,20 +137,25 @@ struct CycleSearch {
         var explained = gSingle.componentsWithExample
 
         // That way back may visit a transaction twice, with a *detour* through a G0 or G1c cycle
-        // between two anti-dependencies. A detour does not separate them, so it proves nothing.
+        // between two anti-dependencies (rw). This walk passes for nonadjacent, but without its
+        // detour from B to B it is G2:
+        //
+        //     A -rw→ B -ww→ D -ww→ B -rw→ C -ww→ A
         let mayHaveDetours = g1cComponents.hasCycles
 
         // If neither a detour nor G-single explains a candidate, it must lie on G-nonadjacent.
+        let mustBeGNonadjacent = !gSingle.exists && !mayHaveDetours
         let gNonadjacentStarts = candidates.filter { !explained.contains(component(of: $0)) }
         let componentsWithGNonadjacent = find(
-            .gNonadjacent, from: gNonadjacentStarts, isCertain: !gSingle.exists && !mayHaveDetours)
+            .gNonadjacent, from: gNonadjacentStarts, isCertain: mustBeGNonadjacent)
         explained.formUnion(componentsWithGNonadjacent)
 
         // Without candidates, each cycle through an anti-dependency has two in a row.
+        let mustBeG2 = candidates.isEmpty && !mayHaveDetours
         let g2Starts = edges(.readWrite) { edge in
             components.containsBothEnds(edge) && !explained.contains(component(of: edge))
         }
-        _ = find(.g2, from: g2Starts, isCertain: candidates.isEmpty && !mayHaveDetours)
+        _ = find(.g2, from: g2Starts, isCertain: mustBeG2)
     }
 
     /// Searches for cycles with exactly one anti-dependency, and records them.
@@ -230,8 +235,11 @@ struct CycleSearch {
         findings.append(finding)
     }
 
-    /// Returns Maelstrom's name for a cycle of `form`: a name such as `G0` or, if the edges that
-    /// Maelstrom prefers make the cycle look different, a name such as `PL-1-cycle-exists`.
+    /// Returns Maelstrom's name for a cycle of `form`, such as `G0`.
+    ///
+    /// Where several edges join two transactions, Maelstrom sees only the one that it prefers. So
+    /// the G0 cycle `A -ww→ B -realtime→ A` looks like G1c if there is also an edge `B -wr→ A`. A
+    /// cycle that looks different gets a name such as `PL-1-cycle-exists`.
     private func name(of cycle: Cycle, _ form: Cycle.Form) -> String {
         let apparent = withPreferredEdges(cycle)
         let isAsSevere =

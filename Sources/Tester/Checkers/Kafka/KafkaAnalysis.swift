@@ -1,5 +1,8 @@
 /// Finds the anomalies in a history of sends and polls, by Maelstrom's rules.
 ///
+/// Each key has a log. A *send* appends a message and learns its *offset*, and a *poll* reads
+/// messages with their offsets.
+///
 /// Offsets may have gaps, so the rules compare *ranks*: if the observed offsets of a key are 10, 20
 /// and 50, their ranks are 0, 1 and 2. The analysis has three passes:
 ///
@@ -40,7 +43,8 @@ struct KafkaAnalysis {
     private let history: KafkaHistory
     /// One anomaly of each type, in the order of discovery.
     private var found: [Anomaly] = []
-    /// True if no send or poll is known to follow another.
+    /// True if no send or poll is known to follow another. Maelstrom counts that as the anomaly
+    /// `empty-transaction-graph`.
     private(set) var hasEmptyTransactionGraph = false
 
     /// The rank of each message, by its last offset if it has several; nil if it has no offset.

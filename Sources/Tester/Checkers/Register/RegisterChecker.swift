@@ -28,6 +28,7 @@ package struct RegisterChecker: HistoryChecker {
 
     @discardableResult
     package mutating func add(_ operation: HistoryOperation) -> ReplyMistake? {
+        // The argument of a read is the value that it returned.
         let (keyValue, argument) = operation.keyAndArgument
         let key = Int(keys.intern(of: keyValue))
         if key == histories.count { histories.append(RegisterHistory()) }
@@ -301,7 +302,7 @@ private struct RegisterHistory: Sendable {
 
 extension HistoryOperation {
     /// The key and the argument of an operation on a register. A history with a single register has
-    /// no keys, and the key is null.
+    /// no keys, and the key is null. A successful read has its result as the argument.
     ///
     ///                     with key 5                   without a key
     ///     read, write     [5, 1]                       1

@@ -5,8 +5,10 @@ import Engine
 ///
 /// The cost then depends only on the links and the interval, whether the messages push whole sets
 /// or pull differences. So the advice is a star, another interval, or both. Neither change touches
-/// the way in which the nodes repair losses.
+/// the way in which the nodes repair losses. In a *star*, one hub is every other node's only
+/// neighbour.
 struct RoundDesign {
+    /// The measurements of the run, and the predictions of latency.
     private let advisor: CostAdvisor
     /// The number of one-way links that carry rounds.
     private let linkCount: Int

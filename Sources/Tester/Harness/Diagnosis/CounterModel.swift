@@ -127,8 +127,9 @@ struct CounterModel {
         for state in beforeReply.reversed() {
             if state.total == read.value { return true }
 
-            let hidesOlderStates = state.time + maxHandlingTime < read.call.request.time
-            if hidesOlderStates { break }
+            // The node had surely reached this state, so the read cannot show an older one.
+            let wasReachedBeforeRead = state.time + maxHandlingTime < read.call.request.time
+            if wasReachedBeforeRead { break }
         }
         return false
     }

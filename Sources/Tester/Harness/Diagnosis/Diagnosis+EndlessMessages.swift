@@ -7,6 +7,9 @@ import Workloads
 /// Both rules start from `retransmission`: the *copies* of one message that a node still repeats
 /// in the last second, long after it has arrived. Either the sender does not recognize the replies,
 /// or a value circulates among the nodes, as in n0 → n1 → n2 → n0.
+///
+/// A message's `sendOrder` and `arrivalOrder` are its positions in the order of all sends and
+/// arrivals. Its `time` is that of its arrival, if it has arrived.
 extension Diagnosis {
     /// The numbers of copies at which a repetition is not accidental, for each of the two rules.
     private static var minCopiesOfRequest: Int { 5 }
@@ -34,7 +37,8 @@ extension Diagnosis {
         }
         guard let reply else { return nil }
 
-        if replies.contains(where: { $0.requestIndex != nil }) { return nil }
+        let doesAnyReplyNameRequest = replies.contains { $0.requestIndex != nil }
+        if doesAnyReplyNameRequest { return nil }
 
         let manner = reply.inReplyTo.map { "with in_reply_to \($0)" } ?? "without in_reply_to"
         return Mistake(
@@ -67,16 +71,18 @@ extension Diagnosis {
             return nil
         }
 
-        // A timer would send at least one copy that no arrival triggered.
+        // The messages that pass the value on. A reply such as `gossip_ok` does not count.
         let forwards = flow.carriers.filter { $0.values.contains(value) && !$0.message.isOk }
             .map(\.message)
+
+        // The evidence: each copy follows an arrival. A timer would send at least one more.
         guard isEachTriggeredByArrival(forwards, after: addition) else { return nil }
 
-        // The timers of several nodes can produce the same pattern, but they are slower than the
-        // network.
+        // The timers of several nodes can give the same evidence. Two signs rule them out:
+        // 1. Timers are slower than the network.
         guard keepsPaceWithNetwork(Array(copies.prefix(Self.timingSampleSize))) else { return nil }
 
-        // Timers also delay a new value, instead of forwarding it as soon as it arrives.
+        // 2. Timers delay a new value, instead of forwarding it as soon as it arrives.
         let arrivals = [addition] + forwards.filter { $0.arrivalOrder != nil }
         guard flow.mostlyForwardsAtOnce(value, after: arrivals.prefix(Self.timingSampleSize)),
             flow.forwardsFirstValuesAtOnce
@@ -102,8 +108,8 @@ extension Diagnosis {
             sendCountsByLink[link] = sendCount
 
             let arrivals = arrivalsByNode[message.sender] ?? []
-            let arrivalCount = arrivals.between(-1, and: message.sendOrder, by: \.self).count
-            if sendCount > arrivalCount { return false }
+            let earlierArrivals = arrivals.between(-1, and: message.sendOrder, by: \.self)
+            if sendCount > earlierArrivals.count { return false }
         }
         return true
     }

@@ -109,10 +109,11 @@ extension Diagnosis {
                 earliest = (value, finalRead)
             }
 
-            guard let (example, finalRead) = earliest else { continue }
+            guard let earliest else { continue }
             counted.formUnion(values)
-            groups.append(
-                FateGroup(fate: fate, values: values, example: example, finalRead: finalRead))
+            let group = FateGroup(
+                fate: fate, values: values, example: earliest.value, finalRead: earliest.finalRead)
+            groups.append(group)
         }
         return groups
     }
@@ -236,6 +237,7 @@ extension Diagnosis {
     private func describeNeverSent(
         _ group: FateGroup, addition: Message, in flow: ValueFlow
     ) -> TracedFact {
+        // The omission is that of a node which had the value, and did not pass it on.
         let omission = describeOmission(of: group.example, addedBy: addition, in: flow)
         return TracedFact(
             text: "\(group.subject) appeared in no message to a node that lacks \(group.pronoun): "

@@ -7,7 +7,8 @@ import Workloads
 /// Each rule gets the first request that timed out at a node. The rules examine the whole run, so a
 /// late reply refutes them. A *position* is a place in the order of all sends and arrivals, such as
 /// a message's `sendOrder` or `arrivalOrder`. A message has an `answerIndex` if it got a reply, and
-/// a `requestIndex` if it is a reply.
+/// a `requestIndex` if it is a reply. Its `sender` is the program that sent it, and its `source` is
+/// the name that it gives: a node may use a client's name.
 extension Diagnosis {
     /// Returns the cause of the time-outs; nil if none is proven.
     func causeOfTimeouts() -> Mistake? {
@@ -71,34 +72,36 @@ extension Diagnosis {
     /// 1. The node has waited for half a time-out, and a client waits for the node.
     /// 2. The missing reply cannot be explained by a missing handler or a wrong reply.
     /// 3. The node did not serve other nodes while it waited.
-    /// 4. It sent the open requests together, after that client had asked. Retries come later.
+    /// 4. It sent the unanswered requests together, after that client had asked.
     private func blockingRequests(of node: String) -> [Message] {
         let requests = peerMessages.filter {
             $0.sender == node && $0.id != nil && $0.inReplyTo == nil
         }
         guard let last = requests.last else { return [] }
 
-        let hasWaitedHalfATimeout =
-            (trafficLog.timing.end - last.sentAt) * 2 >= trafficLog.timing.timeout
-        guard hasWaitedHalfATimeout,
+        // 1. Both the node and a client are waiting.
+        let waitingTime = trafficLog.timing.end - last.sentAt
+        guard waitingTime * 2 >= trafficLog.timing.timeout,
             let clientRequest = unansweredRequests.first(where: { $0.destination == node })
         else { return [] }
 
-        // If no request of this type ever got a reply, only total silence points to a deadlock.
+        // 2. If no request of this type ever got a reply, only total silence points to a deadlock.
         let isTypeEverAnswered = answeredTypes.contains(last.type)
-        let isSilentSince = trafficLog.latestMessages[node]?.sendOrder == last.sendOrder
-        guard isTypeEverAnswered || isSilentSince else { return [] }
+        let hasSentNothingSince = trafficLog.latestMessages[node]?.sendOrder == last.sendOrder
+        guard isTypeEverAnswered || hasSentNothingSince else { return [] }
 
+        // 3. A node that serves its peers is not blocked.
         let ofLastType = requests.filter { $0.type == last.type }
         if servesPeers(node, type: last.type, whileWaitingFor: ofLastType) { return [] }
 
-        let open = ofLastType.filter { $0.answerIndex == nil }
-        guard let first = open.first else { return [] }
+        // 4. The unanswered requests are one burst. Retries would be further apart.
+        let unanswered = ofLastType.filter { $0.answerIndex == nil }
+        guard let first = unanswered.first else { return [] }
         let followsClientRequest = first.sendOrder > clientRequest.sendOrder
         let wereSentTogether = last.sentAt - first.sentAt < .milliseconds(50)
         guard followsClientRequest, wereSentTogether else { return [] }
 
-        return open.filter { $0.arrivalOrder != nil }
+        return unanswered.filter { $0.arrivalOrder != nil }
     }
 
     /// Returns true if a node received and answered another node's request of `type` while one of

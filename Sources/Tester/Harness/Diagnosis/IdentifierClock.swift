@@ -2,6 +2,8 @@ import Engine
 import Maelstrom
 
 /// A clock whose time occurs in all identifiers, such as the milliseconds in `"n0-1700000000040"`.
+///
+/// The identifiers are those that nodes give to clients in the workload `unique-ids`.
 struct IdentifierClock {
     enum Unit: String, CaseIterable {
         case second, millisecond, microsecond, nanosecond
@@ -96,6 +98,7 @@ struct IdentifierClock {
             let elapsedSeconds = Double(stamp.ticks - firstTick) / unit.ticksPerSecond
             let requestSeconds = stamp.call.request.sentAt.sinceStart.inSeconds
             let replySeconds = stamp.call.answer.sentAt.sinceStart.inSeconds
+            // A timestamp is rounded down, so up to one more tick may have elapsed.
             earliest = max(earliest, requestSeconds - elapsedSeconds - tickSeconds)
             latest = min(latest, replySeconds - elapsedSeconds)
         }

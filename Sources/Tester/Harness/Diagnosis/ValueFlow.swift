@@ -10,11 +10,16 @@ import Maelstrom
 /// values are inferred:
 ///
 /// 1. The *candidates* are the fields that hold only numbers which clients have added, and that do
-///    not look like constants. A single number under an unknown name, as in `"seq":7`, is
-///    *doubtful*: it may be a counter. The other candidates are *strong*.
+///    not look like constants. They are rated by their shape:
+///
+///        {"type":"gossip","items":[3,4]}   strong: a list
+///        {"type":"push","value":3}         strong: the workload's name for a value
+///        {"type":"gossip","seq":7}         doubtful: it may be a counter
+///        {"type":"relay","v":3}            doubtful, but a fallback: `relay` has no strong one
+///
 /// 2. A replay of the run *refutes* each strong candidate that ever holds a number which its sender
 ///    had not received before. If the rest cannot explain the reads, the replay is repeated with
-///    the *fallbacks* too: the doubtful candidates in types of message that have no strong one.
+///    the fallbacks too.
 /// 3. The fields that pass the replay carry values. A message with such values is a *carrier*.
 ///
 /// Values in other encodings, such as ranges or bitmaps, are not found, and `explainsAllReads` is
@@ -159,6 +164,7 @@ struct ValueFlow {
         let name = place.field
         if let index = fieldIndices[name] { return index }
 
+        // A path is the type of the message, followed by keys: `["gossip", "items", "[]"]`.
         let keys = place.path.dropFirst()
         let field = Field(
             messageType: place.path[0], isInList: place.path.contains("[]"),

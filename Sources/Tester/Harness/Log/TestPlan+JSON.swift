@@ -14,7 +14,8 @@ extension TestPlan {
 
     /// The header of the log.
     var json: JSONValue {
-        var members: [(String, JSONValue)] = [("trace", 1)]
+        let formatVersion: JSONValue = 1
+        var members: [(String, JSONValue)] = [("trace", formatVersion)]
         members += Provenance.current.jsonMembers
         members += [
             ("nodes", .array(nodeNames.map { .string($0) })),

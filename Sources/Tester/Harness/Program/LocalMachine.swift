@@ -155,6 +155,7 @@ final class LocalMachine: Machine {
         }
         guard code == 0 else { throw ProgramFailure(code: code, program: command.first) }
 
+        // This lowers the priority of the program, and of everything that it starts.
         if isLowPriority { program_give_way(program.process) }
         processes[nodeIndex] = Process(program, errorPath: errorPath)
         reaper.setGroup(program.process, at: nodeIndex)
@@ -255,7 +256,7 @@ final class LocalMachine: Machine {
 /// Each node leads a process group, so that signals also reach a program that a shell script has
 /// started. The reaper waits on a pipe from this process. When the pipe closes, or on request, it
 /// kills all those groups and, on Linux, every process with `mark` in its environment. A normal run
-/// ends through the reaper too, so every test covers it.
+/// ends through the reaper too, so every test covers it. The C code calls it the *guard*.
 private struct ProcessReaper: ~Copyable {
     private let process: pid_t
     /// Our end of the pipe to the reaper.

@@ -105,7 +105,8 @@ extension ProcessRun {
                 + "send long lists in parts.")
     }
 
-    /// Reports a reply that is longer than `maxReplyLength`, so that only its outline was read.
+    /// Reports a reply that is longer than `maxReplyLength`, so that its nested contents were
+    /// skipped.
     func reportLongReply(to call: ClientRequest, _ nodeIndex: Int, _ line: ArraySlice<UInt8>) {
         report(
             .longReply, nodeIndex, "answered \(call.type) with \(line.count >> 10) KB",

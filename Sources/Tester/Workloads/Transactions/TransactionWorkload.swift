@@ -16,31 +16,31 @@ package struct TransactionWorkload: MaelstromWorkload {
     /// The transaction was aborted, with or without a conflict.
     package let expectedErrorCodes: Set = [14, 30]
     /// The type of data under each key: a register or a list.
-    private let values: TransactionChecker.Values
+    private let dataType: TransactionChecker.Values
 
     package var supportedOptions: Set<WorkloadOption> {
         let common = Set(WorkloadOption.testOptions)
-        return values == .registers ? common.union([.keyOrder, .initialValue]) : common
+        return dataType == .registers ? common.union([.keyOrder, .initialValue]) : common
     }
 
     /// Each key has a register.
     package static let registers = TransactionWorkload(
         name: "txn-rw-register", transactionStepNames: ["r", "w", "read", "write"],
-        values: .registers)
+        dataType: .registers)
 
     /// Each key has a list, to which clients append.
     package static let lists = TransactionWorkload(
-        name: "txn-list-append", transactionStepNames: ["r", "append"], values: .lists)
+        name: "txn-list-append", transactionStepNames: ["r", "append"], dataType: .lists)
 
     package func makeClients(_ setup: WorkloadSetup) -> any WorkloadClients {
-        TransactionClients(setup, values)
+        TransactionClients(setup, dataType)
     }
 
     package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker {
         let initialValue: JSONValue =
             if case .known(let value) = options.initialValue { value } else { .null }
         return TransactionChecker(
-            values, models: options.consistencyModels, initialValue: initialValue,
+            dataType, models: options.consistencyModels, initialValue: initialValue,
             order: options.keyOrder)
     }
 
@@ -131,8 +131,8 @@ private struct TransactionClients: WorkloadClients {
     private var keys: KeyPool
     private var random: RandomStream
 
-    init(_ setup: WorkloadSetup, _ values: TransactionChecker.Values) {
-        writeName = values == .registers ? "w" : "append"
+    init(_ setup: WorkloadSetup, _ dataType: TransactionChecker.Values) {
+        writeName = dataType == .registers ? "w" : "append"
         maxStepCount = setup.options.maxTransactionLength
         keys = KeyPool(setup.options)
         random = setup.random
