@@ -6,7 +6,8 @@ import Search
 ///
 /// A program has its own defaults, and *exposes* only some of memberlist's settings to its users.
 /// So it gets a smaller search of its own, near the answer for memberlist itself. An *axis* of a
-/// search is one setting with the values to try.
+/// search is one setting with the values to try. The `restrictedAxes` are those whose values the
+/// user has chosen.
 extension AdviceQuestion {
     /// The programs that the question may apply to; empty unless the protocol is memberlist.
     var programs: [MemberlistProgram] {
@@ -41,15 +42,21 @@ extension AdviceQuestion {
         var space = search.space.replacingAxisValues { axis in
             valuesToTry(on: axis, for: program, near: answer)
         }
+
+        // The search may turn on periodic rejoining if the cluster would otherwise stay split.
         let isRejoiningOff =
             given["rejoin-interval"] == nil && program.defaults["rejoin-interval"] == "0s"
         space.mayAddRejoinInterval =
             !isAboutFailureDetection && program.exposes("rejoin-interval") && isRejoiningOff
 
+        // The search begins with each setting at its default, or else at the first value to try.
         let baselineSettings = space.axes.map { axis in
             let allowedDefault = axis.values.first { $0 == program.defaults[axis.name] }
             return axis.at(allowedDefault ?? axis.values[0])
         }
+
+        // The closure turns a choice of settings into a scenario for each condition under which the
+        // goals must be met, such as 100 and 1000 nodes; nil if the settings are inconsistent.
         return SettingSearch(
             space, current: baselineSettings, keepsCurrent: true, goals: search.goals,
             cost: search.cost, seedCount: search.seedCount, isBrief: true
@@ -82,26 +89,30 @@ extension AdviceQuestion {
         let onlyDefault = program.defaults[axis.name].map { [$0] } ?? []
         let isPeriod = axis.name == search.space.period.name
 
-        // A search space always has a period, so that axis cannot be left out.
+        // 1. A search space always has a period, so that axis cannot be left out.
         guard program.exposes(axis.name) else { return isPeriod ? onlyDefault : nil }
 
+        // 2. The user's values.
         if restrictedAxes.contains(where: { $0.name == axis.name }) { return axis.values }
 
+        // 3. The period.
         if isPeriod {
             guard wantsSpeed, let defaultIndex = axis.values.firstIndex(where: onlyDefault.contains)
             else { return axis.values }
             return Array(axis.values[...defaultIndex])
         }
 
-        // Without a higher multiplier, only push-pull can deliver missed values sooner.
+        // 4. Without a higher multiplier, only push-pull can deliver missed values sooner.
         let isPushPullInterval = axis.name == "gossip-interval"
         if isPushPullInterval && (isVariedForMemberlist || !program.exposes("retransmit-mult")) {
             let others = SearchSpace.antiEntropyIntervals.filter { !onlyDefault.contains($0) }
             return onlyDefault + others
         }
 
+        // 5. Not varied.
         if axis.values.count == 1 { return onlyDefault }
 
+        // 6. The default, the answer and the maximum.
         let inAnswer = answer.filter { $0.name == axis.name }.map(\.text)
         let maximum = axis.values.suffix(1)
         var values = onlyDefault

@@ -22,6 +22,7 @@ struct ProgramAdvice {
     /// True if the program misses the goals with the user's settings, but meets them with its
     /// defaults.
     private(set) var defaultsSuffice = false
+    /// The settings that the user has given.
     private let given: MemberlistProgram.SettingValues
 
     /// The highest cost, relative to the program's defaults, at which the answer for memberlist
@@ -52,9 +53,10 @@ struct ProgramAdvice {
         guard recommendedTrial == nil else { return }
 
         // Nothing meets the goals. Find out whether the user's own settings are the cause.
-        let hasOwnSettings =
-            program.values(given: given, chosen: search.current) != program.defaults
-        guard hasOwnSettings else { return }
+        let baselineValues = program.values(given: given, chosen: search.current)
+        guard baselineValues != program.defaults else { return }
+
+        // With nothing given and nothing chosen, the trial has the program's defaults.
         let searchFromDefaults = question.search(for: program, near: [], given: [:])
         if let trial = try searchFromDefaults.trial(of: [], with: runs) {
             defaultsSuffice = trial.meetsGoals
@@ -65,7 +67,8 @@ struct ProgramAdvice {
     ///
     /// 1. The baseline.
     /// 2. The `best` settings for memberlist itself, unless they cost too much.
-    /// 3. Another push-pull interval alone, if the program does not expose the multiplier.
+    /// 3. Another push-pull interval alone, if the program does not expose the retransmit
+    ///    multiplier, which decides how often a value is gossiped.
     /// 4. The result of a search among the program's settings.
     private func recommendation(
         in search: SettingSearch, best: [SearchSpace.SettingChoice], with runs: RunCache
@@ -114,7 +117,8 @@ struct ProgramAdvice {
     private static func tuningPushPull(in search: SettingSearch, with runs: RunCache) throws
         -> Trial?
     {
-        guard let axis = search.space.others.first(where: { $0.name == "gossip-interval" }) else {
+        let pushPullInterval = "gossip-interval"
+        guard let axis = search.space.others.first(where: { $0.name == pushPullInterval }) else {
             return nil
         }
         for interval in axis.values {
@@ -137,6 +141,8 @@ struct ProgramAdvice {
     /// True if the program meets the goals with the user's settings on top of its defaults.
     var givenSettingsSuffice: Bool {
         guard let recommendedTrial else { return false }
+
+        // Slow connections may need further flags, such as a longer time-out for dialling.
         let transportFlags = MemberlistProgram.transportFlags(for: recommendedTrial.scenarios)
         guard transportFlags.isEmpty else { return false }
 

@@ -35,8 +35,8 @@ struct InvalidLine: Error, Equatable {
     let lineNumber: Int
     let flaw: Flaw
 
-    /// Returns the error about this line of the file at `path`, which follows `option` on the
-    /// command line.
+    /// Returns the error about this line of the file at `path`. `option` is the text before the
+    /// path on the command line, with its space: `"--output "`.
     func failure(in path: String, option: String = "") -> InputFailure {
         InputFailure("'\(option)\(path)', line \(lineNumber): \(reason): \(advice(in: path)).")
     }

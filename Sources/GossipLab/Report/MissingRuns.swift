@@ -28,7 +28,7 @@ struct MissingRuns {
     private let partialSweeps: [StoredSweep]
     /// The outlines of all sweeps, partial or not.
     private let outlines: [SweepOutline]
-    /// True if the files are known to have all that was run.
+    /// True if no sweep lacks a run, and no more runs are stored than the sweeps have planned.
     private let isComplete: Bool
     /// True if there is one sweep, and every stored run belongs to it.
     private let hasOneSweep: Bool
@@ -64,8 +64,8 @@ struct MissingRuns {
             "PARTIAL", "\(subject) \(verb) missing\(fromSweeps), so the results may change")
     }
 
-    /// The notice on skipped lines that have cost no run; nil if there are none. If they may have
-    /// cost a run, the notice is among the `lines(columns:)` instead.
+    /// The notice on lines that could not be read, if all runs are there despite them; otherwise
+    /// nil. If runs may be missing, that notice is among the `lines(columns:)` instead.
     var skippedLinesNotice: String? { isComplete ? skippedLinesText : nil }
 
     /// Returns the first lines of the report; none if the files are known to be complete. Only
@@ -146,13 +146,16 @@ struct MissingRuns {
     /// Two sweeps must not share that file. So its name includes a hash of `sweep` if another sweep
     /// lacks runs too, or if the file exists and is not known to have runs of `sweep`.
     private func outputPath(for sweep: StoredSweep) -> String {
+        // The stem is the start that all paths share, such as `shard-`.
         let start = (paths.isPiped ? "" : paths.stem) + "missing"
         let plainPath = "\(start).ndjson"
 
         if partialSweeps.count == 1 {
-            let fileIndex = paths.all.firstIndex(of: plainPath)
-            let hasRunsOfSweep = fileIndex.map(sweep.scannedFileIndices.contains) ?? false
-            if hasRunsOfSweep || !LineFile.exists(at: plainPath) { return plainPath }
+            let filesOfSweep = sweep.scannedFileIndices
+            if let file = paths.all.firstIndex(of: plainPath), filesOfSweep.contains(file) {
+                return plainPath
+            }
+            if !LineFile.exists(at: plainPath) { return plainPath }
         }
 
         let hash = sweep.outline.runSetKey.shortHash.prefix(Self.sweepHashLength)
@@ -168,7 +171,8 @@ struct MissingRuns {
 
         let verb = shards.count == 1 ? "is" : "are"
         let pronoun = shards.count == 1 ? "it" : "them"
-        let runAgain = hasNodesOfFirstSeed(sweep) ? "" : "run \(pronoun) again, or "
+        let canRepeatShards = !hasNodesOfFirstSeed(sweep)
+        let runAgain = canRepeatShards ? "run \(pronoun) again, or " : ""
         return "\(numbers) of \(totalCount) \(verb) incomplete: \(runAgain)use this command"
     }
 

@@ -22,7 +22,8 @@ extension RunReport {
         }
 
         // A full reach is shown only below a line on the rounds or the ending.
-        if !hasOwnGoal, let share = epidemic.reachedShare, share < 1 || !facts.isEmpty {
+        let showsFullReach = !facts.isEmpty
+        if !hasOwnGoal, let share = epidemic.reachedShare, share < 1 || showsFullReach {
             let residue = share < 1 ? ", residue \((1 - share).percentText)" : ""
             facts.append(Fact("reached", "\(share.percentText) of the \(nodeNoun)s\(residue)"))
         }
@@ -60,7 +61,7 @@ extension RunReport {
         guard downCount > 0 else { return "" }
         if areAllDown { return "; all nodes are down" }
 
-        // After "all 22 live nodes have the value", the noun is not repeated.
+        // After "all 22 live nodes have the value", the noun is not repeated: "; 3 are down".
         let followsLiveCount = epidemic.ending == .converged && !hasOwnGoal
         if followsLiveCount { return "; \(downCount.groupedWithNoun("is", plural: "are")) down" }
         return "; \(downCount.groupedWithNoun("node is", plural: "nodes are")) down"
@@ -80,6 +81,7 @@ extension RunReport {
             let time = maxLatency.map { " after \($0.inMilliseconds.fixed(0)) ms" } ?? ""
             return "converged\(time): \(spreadCondition)"
         case .diedOut, .shifted:
+            // `shifted` means that the nodes agree on a wrong result.
             return "the value died out"
         case .unreachable:
             return "not converged: \(obstacle)"
@@ -117,6 +119,8 @@ extension RunReport {
             let subject = protocolReport.progress?.goal.subject ?? "the nodes"
             return "\(subject) settled on a wrong value after \(roundCount)"
         case .limit, .converged, nil:
+            // Advice on the limit helps only if more rounds would change the result. A protocol
+            // with its own goal knows that; otherwise, assume it if the limit ended the run.
             let wasStillChanging =
                 protocolReport.progress?.isChanging ?? (epidemic.ending == .limit)
             let advice = wasStillChanging ? limitAdvice : ""

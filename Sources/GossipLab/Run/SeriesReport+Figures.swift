@@ -34,8 +34,8 @@ extension SeriesReport {
     /// True if the protocol gossips in rounds alone.
     var hasRounds: Bool { scenario.broadcastProtocol.intervalIfOnlyRounds != nil }
 
-    /// False if clients only send single values: at a fixed interval, or in a run that ends once
-    /// its gossip has converged.
+    /// True if clients read as well as broadcast. They do not if they send values at a fixed
+    /// interval, or if the run ends once its gossip has converged.
     var hasReads: Bool { scenario.workload.valueInterval == nil && !scenario.endsAtConvergence }
 
     /// True if no client read before the end in any run, so that stable latencies mean nothing.

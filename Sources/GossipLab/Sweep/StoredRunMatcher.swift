@@ -58,27 +58,32 @@ struct StoredRunMatcher {
     ///    example, some releases stored `--legacy-memberlist` even for runs without probes, on
     ///    which it has no effect.
     private mutating func findCombination(of run: RunLine) -> Int? {
-        // The plan's combinations all have the first seed.
+        // 1. The plan's combinations all have the first seed.
         let stored = run.scenario.seeded(plan.seeds[0]).asStored
         if let index = combinationIndices[stored] { return index }
 
+        // 2. Adopt the run's legacy models.
         let release = run.origin.release
         adoptLegacyModels(of: stored, writtenBy: release)
         if let index = combinationIndices[stored] { return index }
 
-        let counterpart = plan.legacyModels.counterpart(of: stored, by: release)
+        // 3. Give the run the legacy flags that the plan would have. The plan notes this, because a
+        // report cannot tell which runs are missing if stored flags differ from the planned ones.
+        let adjusted = plan.legacyModels.counterpart(of: stored, by: release)
         plan.hasRunsInLegacyForm = true
 
-        // If the adjusted flags give another run, that release continued the sweep without a model.
-        if counterpart.isDifferent { plan.versionWithoutLegacyModels = run.origin.version }
-        return combinationIndices[counterpart.scenario]
+        // If these flags change how the run behaves, its release had continued the sweep without
+        // one of the models. A warning will name that version.
+        if adjusted.isDifferent { plan.versionWithoutLegacyModels = run.origin.version }
+        return combinationIndices[adjusted.scenario]
     }
 
     /// Switches to the plan with the models of `stored`, if the runs so far also belong to it.
     private mutating func adoptLegacyModels(of stored: Scenario, writtenBy release: ReleaseNumber) {
         guard let olderPlan = plan.withLegacyModelsOfRun(stored, writtenBy: release) else { return }
         let renumberedRuns = runsRenumbered(for: olderPlan)
-        guard renumberedRuns.count == runs.count else { return }
+        let keepsAllRuns = renumberedRuns.count == runs.count
+        guard keepsAllRuns else { return }
 
         plan = olderPlan
         runs = renumberedRuns

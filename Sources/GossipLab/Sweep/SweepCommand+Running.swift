@@ -53,11 +53,12 @@ extension SweepCommand {
 
     /// True if each run is printed as soon as it has finished. The first row that applies decides:
     ///
-    ///     --output                          false
-    ///     --format csv with --skip          false
-    ///     any other --format                true, except for text
-    ///     --shard, or no terminal           true
-    ///     otherwise                         false
+    ///     --output                    false
+    ///     --format csv with --skip    false
+    ///     --format text               false
+    ///     any other --format          true
+    ///     --shard, or no terminal     true
+    ///     otherwise                   false
     private var printsRuns: Bool {
         if output != nil { return false }
 
@@ -93,9 +94,10 @@ extension SweepCommand {
     private func printWarnings(about work: SweepWork, typedPlan: SweepPlan) {
         work.printWarnings()
 
-        // The command line may select legacy models, too. A summary would warn of them itself, and
-        // `work` has just warned if the stored runs brought any.
-        if !printsSummary, work.plan.legacyModels.isEmpty {
+        // Warn of legacy models that the command line selects, unless there is another warning of
+        // such models: later in the summary, or just now from `work`.
+        let hasWarnedOfModels = !work.plan.legacyModels.isEmpty
+        if !printsSummary, !hasWarnedOfModels {
             LegacyNotice(on: typedPlan.combinations).printWarnings()
         }
         if typedPlan.givenSettings.contains("topology") {
@@ -173,7 +175,8 @@ extension SweepCommand {
     private func warnAboutUnrecordedMetrics(in sweep: Sweep) {
         let recorded = sweep.outcomes.compactMap(\.self).protocolMetrics
         for metric in sweep.quantities.map(\.metric) {
-            guard metric.unit == .real, !recorded.contains(metric) else { continue }
+            let isFromProtocol = metric.unit == .real
+            guard isFromProtocol, !recorded.contains(metric) else { continue }
             let suggestion = metric.name.didYouMeanSuffix(among: recorded.map(\.name))
             StandardError.writeLine("gossip-lab: no run ends with '\(metric.name)'" + suggestion)
         }

@@ -86,7 +86,7 @@ struct TestSeriesReport {
     }
 
     /// The first line, such as `all 50 runs valid: it fails in less than 7 % of all runs`.
-    /// Percentages are the bounds of a confidence interval for the failure rate.
+    /// That percentage is the upper bound of a confidence interval for the failure rate.
     private var headline: String {
         let count = outcomes.count
         let runsText = count.withNoun("run")
@@ -105,7 +105,8 @@ struct TestSeriesReport {
             + "\(Self.percent(highestRate)) % of all runs"
     }
 
-    /// For example, `fails in 7 of 50 runs (7 to 26 %): 7 times lost values`.
+    /// For example, `fails in 7 of 50 runs (7 to 26 %): 7 times lost values`, with the confidence
+    /// interval in parentheses.
     private var failureSummary: String {
         let count = outcomes.count
         let rate = MeanEstimate(successCount: failures.count, of: count).interval ?? 0...1
@@ -251,6 +252,7 @@ struct TestSeriesReport {
         return report.appendingMember(ChallengeResult.jsonKey, challengeResult?.json)
     }
 
+    /// Returns one run. `failures` has all its kinds of failure, and `failure` the most important.
     private static func json(ofRun outcome: TestPool.Outcome) -> JSONValue {
         [
             "seed": JSONValue(outcome.seed),

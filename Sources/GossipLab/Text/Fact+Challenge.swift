@@ -10,19 +10,21 @@ extension Fact {
         self.init("challenge \(result.name)", result.verdictTextWithRunCount)
     }
 
-    /// Creates the command that tests the nodes of `scenario` both with and without partitions; nil
-    /// unless `result` lacks one of those runs.
+    /// Creates the line with the command for the whole test of the nodes of `scenario`: one run
+    /// with partitions, and one without. Nil unless `result` lacks one of those runs.
     ///
     ///     whole test   gossip-lab test --challenge 3d --must-pass --protocol hub -- …
     init?(testCommandCompleting result: ChallengeResult?, of scenario: Scenario, preset: String?) {
         guard let result else { return nil }
 
-        // The proviso of a pass is "without partitions". A gap is a reason why a run is not judged,
-        // here that it has faults, and the limits are for runs without any.
+        // The verdict is "passed without partitions".
         let lacksRunWithPartitions = result.proviso != nil
-        guard lacksRunWithPartitions || result.overallVerdict.gaps == [.faults] else { return nil }
+        // The run is not judged, only because the limits are for runs without faults.
+        let lacksRunWithoutFaults = result.overallVerdict.gaps == [.faults]
+        guard lacksRunWithPartitions || lacksRunWithoutFaults else { return nil }
 
-        // The nodes' options describe only the design: the protocol and the topology.
+        // The nodes' options must describe only the design: the protocol and the topology. So put
+        // these two into a preset, and take the options that describe the result.
         let preset = preset ?? NamedScenario.maelstromGrid.name
         var design = NamedScenario.named(preset) ?? Scenario()
         design.broadcastProtocol = scenario.broadcastProtocol
@@ -31,13 +33,13 @@ extension Fact {
 
         // With '--protocol', the tester finds our node by itself, so that option goes before '--'.
         let protocolOption = ["--protocol", design.protocolName]
-        let nodeOptions = design.usualSpelling(of: arguments)
-            .replacing(protocolOption, with: [String]())
+        let designOptions = design.usualSpelling(of: arguments)
+        let otherOptions = designOptions.replacing(protocolOption, with: [String]())
 
         var words = ["gossip-lab", "test", "--challenge", result.name, "--must-pass"]
         words += protocolOption
         words.append("--")
-        words += nodeOptions
+        words += otherOptions
         self.init("whole test", words.shellCommand)
     }
 
