@@ -15,11 +15,13 @@ import Workloads
 /// virtual time, and the nodes wait while it shows their past.
 ///
 /// A live test runs on the thread of a `BackgroundTest`. `takeUpdates()` polls its `status`, and
-/// appends the new events to `recording`. A recorded test fills both once, from its log.
+/// appends the new events to `recording`. A recorded test is read from its log at once.
 ///
 /// *Paced* nodes follow the playback speed. This needs *tracing* (`ptrace`), by which the tester
 /// controls their clocks. If a traced run fails in a way that tracing may have caused, a *rerun* in
-/// real time replaces it. `RealRun` documents the members that are not private.
+/// real time replaces it.
+///
+/// The members that are not private implement `RealRun`, the dashboard's interface to the tester.
 struct WatchedTest: RealRun {
     /// A run that can be changed and repeated.
     private struct Live: Sendable {
@@ -123,8 +125,10 @@ struct WatchedTest: RealRun {
     /// The folder with the run's results; nil before there is one.
     var store: String? { status.runFolder }
 
+    /// True if the latest poll found that the nodes had just paused at a mistake.
     var hasStopped: Bool { status.hasPausedAtMistake }
 
+    /// True if the latest step ended at its event, and false if at its time limit; nil until then.
     var hasReachedStep: Bool? { status.hasReachedStepEvent }
 
     /// The reason why the nodes need real time; nil if their speed can be chosen.
@@ -139,6 +143,7 @@ struct WatchedTest: RealRun {
 
     var isPaced: Bool { live != nil && realTimeReason == nil }
 
+    /// True if the nodes can be started again.
     var canBeRebuilt: Bool { live != nil }
 
     var mistakeTimes: [Instant] {
@@ -160,7 +165,9 @@ struct WatchedTest: RealRun {
 
     // MARK: Reading events
 
+    /// Polls the nodes. Returns the notices about changed mistakes; nil unless the nodes run.
     mutating func takeUpdates() -> [String]? {
+        // A pause counts for one poll, even if the run has ended and no new status replaces it.
         status.hasPausedAtMistake = false
         guard isRunning, let live else { return nil }
 
@@ -224,6 +231,7 @@ struct WatchedTest: RealRun {
         return WatchedTest(plan, storingIn: live.root)
     }
 
+    /// Starts the rerun that replaces this run; nil if the result stands.
     func repeated() -> (run: any RealRun, notice: String)? {
         guard let live, let rerun = status.rerun else { return nil }
         stop()
@@ -232,6 +240,7 @@ struct WatchedTest: RealRun {
         return (run, rerun.announcement)
     }
 
+    /// Searches for a minimal run that fails in the same way, and opens its recording.
     func shrunk(while shouldContinue: @escaping @Sendable (_ runCount: Int?) -> Bool)
         throws(NoMinimalRun) -> (nodes: any RealRun, run: MinimalRun)
     {
@@ -257,6 +266,8 @@ struct WatchedTest: RealRun {
 
     // MARK: The screen
 
+    /// Returns what the screen shows at `now`, which `isLatest` unless the user has rewound. That
+    /// includes up to `errorRows` lines of the standard error of `node`; nil for a brief excerpt.
     func facts(
         at now: Instant, isLatest: Bool, node: NodeID?, errorRows: Int?
     ) -> RealNodes {
@@ -287,7 +298,6 @@ struct WatchedTest: RealRun {
         facts.flaw = store == nil ? nil : status.failure
 
         if let node, let store {
-            // Without `errorRows`, the screen wants a brief excerpt of the node's standard error.
             let briefRowCount = 3
             facts.errors = NodeLogs.errorOrLastLines(
                 errorRows ?? briefRowCount, of: plan.nodeNames[node.index], in: store,

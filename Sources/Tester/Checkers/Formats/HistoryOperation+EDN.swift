@@ -29,7 +29,9 @@ extension HistoryOperation {
             bytes.append(UInt8(ascii: "]"))
         } else if case .array(let steps) = result, ["txn", "send", "poll"].contains(function) {
             // Each step begins with a keyword: `[[:r 7 nil] [:w 7 4]]`.
-            bytes.appendList(steps) { bytes, step in bytes.append(edn: step, startsWithName: true) }
+            bytes.appendList(steps) { bytes, _, step in
+                bytes.append(edn: step, startsWithName: true)
+            }
         } else {
             bytes.append(edn: result)
         }
@@ -51,14 +53,14 @@ extension [UInt8] {
         case .string(let name) where startsWithName:
             self += JSONValue.ednKeywordOrString(for: name).utf8
         case .number(let number):
+            // A number keeps its JSON text, which needs no conversion.
             self += number.text.utf8
         case .null, .bool, .string:
             self += value.scalarEDN.utf8
         case .array(let elements):
-            var expectsName = startsWithName
-            appendList(elements) { bytes, element in
-                bytes.append(edn: element, startsWithName: expectsName && element.string != nil)
-                expectsName = false
+            appendList(elements) { bytes, index, element in
+                let isName = startsWithName && index == 0 && element.string != nil
+                bytes.append(edn: element, startsWithName: isName)
             }
         case .object(let object):
             appendMap(object)
@@ -77,14 +79,14 @@ extension [UInt8] {
         append(UInt8(ascii: "}"))
     }
 
-    /// Appends a list such as `[7 3]`, with `write` for each element.
+    /// Appends a list such as `[7 3]`, with `write` for each index and element.
     fileprivate mutating func appendList(
-        _ elements: [JSONValue], _ write: (inout [UInt8], JSONValue) -> Void
+        _ elements: [JSONValue], _ write: (inout [UInt8], Int, JSONValue) -> Void
     ) {
         append(UInt8(ascii: "["))
         for (index, element) in elements.enumerated() {
             if index > 0 { append(UInt8(ascii: " ")) }
-            write(&self, element)
+            write(&self, index, element)
         }
         append(UInt8(ascii: "]"))
     }

@@ -8,6 +8,8 @@ import Workloads
 ///
 /// A request is *open* until a reply names its `msg_id` as `in_reply_to`. `Diagnosis+Stalls`
 /// reports the nodes that have stopped answering for good.
+///
+/// A report prints the `evidence` below the text, so a text may end in `; the first`.
 extension Diagnosis {
     // MARK: Requests of clients
 
@@ -47,6 +49,7 @@ extension Diagnosis {
             $0.sender == request.destination && $0.sendOrder > request.sendOrder
                 && $0.inReplyTo == nil
         }
+        // This leaves room for a message to each peer, and three more.
         let soonAfter = later.prefix(nodeNames.count + 2)
         let stillOpen = soonAfter.first {
             $0.id != nil && trafficLog.answer(to: $0)?.arrivalOrder == nil
@@ -101,10 +104,11 @@ extension Diagnosis {
 
         // Some programs set `msg_id` on messages that need no reply. So a type that never gets a
         // reply counts only if a client was left waiting, or a node keeps retransmitting.
-        let isReplyMissed = !unansweredRequests.isEmpty || retransmission != nil
-        let open = requests.filter {
-            $0.answerIndex == nil && (isReplyMissed || answeredTypes.contains($0.type))
+        let isAnyoneWaiting = !unansweredRequests.isEmpty || retransmission != nil
+        func needsReply(_ request: Message) -> Bool {
+            isAnyoneWaiting || answeredTypes.contains(request.type)
         }
+        let open = requests.filter { $0.answerIndex == nil && needsReply($0) }
 
         // In a tie, the type with the earliest open request wins.
         let commonest = Dictionary(grouping: open, by: \.type).values.max { left, right in

@@ -45,7 +45,8 @@ extension Diagnosis {
     /// - Symptom: a read returns a value that no successful change gave its key.
     /// - Evidence: a change of that key has the same value in another form.
     func findChangedValueType() -> Mistake? {
-        for read in keyOperations.reads.prefix(5_000) {
+        let maxExaminedReads = 5_000
+        for read in keyOperations.reads.prefix(maxExaminedReads) {
             let changes = keyOperations.changes[read.key] ?? []
             let writtenValues = Set(changes.map(\.value))
             let readValues = if case .array(let list) = read.value { list } else { [read.value] }

@@ -35,7 +35,8 @@ extension Diagnosis {
         // For each type, take the requests after the last that got a reply.
         var streaks: [[Message]] = []
         for requests in Dictionary(grouping: trafficLog.requests(to: node), by: \.type).values {
-            let streak = Array(requests.reversed().prefix { $0.answerIndex == nil }.reversed())
+            let newestFirst = requests.reversed().prefix { $0.answerIndex == nil }
+            let streak = Array(newestFirst.reversed())
             if streak.contains(where: \.hasTimedOut) { streaks.append(streak) }
         }
 

@@ -9,12 +9,18 @@ import Text
 /// replies. A *change* is a node's `write` or `cas` in the service, and its *difference* is the
 /// amount that it adds to the stored value. The rules look for changes that do not fit the deltas
 /// of the adds.
+///
+/// `StoredCounter` has the counter's values and changes in the service. `CounterFailure` has the
+/// clients' adds, and the sums that they allow.
 extension Diagnosis {
-    /// Returns the first wrong change; nil if the final values are right.
+    /// Returns a sign that the service lost data, or else the finding of the first rule below that
+    /// has one; nil if the stored total is right.
     func observationOfWrongChange(in stored: StoredCounter, _ failure: CounterFailure)
         -> Observation?
     {
-        guard failure.deviation(of: stored.total) != 0 else { return nil }
+        let isTotalAcceptable = failure.deviation(of: stored.total) == 0
+        if isTotalAcceptable { return nil }
+
         return observationOfLostData()
             ?? unusualChange(stored, failure)
             ?? unusualAdd(failure)
@@ -30,18 +36,12 @@ extension Diagnosis {
         let unusual = unusualChanges(among: changes, failure)
 
         // Prefer the last change of a key: a later write may have repaired an earlier one.
-        let unrepaired = unusual.last { change in
-            let lastOfKey = changes.last { $0.storeKey == change.storeKey }
-            return lastOfKey?.request.sendOrder == change.request.sendOrder
-        }
+        let unrepaired = unusual.last { changes.isLastOfItsKey($0) }
         guard let change = unrepaired ?? unusual.first, let difference = change.difference else {
             return nil
         }
 
-        let arrival = change.request.arrivalOrder ?? 0
-        let previous = changes.last {
-            $0.storeKey == change.storeKey && ($0.request.arrivalOrder ?? 0) < arrival
-        }
+        let previous = changes.lastOfSameKey(arrivedBefore: change)
         return Observation(
             .wrongResult, at: change.request.time,
             "\(change.node) changed \(change.key.abridged) by \(difference), which was not the "
@@ -104,19 +104,24 @@ extension Diagnosis {
             $0.isAcceptedChange && $0.difference == add.delta
         }
 
-        let addsOfNode = failure.adds[add.node] ?? []
-        let startedBeforeEnd = addsOfNode.between(-1, and: add.end, by: \.start)
-        let concurrentCount = startedBeforeEnd.suffix(Self.maxRecentAddCount).count {
-            $0.delta == add.delta && $0.end > add.start
-        }
-        // The count includes the add itself.
-        let hasConcurrentTwin = concurrentCount > 1
-        if hasConcurrentTwin && changeCount > 0 { return nil }
-
+        // Without any change, it is certain that this add had none, whatever else was open.
+        if hasConcurrentTwin(add, failure) && changeCount > 0 { return nil }
         return CountedAdd(add: add, changeCount: changeCount)
     }
 
-    /// Finds the first change by which a node departs from the sum of its clients' adds.
+    /// Returns true if another add of the same delta was open at the same node during `add`.
+    private func hasConcurrentTwin(_ add: CounterFailure.Add, _ failure: CounterFailure) -> Bool {
+        let beforeFirstPosition = -1
+        let addsOfNode = failure.adds[add.node] ?? []
+        let startedBeforeEnd = addsOfNode.between(beforeFirstPosition, and: add.end, by: \.start)
+        let countIncludingItself = startedBeforeEnd.suffix(Self.maxRecentAddCount).count {
+            $0.delta == add.delta && $0.end > add.start
+        }
+        return countIncludingItself > 1
+    }
+
+    /// Finds the first change by which a node departs from the sum of its clients' adds. The text
+    /// follows an observation about the service, to which `there` refers:
     ///
     ///     The changes that n0 made there add up to 40, and its clients added 45. The first that
     ///     does not match is by 4, when 3 adds with a sum of 9 had not been stored
@@ -136,6 +141,18 @@ extension Diagnosis {
                 evidence: matching.timeline)
         }
         return nil
+    }
+}
+
+extension [StoreAccess] {
+    fileprivate func isLastOfItsKey(_ change: StoreAccess) -> Bool {
+        let lastOfKey = last { $0.storeKey == change.storeKey }
+        return lastOfKey?.request.sendOrder == change.request.sendOrder
+    }
+
+    fileprivate func lastOfSameKey(arrivedBefore change: StoreAccess) -> StoreAccess? {
+        let arrival = change.request.arrivalOrder ?? 0
+        return last { $0.storeKey == change.storeKey && ($0.request.arrivalOrder ?? 0) < arrival }
     }
 }
 

@@ -48,12 +48,17 @@ struct StackSummary {
             let groups = Dictionary(grouping: ThreadStack.all(in: dump), by: groupKey(of:))
             if groups.isEmpty { continue }
 
-            let keys = Set(groups.keys)
-            let index = summaries.firstIndex { Set($0.groups.keys) == keys } ?? summaries.count
-            if index == summaries.count { summaries.append(StackSummary()) }
+            // A dump without text has only the kernel's list of threads, which is not cut off.
+            let isCutOff = !dump.isComplete && !dump.text.isEmpty
 
-            let isTextCutOff = !dump.isComplete && !dump.text.isEmpty
-            summaries[index].add(groups, of: node, isCutOff: isTextCutOff)
+            let keys = Set(groups.keys)
+            if let index = summaries.firstIndex(where: { Set($0.groups.keys) == keys }) {
+                summaries[index].add(groups, of: node, isCutOff: isCutOff)
+            } else {
+                var summary = StackSummary()
+                summary.add(groups, of: node, isCutOff: isCutOff)
+                summaries.append(summary)
+            }
         }
         return summaries.sorted { $0.rank < $1.rank }
     }
@@ -103,7 +108,8 @@ struct StackSummary {
 
         var words = [count, noun]
         if let name = key.name { words.append("(\(name))") }
-        words.append(isSingular ? key.activity.singular : key.activity.rawValue)
+        let pluralActivity = key.activity.rawValue
+        words.append(isSingular ? key.activity.singular : pluralActivity)
         if let location = key.locations.first { words.append("at \(location)") }
         if let detail = key.detail { words.append("(\(detail))") }
         let text = words.joined(separator: " ")

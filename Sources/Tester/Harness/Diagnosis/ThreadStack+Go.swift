@@ -60,7 +60,12 @@ private struct Goroutine {
     // MARK: The stack
 
     /// The stack at the innermost own call or, if there is none, at the innermost call in a
-    /// dependency; nil for a goroutine of the runtime.
+    /// dependency; nil for a goroutine of the runtime. For example, with the innermost call first:
+    ///
+    ///     runtime.selectgo           standard     library call
+    ///     maelstrom.(*Node).SyncRPC  dependency   library call, and the callee
+    ///     main.(*server).gossip      own          shown function
+    ///     main.main                  own          shown as its caller
     var stack: ThreadStack? {
         let nonstandardCalls = calls.filter { !Self.isInStandardLibrary($0) }
         guard let innermostNonstandard = nonstandardCalls.first else { return stackWithoutCalls }
@@ -69,15 +74,16 @@ private struct Goroutine {
         let shownCalls = ownCalls.isEmpty ? [innermostNonstandard] : ownCalls
         let shownFunction = shownCalls[0].function
 
-        // The calls inside the shown function tell what it is waiting for.
+        // The calls inside the shown function tell what it is waiting for. The outermost of them is
+        // its callee.
         let libraryCalls = calls.prefix { $0.function != shownFunction }
         let activity = activity(in: libraryCalls)
 
-        // Name the function that the shown code calls if the activity is only "wait", or if the
-        // goroutine is in a dependency for something other than input.
-        let callsDependency = innermostNonstandard.function != shownFunction
-        let namesCallee = activity == .waiting || (callsDependency && activity != .read)
-        let callee = namesCallee ? libraryCalls.last : nil
+        // Name the callee if the activity says no more than "wait", or if own code has called a
+        // dependency for something other than input.
+        let hasCalledDependency = innermostNonstandard.function != shownFunction
+        let isCalleeShown = activity == .waiting || (hasCalledDependency && activity != .read)
+        let callee = isCalleeShown ? libraryCalls.last : nil
 
         return ThreadStack(
             threadNoun: "goroutine", activity: activity, locations: shownCalls.map(\.location),

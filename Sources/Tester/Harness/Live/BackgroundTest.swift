@@ -89,28 +89,36 @@ package final class BackgroundTest: Sendable {
         }
 
         /// Returns the pace after `events`, the latest of which took place by `now`.
+        ///
+        /// A step has up to two phases: it runs until its event, and then for its `rest`. The
+        /// second phase is a step of its own, which has only a time limit.
         func following(_ events: [RunEvent], at now: Instant) -> Pace {
             guard case .step(let step, let isReached) = self else { return self }
 
             if !isReached, events.contains(where: step.isEnd) {
                 let end = min(step.limit, now + step.rest)
                 if now >= end { return .pausedAfterStep(isReached: true) }
-                return .step(Step(until: end), isReached: true)
+                let restOfStep = Step(until: end)
+                return .step(restOfStep, isReached: true)
             }
             return now >= step.limit ? .pausedAfterStep(isReached: isReached) : self
         }
     }
 
     /// The caller's wishes and the run's status.
+    ///
+    /// The pause at a mistake works like a breakpoint that fires once. Switching it on arms it. A
+    /// mistake disarms it, and sets `status.hasPausedAtMistake`, which holds the speed at 0. Then
+    /// `takeUpdates` tells the caller, and replaces that flag by an ordinary pause.
     private struct Mailbox: Sendable {
         /// False if the caller has ended the run.
         var isWanted = true
         /// The commands that the run has not applied yet.
         var commands: [LiveCommand] = []
         var pace = Pace.speed(1_000)
-        /// True if the user wants to pause at a mistake.
+        /// The user's latest setting, which is kept so that repeating it does not arm again.
         var wantsPauseAtMistake = false
-        /// True until that pause has happened.
+        /// True if the next mistake pauses the run.
         var isBreakpointArmed = false
         var status = Status()
 

@@ -48,7 +48,8 @@ final class AnomalyMonitor: Sendable {
         _ plan: TestPlan, checkInterval: TimeSpan = .milliseconds(5),
         clock: @escaping @Sendable () -> UInt64 = { DispatchTime.now().uptimeNanoseconds }
     ) {
-        guard plan.workload.hasKeys || !plan.workload.hasFinalReads else { return nil }
+        let isJudgedOnlyByFinalReads = !plan.workload.hasKeys && plan.workload.hasFinalReads
+        if isJudgedOnlyByFinalReads { return nil }
 
         judgesEachReply = !plan.workload.hasKeys
         self.clock = clock

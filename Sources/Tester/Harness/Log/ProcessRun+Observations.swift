@@ -11,13 +11,7 @@ extension ProcessRun {
     /// has none, except about endless retransmissions.
     func observe(_ diagnosis: Diagnosis, in record: TestRecord) -> [Observation] {
         let stalls = isPastSetup ? diagnosis.stalls(among: runningNodes) : []
-        var symptoms = diagnosis.observations(of: stalls)
-        // A run is judged only if it reached its end and no node exited. Otherwise missing values
-        // prove nothing: they cannot reach a node that has exited, whatever the other nodes do.
-        if record.isJudged {
-            symptoms += diagnosis.observationsOfMissingValues()
-            if let refusals = diagnosis.observationOfRefusals() { symptoms.append(refusals) }
-        }
+        let symptoms = observeSymptoms(diagnosis, stalls: stalls, isJudged: record.isJudged)
 
         var found: [Observation] = []
         if needsExplanation(record, symptoms: symptoms) {
@@ -29,6 +23,20 @@ extension ProcessRun {
         return Observation.Kind.allCases.flatMap { kind in found.filter { $0.kind == kind } }
     }
 
+    /// Returns the stalls. If the run `isJudged`, because it reached its end and no node exited,
+    /// this also returns the missing values, and a node that answers with errors.
+    private func observeSymptoms(
+        _ diagnosis: Diagnosis, stalls: [Diagnosis.Stall], isJudged: Bool
+    ) -> [Observation] {
+        var symptoms = diagnosis.observations(of: stalls)
+        // Missing values prove nothing in other runs: they cannot reach a node that has exited.
+        guard isJudged else { return symptoms }
+
+        symptoms += diagnosis.observationsOfMissingValues()
+        if let refusals = diagnosis.observationOfRefusals() { symptoms.append(refusals) }
+        return symptoms
+    }
+
     /// Returns true if the run has failed, the nodes have a defect, or a client got no reply.
     private func needsExplanation(_ record: TestRecord, symptoms: [Observation]) -> Bool {
         if record.hasEndedInFailure { return true }
@@ -37,7 +45,8 @@ extension ProcessRun {
     }
 
     /// Returns the standard error and the stacks of the nodes that are stuck, and what the messages
-    /// show about the failure.
+    /// show about the failure. If a *message storm* (far more messages than any protocol needs) has
+    /// ended the run, it returns only standard error, and `observeTraffic` reports on the messages.
     private func observeFailure(
         _ diagnosis: Diagnosis, stalls: [Diagnosis.Stall], isPartial: Bool
     ) -> [Observation] {
@@ -99,7 +108,7 @@ extension ProcessRun {
     /// True once all nodes have been ready, which is when the simulated network is created.
     private var isPastSetup: Bool { simulation != nil }
 
-    /// The nodes that are running, and whose output is still read.
+    /// The nodes that have neither exited nor been paused, and whose output is still read.
     private var runningNodes: [String] {
         let indices = plan.nodeNames.indices.filter { nodeIndex in
             guard let program = programs[nodeIndex] else { return false }

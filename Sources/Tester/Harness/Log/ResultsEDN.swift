@@ -22,16 +22,36 @@ struct ResultsEDN {
         var length: Int { prefix.utf8.count + value.length }
     }
 
+    /// The way to write a value, which the key above it selects. It also holds for the elements of
+    /// a list.
+    private struct Notation {
+        /// True for `[1 2]` in place of `(1 2)`.
+        var hasSquareBrackets = false
+        /// True if the keys of a map are the JSON text of values, such as the quantile 0.5.
+        var hasValuesAsKeys = false
+        /// True if `"unknown"` becomes `:unknown`, the only verdict that is an EDN keyword.
+        var isVerdict = false
+        /// True if the value came from a node, so that the keys within it select no notation.
+        var isFromNode = false
+
+        /// Returns the notation of the member `key` of a map that has this notation.
+        func below(_ key: String) -> Notation {
+            if isFromNode { return Notation(isFromNode: true) }
+
+            return switch key {
+            case "acceptable", "failures": Notation(hasSquareBrackets: true)
+            case "range": Notation(hasSquareBrackets: true, isFromNode: true)
+            case "errors", "final-reads": Notation(isFromNode: true)
+            case "stable-latencies", "lost-latencies", "duplicated", "results":
+                Notation(hasValuesAsKeys: true)
+            case "valid?": Notation(isVerdict: true)
+            default: Notation()
+            }
+        }
+    }
+
     /// The width of lines in Maelstrom's files. Brackets and commas at the end may exceed it.
     private static let lineWidth = 70
-    /// The keys whose lists have square brackets.
-    private static let vectorKeys: Set = ["range", "acceptable", "failures"]
-    /// The keys that hold *answers*: values from nodes, which are written unchanged.
-    private static let answerKeys: Set = ["errors", "range", "final-reads"]
-    /// The keys of maps whose keys are the JSON text of values, such as the quantile 0.5.
-    private static let valueMapKeys: Set = [
-        "stable-latencies", "lost-latencies", "duplicated", "results",
-    ]
 
     private let form: Form
     /// The length on a single line, in bytes.
@@ -40,31 +60,22 @@ struct ResultsEDN {
     // MARK: Converting
 
     /// Converts the whole results.
-    init(_ results: JSONValue) { self.init(results, under: "", isAnswer: false) }
+    init(_ results: JSONValue) { self.init(results, in: Notation()) }
 
-    /// Converts a value.
-    ///
-    /// - Parameters:
-    ///   - key: The innermost enclosing key, which selects the notation; empty unless it is one of
-    ///     the tester's own names, such as `range`.
-    ///   - isAnswer: True if the value came from a node, so that keys within it have no meaning.
-    private init(_ value: JSONValue, under key: String, isAnswer: Bool) {
+    private init(_ value: JSONValue, in notation: Notation) {
         switch value {
         case .array(let values):
-            let elements = values.map {
-                Element(value: ResultsEDN($0, under: key, isAnswer: isAnswer))
-            }
-            if Self.vectorKeys.contains(key) {
+            let elements = values.map { Element(value: ResultsEDN($0, in: notation)) }
+            if notation.hasSquareBrackets {
                 self.init(elements, open: "[", separator: " ", close: "]")
             } else {
                 self.init(elements, open: "(", separator: " ", close: ")")
             }
         case .object(let object):
-            let elements = Self.elements(of: object, under: key, isAnswer: isAnswer)
+            let elements = Self.elements(of: object, in: notation)
             self.init(elements, open: "{", separator: ", ", close: "}")
         case .null, .bool, .number, .string:
-            // The only verdict that is an EDN keyword.
-            let isUnknownVerdict = key == "valid?" && value == "unknown"
+            let isUnknownVerdict = notation.isVerdict && value == "unknown"
             self.init(scalar: isUnknownVerdict ? ":unknown" : value.scalarEDN)
         }
     }
@@ -84,23 +95,19 @@ struct ResultsEDN {
         self.length = length
     }
 
-    /// Converts the members of an object. Only the tester's own keys affect the values below them.
-    private static func elements(
-        of object: JSONObject, under key: String, isAnswer: Bool
-    ) -> [Element] {
+    /// Converts the members of an object.
+    private static func elements(of object: JSONObject, in notation: Notation) -> [Element] {
         // The keys are values: `"duplicated":{"7":2}` becomes `:duplicated {7 2}`.
-        if !isAnswer && valueMapKeys.contains(key) {
+        if notation.hasValuesAsKeys {
             return object.distinctMembers.map { member in
-                let value = ResultsEDN(member.value, under: "", isAnswer: false)
+                let value = ResultsEDN(member.value, in: Notation())
                 return Element(prefix: text(ofValueKey: member.key) + " ", value: value)
             }
         }
 
         // The keys are names: `{"ok-count":2}` becomes `{:ok-count 2}`.
         return object.distinctMembers.map { member in
-            let ownKey = isAnswer ? "" : member.key
-            let holdsAnswer = isAnswer || answerKeys.contains(member.key)
-            let value = ResultsEDN(member.value, under: ownKey, isAnswer: holdsAnswer)
+            let value = ResultsEDN(member.value, in: notation.below(member.key))
             return Element(
                 prefix: JSONValue.ednKeywordOrString(for: member.key) + " ", value: value)
         }
@@ -112,10 +119,9 @@ struct ResultsEDN {
             return JSONValue.ednKeywordOrString(for: key)
         }
 
-        // Under any of the `vectorKeys`, a list gets square brackets.
-        let anyVectorKey = "range"
+        let notation = Notation(hasSquareBrackets: true, isFromNode: true)
         var text = ""
-        ResultsEDN(value, under: anyVectorKey, isAnswer: true).write(at: nil, into: &text)
+        ResultsEDN(value, in: notation).write(at: nil, into: &text)
         return text
     }
 

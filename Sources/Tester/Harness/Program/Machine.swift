@@ -2,8 +2,8 @@ import Engine
 
 /// The operating system as a run sees it: a clock, and the nodes' programs.
 ///
-/// Programs are identified by node index. Time passes only in `wait`, `takeStacks`, and a waiting
-/// `reap`. `LocalMachine` runs real processes; other machines only simulate the programs.
+/// Programs are identified by node index. Only `wait`, `takeStacks`, and a waiting `reap` wait for
+/// time to pass. `LocalMachine` runs real processes; other machines only simulate the programs.
 ///
 /// In *virtual time*, the clock skips ahead while all programs sleep. That requires tracing them.
 protocol Machine: AnyObject {

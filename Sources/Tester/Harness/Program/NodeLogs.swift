@@ -37,9 +37,9 @@ package enum NodeLogs {
 
     /// Returns the length of the file at `path` in bytes; 0 if it cannot be read.
     static func length(of path: String) -> Int64 {
-        // A part that starts at the end has the file's length as its offset.
-        let emptyEnd = FilePart(of: path, atMost: 0) { length in length }
-        return emptyEnd.offset
+        // Seek to the end, and read nothing.
+        let end = FilePart(of: path, atMost: 0, start: { fileLength in fileLength })
+        return end.offset
     }
 
     /// Adds bytes to the end of the file at `path`, if that is possible.
@@ -52,20 +52,27 @@ package enum NodeLogs {
 
     // MARK: Stacks
 
+    // After a run, the tester has stuck nodes print their stack traces into their logs. Readers of
+    // the node's own output leave them out, and find their start in the footer:
+    //
+    //     --- The run is over. The tester asks for the stacks. ---
+    //     goroutine 1 [running]: …
+    //     --- End of the stacks, which begin at byte 512. ---
+
     /// The line before the stacks at the end of a log.
     static let stacksHeading = "\n--- The run is over. The tester asks for the stacks. ---\n"
 
     private static let footerStart = "--- End of the stacks, which begin at byte "
 
-    /// Returns the line after the stacks whose heading is at `offset`:
-    /// `--- End of the stacks, which begin at byte 512. ---`.
+    /// Returns the line after the stacks whose heading is at the byte `offset`.
     static func stacksFooter(from offset: Int64) -> String { "\n\(footerStart)\(offset). ---\n" }
 
     /// Returns the length of the file at `path` without the stacks at its end.
     static func lengthWithoutStacks(of path: String) -> Int64 {
         // The footer need not be the last line: a program may finish a write while it is killed.
         let tailLength: Int64 = 1 << 12
-        let tail = FilePart(of: path, atMost: tailLength) { length in max(0, length - tailLength) }
+        let tail = FilePart(
+            of: path, atMost: tailLength, start: { fileLength in max(0, fileLength - tailLength) })
         let length = tail.offset + Int64(tail.bytes.count)
 
         guard let stacksOffset = offsetInLastFooter(of: tail.bytes) else { return length }

@@ -10,8 +10,8 @@ import Workloads
 /// goes on as before. After a *rejected* reply, nothing more is read from the node, as in
 /// Maelstrom, unless the test is forgiving.
 ///
-/// The *owner* of a reply that went to the wrong client is the request that it was meant for. A
-/// client is *retired* once another has replaced it, so that messages to it have no receiver.
+/// If a node sends c1 the reply to a request of c2, that request is the reply's *owner*. A client
+/// is *retired* once another has replaced it, so that messages to it have no receiver.
 extension ProcessRun {
     /// The number of a node's latest requests to search for the owner of a stray reply.
     private static let maxSearchedRequests = 200
@@ -128,7 +128,8 @@ extension ProcessRun {
     /// Reports a well-formed reply that does not match its request: as another client's result if
     /// it has an owner, and otherwise as malformed.
     func reportIfMismatched(_ reply: NodeReply, with call: ClientTracker.PendingCall) {
-        guard let mismatch = plan.workload.mismatch(between: reply.body, and: call.call.body) else {
+        let request: ClientRequest = call.call
+        guard let mismatch = plan.workload.mismatch(between: reply.body, and: request.body) else {
             return
         }
 
@@ -163,17 +164,14 @@ extension ProcessRun {
     // MARK: Errors
 
     /// Reports an error reply such as `{"type":"error","code":13,"text":"oops"}`, unless correct
-    /// nodes send it too.
+    /// nodes send it too. `isDefinite` is true if the code says that the operation had no effect.
     func reportErrorReply(
         _ reply: NodeReply, to request: ClientRequest, of job: ClientTracker.Job, isDefinite: Bool
     ) {
-        // If availability is required, no error is expected.
-        let code = reply.body["code"]
+        // Correct nodes send some errors, unless `--availability` requires operations to succeed.
         let mayRefuse = plan.availability == nil
-        if mayRefuse, let number = code?.integer, plan.workload.expectedErrorCodes.contains(number)
-        {
-            return
-        }
+        let code = reply.body["code"]
+        if mayRefuse && isExpectedErrorCode(code) { return }
 
         let text = reply.body["text"].map { ", \($0.summary)" } ?? ""
         let finding = "answered \(request.type) with error \((code ?? .null).summary)\(text)"
@@ -194,6 +192,12 @@ extension ProcessRun {
         } else {
             report(.errorReply, reply.nodeIndex, finding, advice: advice)
         }
+    }
+
+    /// Returns true for a code that belongs to the workload, such as 22 for a failed `cas`.
+    private func isExpectedErrorCode(_ code: JSONValue?) -> Bool {
+        guard let number = code?.integer else { return false }
+        return plan.workload.expectedErrorCodes.contains(number)
     }
 
     /// Returns a sentence on how an error with this code affects the operation's outcome.

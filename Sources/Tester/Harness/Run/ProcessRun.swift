@@ -15,6 +15,9 @@ package import Workloads
 ///
 /// Time zero follows the *setup*, in which all nodes get ready. Messages between nodes during the
 /// setup arrive at once and are not counted.
+///
+/// This file has the loop, the clock and the programs' input. It also declares the state of the
+/// extensions, which handle messages, clients and mistakes.
 package final class ProcessRun {
     /// The progress of a run.
     package enum State: Hashable, Sendable {
@@ -62,9 +65,10 @@ package final class ProcessRun {
     let errorFolder: String
     /// The program of each node; nil if it could not be restarted.
     var programs: [RunningProgram?] = []
-    /// The IDs of nodes and services, by address.
-    let idsByAddress: [String: NodeID]
+    /// The names of the nodes and then of Maelstrom's services, such as `n0`, `n1`, `lin-kv`.
     let addresses: [String]
+    /// The ID of each address, which is its index in `addresses`.
+    let idsByAddress: [String: NodeID]
     var services: Services
     var pausedNodes = NodeSet()
 
@@ -109,8 +113,8 @@ package final class ProcessRun {
 
     /// The time zero of the run, on the machine's clock. A suspension moves it forward.
     var start: Instant
-    /// The time of the latest call of `recordDelay`, on the machine's clock.
-    private var latestDelayCheck: Instant
+    /// The time of the latest call of `checkClock`, on the machine's clock.
+    private var latestClockCheck: Instant
     private(set) var eventLoopDelays = EventLoopDelays()
     /// The time that each node waited for a CPU while it started; empty unless latencies count.
     var initialCPUWaits: [TimeSpan] = []
@@ -148,7 +152,7 @@ package final class ProcessRun {
         services = Services(seed: plan.scenario.seed, isSequential: plan.hasMonotonicSeqKV)
 
         start = machine.time
-        latestDelayCheck = start
+        latestClockCheck = start
         setupDeadline = start + Self.initializationTimeout
 
         if plan.isStressed { machine.allowStalls(seed: plan.scenario.seed) }
@@ -194,14 +198,14 @@ package final class ProcessRun {
         guard state.isActive else { return }
 
         // 1. Give the nodes everything that is due.
-        recordDelay(afterWaiting: .zero)
+        checkClock(afterWaiting: .zero)
         deliverDueMessages()
         flushInput()
 
         // 2. Wait until a node prints, or the next event is due.
         let wait = timeUntilNextEvent(atMost: limit)
         let nodesWithOutput = waitForOutput(atMost: wait)
-        recordDelay(afterWaiting: wait)
+        checkClock(afterWaiting: wait)
         let endOfWait = now
 
         // 3. Read the output. Advance the network first, because output is timestamped when it is
@@ -240,21 +244,25 @@ package final class ProcessRun {
 
     // MARK: The clock
 
-    /// The time since the first operation or, during setup, since the programs started. It stands
-    /// still during a suspension, which the next turn takes out of the run.
+    // The run's clock leaves out suspensions. Suppose that this process is stopped for 5 s right
+    // after `checkClock`. `now` advances by only 0.2 s, the `maxTurnDuration`. The next check moves
+    // `start` forward by the other 4.8 s, so that `now` continues from there.
+
+    /// The time since the first operation or, during setup, since the programs started.
     package var now: Instant {
-        let machineTime = min(machine.time, latestDelayCheck + Self.maxTurnDuration)
+        let machineTime = min(machine.time, latestClockCheck + Self.maxTurnDuration)
         return .zero + (machineTime - start)
     }
 
     /// The time of the run; zero before the first operation.
     var timeOfRun: Instant { state == .starting ? .zero : now }
 
-    /// Records how late this process is. Since the last call, it has meant to wait at most `wait`.
-    private func recordDelay(afterWaiting wait: TimeSpan) {
+    /// Skips any suspension since the last call, and records how late this process is. It has meant
+    /// to spend at most `wait` of that time waiting.
+    private func checkClock(afterWaiting wait: TimeSpan) {
         let time = machine.time
-        let elapsed: TimeSpan = time - latestDelayCheck
-        latestDelayCheck = time
+        let elapsed: TimeSpan = time - latestClockCheck
+        latestClockCheck = time
 
         let suspension = max(.zero, elapsed - max(wait, Self.maxTurnDuration))
         skipSuspension(suspension)
@@ -313,7 +321,8 @@ package final class ProcessRun {
         return machine.wait(forOutputOf: readers, writableAt: writers, atMost: limit)
     }
 
-    /// Sends a client's request to its node. `line` is the encoded request, if already available.
+    /// Logs a client's request, and gives it to its node. `line` is the encoded request, if already
+    /// available.
     func sendRequest(_ call: ClientTracker.PendingCall, _ line: [UInt8]? = nil) {
         let body = call.body
         let text = body.bytes
@@ -325,7 +334,7 @@ package final class ProcessRun {
         programs[call.node.index]?.write(line)
     }
 
-    /// Gives a line with a message to a node. `body` is JSON text.
+    /// Gives a message to a node, without adding it to the `trafficLog`. `body` is JSON text.
     func write(_ body: [UInt8], from source: String, to node: NodeID) {
         let line = makeInputLine(body, from: source, to: node)
         programs[node.index]?.write(line)

@@ -30,7 +30,9 @@ extension MinimalRun {
 
         let usesVirtualTime = !record.isStressedInRealTime
         let arguments = (usesVirtualTime ? [] : ["--real-time"]) + plan.commandLine
-        // A valid run has failed only because of an objection, which needs `--must-pass`.
+
+        // If Maelstrom accepts the run, only the tester objects to it, for example to a deadlock.
+        // Such a run counts as failed only with `--must-pass`.
         let mustPass = record.exitStatus == 0
         let command = Self.testCommand(
             arguments, isIntermittent: failed.count < count, mustPass: mustPass)
@@ -40,8 +42,12 @@ extension MinimalRun {
             operationTime: plan.scenario.workload.timeLimit ?? record.end.sinceStart,
             timelineEntries: timeline.abridgedEntries, verdictReason: "\(judgement.reason).",
             command: command)
-        // An abridged timeline explains less than the conclusion, except for sets and counters.
-        isTimelineUseful = timeline.fitsUnabridged || plan.workload.canRepeatFinalReads
+
+        // An abridged timeline explains less than the verdict and the evidence do, except for sets
+        // and counters.
+        let isSetOrCounter = plan.workload.canRepeatFinalReads
+        isTimelineUseful = timeline.fitsUnabridged || isSetOrCounter
+
         requestCount = timeline.requestCount
         verdictWord = judgement.verdictWord
         path = shown.path
@@ -99,12 +105,7 @@ extension MinimalRun {
         _ plan: TestPlan, storingIn store: String,
         while shouldContinue: @escaping @Sendable () -> Bool
     ) throws -> (run: MinimalRun, isProof: Bool)? {
-        // `changed(to:)` adapts the node names, but takes only a part of the scenario's workload.
-        var plan = plan.changed(to: scenario)
-        plan.scenario = scenario
-        plan.usesVirtualTime = usesVirtualTime
-        plan.allowedHypotheses = hypotheses.map { Set($0.compactMap(Mistake.Kind.init)) }
-
+        let plan = planOfThisRun(shrunkFrom: plan)
         let isIntermittent = failureCount < runCount
         let plans = Array(repeating: plan, count: isIntermittent ? Self.validRunsForFix : 1)
         let pool = TestPool(storingIn: store, mustPass: mustPass)
@@ -123,5 +124,19 @@ extension MinimalRun {
             newRun.failureCount = failureCount
         }
         return (newRun, isProof: failed[0].hasConclusiveAnomaly)
+    }
+
+    /// Returns the plan with the program of `fullPlan` and the scenario of this run.
+    private func planOfThisRun(shrunkFrom fullPlan: TestPlan) -> TestPlan {
+        // `changed(to:)` adapts the node names to the number of nodes. Of the new workload, it
+        // takes only the rate and the time limit, so the scenario is then set as a whole.
+        var plan = fullPlan.changed(to: scenario)
+        plan.scenario = scenario
+        plan.usesVirtualTime = usesVirtualTime
+
+        // Hypotheses are inferred mistakes, such as `no-retry`. A shrunk run may report only those
+        // that the full run supported.
+        plan.allowedHypotheses = hypotheses.map { Set($0.compactMap(Mistake.Kind.init)) }
+        return plan
     }
 }

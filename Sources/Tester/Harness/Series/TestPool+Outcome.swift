@@ -35,8 +35,8 @@ extension TestPool {
         package var virtualTimeObstacle: String?
         /// True if the run was under stress, and must be repeated in real time.
         package var isStressedInRealTime = false
-        /// The reason why a node never got ready, if known: its last line on standard error, or the
-        /// request that it did not reply to.
+        /// A line from the standard error of a node that never got ready, or else the reason why
+        /// the run could not start or continue, such as a request that got no reply.
         package var errorLine: String?
         /// The reason why the run does not pass, even if it is valid; nil if there is none.
         package var objection: Objection?

@@ -1,0 +1,44 @@
+import Checkers
+import Engine
+import Workloads
+
+/// Reference runs: a test with correct, built-in nodes in place of the user's program.
+///
+/// They show whether a test can be passed at all. Shrinking, for example, must not arrive at a run
+/// so short that every program fails it.
+extension TestPlan {
+    /// The number of requests above which a run has enough of them to be judged, with any seed.
+    private static let ampleRequestCount = 500.0
+
+    /// The reason why even correct nodes do not pass this run; nil if they do.
+    package var reasonWhyCorrectNodesFail: String? {
+        guard scenario.requestCount <= Self.ampleRequestCount else { return nil }
+        guard let record = referenceRecord, record.exitStatus != 0 else { return nil }
+        return record.failure ?? record.verdict.reason
+    }
+
+    /// The record of this run with correct nodes in place of the program; nil if it cannot start.
+    var referenceRecord: TestRecord? {
+        // These nodes write no logs. No file exists below `/dev/null`, so none is read by mistake.
+        guard
+            let nodes = try? ProcessRun(self, on: ReferenceMachine(self), errorFolder: "/dev/null")
+        else { return nil }
+
+        var record = TestRecord(self)
+        while nodes.state.isActive {
+            nodes.runTurn(atMost: .milliseconds(200))
+            for case .event(let entry, _, let message) in nodes.takeUpdates() {
+                _ = record.record(entry, message)
+            }
+        }
+
+        if case .abandoned(let reason) = nodes.state { record.failure = reason }
+        record.finalizeVerdict()
+        return record
+    }
+}
+
+extension Scenario {
+    /// The expected number of requests before the final reads.
+    var requestCount: Double { workload.rate * (workload.timeLimit ?? .zero).inSeconds }
+}
