@@ -40,13 +40,13 @@ enum NotableValue: String, EnumerableFlag {
 
     // MARK: Finding the value
 
-    /// The choice in a run without any value. Its explanation says that none was broadcast.
-    private static let placeholder = ValueID(0)
+    /// The result for a run in which nothing was broadcast. Its explanation tells the user so.
+    private static let valueOfEmptyRun = ValueID(0)
 
     /// Returns the value in a simulated run; nil if the run has none.
     func value(in report: RunReport) -> ValueID? {
         let valueCount = report.propagation.completeCount + report.propagation.incomplete.count
-        guard valueCount > 0 else { return Self.placeholder }
+        guard valueCount > 0 else { return Self.valueOfEmptyRun }
         return self == .lost ? report.exampleMissingValue : report.slowestValue
     }
 
@@ -84,7 +84,7 @@ enum NotableValue: String, EnumerableFlag {
             { entry in measurements.fold(entry.event, at: entry.instant) })
 
         let ledger = measurements.ledger
-        guard ledger.valueCount > 0 else { return Self.placeholder }
+        guard ledger.valueCount > 0 else { return Self.valueOfEmptyRun }
         return self == .lost ? ledger.firstMissingValue : ledger.slowestValue
     }
 
@@ -99,7 +99,7 @@ enum NotableValue: String, EnumerableFlag {
         _ = try log.readValues(showing: progressLine) { entry, _, _ in
             measurements.fold(entry.event, at: entry.instant)
         }
-        guard measurements.ledger.valueCount > 0 else { return Self.placeholder }
+        guard measurements.ledger.valueCount > 0 else { return Self.valueOfEmptyRun }
 
         // Real nodes may hold values that no message shows, so only their reads prove a loss.
         return self == .lost ? log.record.firstMissingValue : measurements.ledger.slowestValue

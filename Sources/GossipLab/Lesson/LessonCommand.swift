@@ -94,10 +94,13 @@ struct LessonCommand: ParsableCommand {
         }
     }
 
+    /// The argument that names the lesson: a file, or a built-in course.
+    private var lessonName: String { lesson }
+
     private func readLesson() throws -> Lesson {
         do {
-            guard let found = try Lesson.named(lesson) else {
-                throw Lesson.notFoundError(for: lesson)
+            guard let found = try Lesson.named(lessonName) else {
+                throw Lesson.notFoundError(for: lessonName)
             }
             return found
         } catch let invalid as InvalidLesson {
@@ -125,7 +128,7 @@ struct LessonCommand: ParsableCommand {
 
     /// Prints `mistakes`, and returns the exit status for them.
     private func report(_ mistakes: [LessonError]) -> ExitCode {
-        for mistake in mistakes { StandardError.writeLine(mistake.diagnostic(in: lesson)) }
+        for mistake in mistakes { StandardError.writeLine(mistake.diagnostic(in: lessonName)) }
         return .invalidRun
     }
 
@@ -157,9 +160,8 @@ struct LessonCommand: ParsableCommand {
             try StandardOutput.writeLine(line.trimmingTrailingBlanks)
         }
 
-        let fileName = self.lesson
         for remark in lesson.remarks {
-            try StandardOutput.writeLine(remark.diagnostic(asRemarkIn: fileName))
+            try StandardOutput.writeLine(remark.diagnostic(asRemarkIn: lessonName))
         }
         guard mistakes.isEmpty else { throw report(mistakes) }
 

@@ -4,12 +4,13 @@ import Text
 
 /// Runs as rows of a CSV file (RFC 4180, but with plain line feeds); a row is always one line.
 ///
-/// A row has the version, the options of a run's scenario, and its metrics. Options and metrics
-/// alternate in groups, because a later version must not move the columns of an earlier one.
-/// `header` and `row(of:_:by:)` list the groups in the same order.
+/// A row has the version, the options of a run's scenario, and its metrics. A new version must not
+/// move the columns of an earlier one, so options and metrics alternate in groups. `header` and
+/// `row(of:_:by:)` list these groups in the same order.
 ///
-/// A scenario's `csvColumns` are its options in three groups, by age: the `first` are those of
-/// version 0.4.0, and the `later` and the `newest` have followed.
+/// A scenario's `csvColumns` are its options in three groups, by age: the oldest (version 0.4.0),
+/// the later and the newest. The last two have grown since metrics were put after them, so those
+/// metrics are inserted in their middle.
 struct RunTable {
     /// The statistics of the numbers that protocol files record.
     private let recordedMetrics: [Metric]
@@ -37,17 +38,17 @@ struct RunTable {
 
     /// The names of the columns.
     var header: String {
-        let options = Scenario().csvColumns
+        let (oldestOptions, laterOptions, newestOptions) = Scenario().csvColumns
         let groups: [[String]] = [
             ["version"],
-            options.first.map(\.name),
+            oldestOptions.map(\.name),
             ["latency-map-text", "digest", "valid"],
             Metric.basicColumns.map(\.exportKey),
             ["engine"],
-            options.later.map(\.name).inserting(
+            laterOptions.map(\.name).inserting(
                 Self.reachAndRounds.map(\.exportKey), at: Self.indexOfReachAndRounds),
             Metric.deliveryColumns.map(\.exportKey),
-            options.newest.map(\.name).inserting(
+            newestOptions.map(\.name).inserting(
                 recordedMetrics.map(\.name), at: Self.indexOfRecordedMetrics),
             Metric.allCoverageMetrics.map(\.exportKey),
             extraQuantities.map(\.readingKey),
@@ -62,19 +63,19 @@ struct RunTable {
     {
         func cell(_ metric: Metric) -> String { metric.value(in: outcome)?.compactText ?? "" }
 
-        let options = scenario.csvColumns
+        let (oldestOptions, laterOptions, newestOptions) = scenario.csvColumns
         let latencyMapText = scenario.network.latencyMap.map { "\($0)" } ?? ""
         let validity = outcome.endsEarly ? "unknown" : "\(outcome.isValid)"
         let groups: [[String]] = [
             [origin.version],
-            options.first.map(\.value.text),
+            oldestOptions.map(\.value.text),
             [latencyMapText, outcome.digest.digestText, validity],
             Metric.basicColumns.map(cell),
             ["\(origin.engine.number)"],
-            options.later.map(\.value.text).inserting(
+            laterOptions.map(\.value.text).inserting(
                 Self.reachAndRounds.map(cell), at: Self.indexOfReachAndRounds),
             Metric.deliveryColumns.map(cell),
-            options.newest.map(\.value.text).inserting(
+            newestOptions.map(\.value.text).inserting(
                 recordedMetrics.map(cell), at: Self.indexOfRecordedMetrics),
             Metric.allCoverageMetrics.map(cell),
             extraQuantities.map { outcome.value(of: $0)?.compactText ?? "" },
@@ -84,14 +85,11 @@ struct RunTable {
 
     // MARK: Metrics among the options
 
-    // Two groups of options have grown since metrics were put after them. The metrics keep their
-    // columns, and so stand in the middle of these groups.
-
-    /// The place of the reach and the rounds among the `later` options: after those of version
+    /// The place of the reach and the rounds among the later options: after those of version
     /// 0.6.0.
     private static var indexOfReachAndRounds: Int { 19 }
 
-    /// The place of the recorded metrics among the `newest` options: after those of version 0.9.0.
+    /// The place of the recorded metrics among the newest options: after those of version 0.9.0.
     /// The first option that this version lacked is `batch-clock`.
     private static let indexOfRecordedMetrics = Scenario().csvColumns.newest.prefix {
         $0.name != "batch-clock"

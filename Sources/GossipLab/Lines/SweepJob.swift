@@ -9,9 +9,13 @@ import Maelstrom
 ///
 ///     "sweep":{"id":"9f2c…","combinations":2,"seeds":"42..61","arguments":[…],"run":5}
 ///
-/// A header or a manifest would be lost with the task that writes it, or by `split` and `sort`. The
-/// member also contains whatever would take another simulation: the readings of goals and axes, and
-/// the faults that a challenge asks about.
+/// Every line repeats the *outline*, the facts about the whole sweep. A single header or manifest
+/// could be lost: the task that writes it may fail, and `split` or `sort` would displace it.
+///
+/// The member also holds two results that would otherwise take another simulation:
+///
+/// * `readings`: the values that were measured for the user's goals and for the chart's axes.
+/// * `disturbances`: the changes and faults in the run, which a challenge asks about.
 struct SweepJob: Hashable {
     /// The name of the member.
     static let jsonKey = "sweep"
@@ -24,7 +28,7 @@ struct SweepJob: Hashable {
     /// The preset and the challenge that were named for the run's combination.
     var preset: String?
     var challenge: BroadcastChallenge?
-    /// The shard that makes the run; nil if the sweep is not split.
+    /// The part of a split sweep (`--shard`) that makes the run; nil if it is not split.
     var shard: Shard?
 
     /// The members of the outline and of the job, without those that have no value.
@@ -85,6 +89,7 @@ extension RunOutcome {
 
     /// The readings as an object, with null for nothing to measure; nil if there are none.
     fileprivate var readingsJSON: JSONValue? {
+        // A plain `nil` could also be JSON's null.
         guard !readings.isEmpty else { return .none }
         let sortedReadings = readings.sorted { $0.key < $1.key }
         return JSONValue(
@@ -109,7 +114,8 @@ extension JSONValue {
     /// The number; nil if it is none, or so large that its square would overflow.
     var metricReading: Double? {
         guard case .number(let number) = self, let value = Double(number.text) else { return nil }
-        return abs(value) < 1e150 ? value : nil
+        let limitForSquaring = 1e150
+        return abs(value) < limitForSquaring ? value : nil
     }
 }
 

@@ -184,6 +184,7 @@ extension RaceReport {
         for (letter, entrant) in zip(contenderLetters, entrants(ofPairs: pairs)) {
             let scenario = entrant.contender.scenario
             let name = entrant.contender.name
+            // A *preset* is a built-in scenario, which a command can give by its name.
             let preset = NamedScenario.named(name) == nil ? nil : name
 
             if let failure = entrant.outcomes.first(where: \.hasFailed) {

@@ -27,6 +27,7 @@ extension GrowthChart {
                 countsRounds
                 ? cluster.messagesPerNode : cluster.outcomes.mean(of: .messagesPerBroadcast)
             guard let latency = time.mean, let messages = cost.mean else { return nil }
+            // In a chart of rounds, `latency` holds rounds, and the messages are per node.
             return Point(
                 nodeCount: cluster.scenario.nodeCount, latency: latency,
                 messagesPerBroadcast: messages)

@@ -66,8 +66,11 @@ extension GroupReport {
         let titles = titles
         let hasLosses = groups.contains { $0.lossText != nil }
         func row(_ title: String, _ cells: [String], loss: String) -> String {
-            // The first cell is only as wide as its heading, "nodes".
-            let numbers = cells.map { $0.rightAligned(to: 8) }.joined().dropFirst(3)
+            // The first cell is only as wide as its heading.
+            let cellWidth = 8
+            let surplusOfFirstCell = cellWidth - "nodes".count
+            let alignedCells = cells.map { $0.rightAligned(to: cellWidth) }
+            let numbers = alignedCells.joined().dropFirst(surplusOfFirstCell)
             return title.padded(to: titleWidth) + numbers + (hasLosses ? "  \(loss)" : "")
         }
 

@@ -28,10 +28,13 @@ struct NDJSONTrace: TraceEncoder {
     /// The starts by which the traces of all versions are recognized, so that they may be
     /// overwritten. The log of real nodes is left out, because it cannot be made again.
     static let kinds = RunLine.linePrefixPatterns.map { runPrefix in
-        // A trace begins like a stored run, with `trace` as an additional first member. In a
-        // prefix, `%` stands for any number.
-        let membersOfRun = runPrefix.dropFirst()
-        return FileKind(prefix: #"{"trace":%,"# + membersOfRun)
+        // A trace begins like a run that a sweep has stored, with one more member in front. `%`
+        // stands for any number:
+        //
+        //     run      {"version":"%","engine":%,"scenario":{
+        //     trace    {"trace":%,"version":"%","engine":%,"scenario":{
+        let afterOpeningBrace = runPrefix.dropFirst()
+        return FileKind(prefix: #"{"trace":%,"# + afterOpeningBrace)
     }
 
     private let scenario: Scenario
@@ -43,6 +46,8 @@ struct NDJSONTrace: TraceEncoder {
         self.python = python ?? scenario.protocolFile?.declarations?.pythonVersion
     }
 
+    /// The versions of the format, the program and the engine, and then the scenario. The version
+    /// of Python and the names of the nodes follow if there are any.
     var header: String {
         let versions = [("trace", JSONValue(Self.formatVersion))] + Provenance.current.jsonMembers
         var head = JSONValue.report(by: versions, ["scenario": scenario.json])
