@@ -64,8 +64,8 @@ extension AdviceReport {
         return trial.hardestCondition(for: goal)
     }
 
-    /// Returns the words for an infinite result. For a metric of a run's values and messages, as
-    /// opposed to one of a failure detector, for example, it means that values did not arrive.
+    /// Returns the words for an infinite result. If the metric is about the values and messages of
+    /// a run, infinity means that values did not arrive. Other metrics have their own words.
     private static func infinityText(of quantity: Quantity) -> String {
         quantity.metric.subject == .run ? "not all arrive" : quantity.metric.text(of: .infinity)
     }

@@ -13,6 +13,9 @@ import Workloads
 /// The run is simulated from the options, or read from a trace or from the log of a test of real
 /// nodes. In each case, its events are folded into a `ValueJourney`, which an `Explanation` puts
 /// into words. With `--lost` or `--slowest`, a first pass over the run finds the value.
+///
+/// `validate` sorts out the arguments. Then `answer(showing:)` leads to one of the two extensions
+/// below: for a simulated run, or for a run in a file.
 struct ExplainCommand: ParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text, csv
@@ -53,6 +56,7 @@ struct ExplainCommand: ParsableCommand {
             valueName: "value"))
     var first: String?
 
+    /// `--lost` or `--slowest`, which choose the value in place of a number.
     @Flag var notable: NotableValue?
 
     /// The value that was given by its number.
@@ -72,6 +76,7 @@ struct ExplainCommand: ParsableCommand {
     @OptionGroup(title: "Scenario")
     var options: ScenarioOptions
 
+    /// The options that repeat a session. Its `words` are the bare words after `first`.
     @OptionGroup(title: "A session of the dashboard")
     var repetition: SessionOptions
 
@@ -164,35 +169,37 @@ struct ExplainCommand: ParsableCommand {
         if answer.isPartial && ProgressLine.isInterrupted { throw ExitCode.interrupted }
     }
 
-    func answer(showing line: ProgressLine) throws -> Answer {
-        defer { line.clear() }
-        guard let trace else { return try simulatedAnswer(showing: line) }
+    func answer(showing progressLine: ProgressLine) throws -> Answer {
+        defer { progressLine.clear() }
+        guard let trace else { return try simulatedAnswer(showing: progressLine) }
 
         var value = number ?? ValueID(0)
         if let notable {
-            let found = try notable.findValue(inFileAt: trace, showing: line)
+            let found = try notable.findValue(inFileAt: trace, showing: progressLine)
             try Self.exitIfSearchWasInterrupted()
-            guard let found else { return answer(noting: notable.notFoundFact.line) }
+            guard let found else { return emptyAnswer(noting: notable.notFoundFact.line) }
             value = found
         }
-        return try answer(on: value, inFileAt: trace, showing: line)
+        return try storedAnswer(on: value, inFileAt: trace, showing: progressLine)
     }
 
     /// Returns `explanation` in the chosen format. Throws if no client has broadcast the value.
-    private func answer(from explanation: Explanation) throws -> Answer {
+    private func formattedAnswer(from explanation: Explanation) throws -> Answer {
         guard !explanation.isUnknownValue else { throw InputFailure(explanation.unknownValueText) }
 
         switch format {
         case .text: return Answer(text: explanation.text, isPartial: explanation.isPartial)
         case .csv:
-            if explanation.isValueHidden { return answer(noting: Explanation.hiddenValueFact.line) }
+            if explanation.isValueHidden {
+                return emptyAnswer(noting: Explanation.hiddenValueFact.line)
+            }
             return Answer(text: explanation.csv, isPartial: explanation.isPartial)
         }
     }
 
     /// Returns an answer that is only a `note` on why there is nothing to show. A table then has no
     /// rows, and the note goes to standard error.
-    private func answer(noting note: String) -> Answer {
+    private func emptyAnswer(noting note: String) -> Answer {
         guard format == .csv else { return Answer(text: note) }
         StandardError.writeLine(note)
         return Answer(text: SpreadCurve.csvHeader)
@@ -209,19 +216,19 @@ struct ExplainCommand: ParsableCommand {
 // MARK: - A simulated run
 
 extension ExplainCommand {
-    private func simulatedAnswer(showing line: ProgressLine) throws -> Answer {
+    private func simulatedAnswer(showing progressLine: ProgressLine) throws -> Answer {
         request.printWarnings()
         let experiment = Experiment(request.scenario)
-        let shouldContinue = { (progress: RunProgress) in line.update { progress.text } }
+        let shouldContinue = { (progress: RunProgress) in progressLine.update { progress.text } }
 
         var value = number ?? ValueID(0)
         if let notable {
             let report = experiment.run(while: shouldContinue)
             try Self.exitIfSearchWasInterrupted()
             guard let found = notable.value(in: report) else {
-                line.clear()
+                progressLine.clear()
                 request.printResultWarnings(report.scriptResult, digest: report.digest)
-                return answer(noting: notable.notFoundText(in: report))
+                return emptyAnswer(noting: notable.notFoundText(in: report))
             }
             value = found
         }
@@ -229,7 +236,7 @@ extension ExplainCommand {
         let journey = experiment.journey(of: value, while: shouldContinue)
         var explanation = Explanation(
             scenario: request.scenario, journey: journey, isInterrupted: ProgressLine.isInterrupted)
-        line.clear()
+        progressLine.clear()
         request.printResultWarnings(journey.scriptResult, digest: journey.digest)
 
         // The user chose no value, and value 0 may not show what went wrong with the others.
@@ -237,7 +244,7 @@ extension ExplainCommand {
             let report = experiment.run(while: shouldContinue)
             explanation.remarks = Self.remarks(onMissingValuesIn: report)
         }
-        return try answer(from: explanation)
+        return try formattedAnswer(from: explanation)
     }
 
     /// Returns a remark such as `3 other values are missing: add '--lost' to explain one`, or none.
@@ -255,9 +262,9 @@ extension ExplainCommand {
 
 extension ExplainCommand {
     /// Reads a trace or the log of a test. The first line tells which it is.
-    private func answer(on value: ValueID, inFileAt path: String, showing line: ProgressLine) throws
-        -> Answer
-    {
+    private func storedAnswer(
+        on value: ValueID, inFileAt path: String, showing progressLine: ProgressLine
+    ) throws -> Answer {
         var lines = try NumberedLines(path: RunStore.logPath(in: path))
         let firstLine = try lines.readFirstEntry()
 
@@ -265,20 +272,22 @@ extension ExplainCommand {
             TestRecord.Reader.canRead(json)
         else {
             var file = try TraceFile(firstLine, followedBy: lines)
-            return try answer(from: explanation(of: value, in: &file, showing: line))
+            return try formattedAnswer(
+                from: explanation(of: value, inTrace: &file, showing: progressLine))
         }
 
         let log = try TestLog(json, followedBy: lines)
-        line.stopCatchingInterrupts()
+        progressLine.stopCatchingInterrupts()
         if log.record.plan.workload.hasKeys {
-            return Answer(text: try history(ofKey: value, in: log, showing: line))
+            return Answer(text: try history(ofKey: value, in: log, showing: progressLine))
         }
-        return try answer(from: explanation(of: value, in: log, showing: line))
+        return try formattedAnswer(
+            from: explanation(of: value, inTestLog: log, showing: progressLine))
     }
 
     /// Returns the explanation of a value in the trace of a simulated run.
     private func explanation(
-        of value: ValueID, in file: inout TraceFile, showing line: ProgressLine
+        of value: ValueID, inTrace file: inout TraceFile, showing progressLine: ProgressLine
     ) throws -> Explanation {
         var journey = ValueJourney(of: value, in: file.scenario)
         // The other values are measured only for the remark on a missing value.
@@ -290,7 +299,8 @@ extension ExplainCommand {
 
         do {
             if file.canBeRepeated {
-                _ = try file.verify(while: { progress in line.update { progress.text } }, take)
+                _ = try file.verify(
+                    while: { progress in progressLine.update { progress.text } }, take)
 
                 // The reason why a value is missing depends on the nodes' plans, which a trace
                 // does not contain. A new run has them.
@@ -300,7 +310,7 @@ extension ExplainCommand {
                     journey.timerDueAfterEnd = repeated.timerDueAfterEnd
                 }
             } else {
-                try file.read(while: { number in line.update { "line \(number)" } }, take)
+                try file.read(while: { number in progressLine.update { "line \(number)" } }, take)
             }
         } catch {
             // The same Ctrl-C may have ended the program that writes into a pipe.
@@ -315,14 +325,14 @@ extension ExplainCommand {
 
     /// Returns the explanation of a value that real nodes spread.
     private func explanation(
-        of value: ValueID, in log: consuming TestLog, showing line: ProgressLine
+        of value: ValueID, inTestLog log: consuming TestLog, showing progressLine: ProgressLine
     ) throws -> Explanation {
         let plan = log.record.plan
         var journey = ValueJourney(of: value, nodeCount: plan.nodeNames.count)
         var reads = LastReads(of: value, nodeCount: plan.nodeNames.count)
         var controlMessageCount = 0
         var usesServices = false
-        let messages = try log.readValues(showing: line) { entry, clientMessage, outcome in
+        let messages = try log.readValues(showing: progressLine) { entry, clientMessage, outcome in
             if case .delivered(let message) = entry.event, outcome == .control,
                 message.content.carries(value)
             {
@@ -356,13 +366,13 @@ extension ExplainCommand {
     /// Returns the history of a key in a test of real nodes. In a workload with keys, the `17` of
     /// `explain 17` is a key, although it was parsed as a `ValueID`.
     private func history(
-        ofKey key: ValueID, in log: consuming TestLog, showing line: ProgressLine
+        ofKey key: ValueID, in log: consuming TestLog, showing progressLine: ProgressLine
     ) throws -> String {
         guard format == .text else {
             throw InputFailure("the history of a key is no table: leave out '--format csv'.")
         }
 
-        try log.read(showing: line)
+        try log.read(showing: progressLine)
         guard let history = log.record.keyHistory(ofKey: "\(key.index)") else {
             throw InputFailure("no client has used key \(key): give another one.")
         }

@@ -109,7 +109,7 @@ struct TopologyCommand: ParsableCommand {
         let points = LayoutGraph(neighbors: neighborIndices).points(keeping: givenPoints)
 
         var graph = graph
-        if givenPoints.isEmpty {
+        if graph.positions.isEmpty {
             // Move the lower left corner of the picture to the origin.
             let left = points.map(\.x).min() ?? 0
             let bottom = points.map(\.y).min() ?? 0

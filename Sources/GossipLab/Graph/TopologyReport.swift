@@ -23,6 +23,8 @@ struct TopologyReport {
     /// The scenario with the graph, for the facts about its file.
     var scenario = Scenario()
 
+    /// Measures `graph`. If all its shortest paths would take more than `stepLimit` steps to find,
+    /// the hops are estimated from a sample of the nodes.
     init(_ graph: TopologyGraph, title: String, stepLimit: Int = TopologyGraph.defaultStepLimit) {
         self.graph = graph
         self.title = title

@@ -82,8 +82,8 @@ struct GradeOptions: ParsableArguments {
     /// student, the grouping of lines.
     private func notes(on file: SubmissionFile, students: StudentTable, isCSV: Bool) -> [String] {
         var notes: [String] = []
-        if let columns = file.columnSummary, !isCSV || file.isNameGuessed {
-            notes.append(columns + " '--name-column' chooses other names.")
+        if let columnSummary = file.columnSummary, !isCSV || file.isNameGuessed {
+            notes.append(columnSummary + " '--name-column' chooses other names.")
         }
         notes += file.warnings
         if !isCSV || perStudent { notes += students.warnings }

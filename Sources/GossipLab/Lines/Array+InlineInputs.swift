@@ -12,7 +12,7 @@ extension Array where Element == String {
         var arguments = self
         for settingName in ["topology", "latency-map", "link-latency"] {
             guard let setting = Setting.named(settingName) else { continue }
-            let contentsByName = setting.inlineValues(in: combinations)
+            let contentsByName = setting.inlineContents(in: combinations)
             arguments = arguments.replacingValues(of: setting, with: contentsByName)
         }
         return arguments
@@ -25,6 +25,7 @@ extension Array where Element == String {
     {
         guard !contentsByName.isEmpty else { return self }
         let option = "--\(setting.name)"
+        // If a single value may have commas, semicolons separate the values.
         let separator: Character = setting.hasCommas ? ";" : ","
 
         func inlined(_ list: Substring) -> String {
@@ -50,7 +51,7 @@ extension Setting {
     /// were typed for them: `["/dev/fd/63": "graph:…"]`.
     ///
     /// A name that stands for different contents, such as a column of two graphs, is left out.
-    fileprivate func inlineValues(in combinations: [Scenario]) -> [String: String] {
+    fileprivate func inlineContents(in combinations: [Scenario]) -> [String: String] {
         var contentsByName: [String: Set<String>] = [:]
         for scenario in combinations {
             // The argument is the input's name if it can be read again, and otherwise its contents.

@@ -54,7 +54,7 @@ struct RunLine {
     /// The program that made the run.
     let origin: Provenance
     let scenario: Scenario
-    /// The session in a line of `run --do`; nil for any other line.
+    /// The scenario with the user's commands, in a line of `run --do`; nil for any other line.
     let session: Session?
     private(set) var outcome: RunOutcome
     /// The readings that follow from the line's message counts, such as `empty/op`, by their keys.
@@ -87,11 +87,11 @@ struct RunLine {
     ///
     /// A killed job may leave a *torn* line, which lacks its end. `cat` and `>>` then put the next
     /// run into the same line: `{"version":"0.9.0","eng{"version":"0.9.0",…}`.
-    static func parseAll(in text: String, with scenarios: ScenarioReader)
+    static func parseAll(in text: String, with scenarioReader: ScenarioReader)
         -> (runs: [RunLine], failure: Failure?)
     {
         do {
-            return ([try RunLine(parsing: text, with: scenarios)], nil)
+            return ([try RunLine(parsing: text, with: scenarioReader)], nil)
         } catch {
             guard error.isSyntactic else { return ([], error) }
 
@@ -100,7 +100,7 @@ struct RunLine {
             let parts = text.split(separator: runStart, omittingEmptySubsequences: false)
             let candidates = parts.dropFirst()
             let runs = candidates.compactMap {
-                try? RunLine(parsing: runStart + $0, with: scenarios)
+                try? RunLine(parsing: runStart + $0, with: scenarioReader)
             }
 
             let hasOnlyRuns = parts[0].isEmpty && runs.count == candidates.count
@@ -112,27 +112,28 @@ struct RunLine {
 
     /// Creates the run from a line that any version of the program has written.
     init(
-        parsing text: String, with scenarios: ScenarioReader = ScenarioReader()
+        parsing text: String, with scenarioReader: ScenarioReader = ScenarioReader()
     ) throws(Failure) {
         self.text = text
         let json = try Self.reportOfSingleRun(in: text)
         origin = try Self.origin(in: json)
 
-        // A partial run is usable if it is a session or records an early end. Otherwise it was
+        // A partial run is usable if it is a session, or if its script has ended it. Any other was
         // interrupted.
         let isSession = json.value(at: "commands") != nil
         let isPartial = json.value(at: "partial") != nil
-        if isPartial && !isSession && json.value(at: RunReport.earlyEndKey) == nil {
-            throw .partial
-        }
+        let wasInterrupted = isPartial && !isSession && json.value(at: RunReport.earlyEndKey) == nil
+        if wasInterrupted { throw .partial }
 
         do {
             session = isSession ? try Session(json) : nil
-            scenario = try session?.scriptedScenario() ?? Self.scenario(in: json, with: scenarios)
+            scenario =
+                try session?.scriptedScenario() ?? Self.scenario(in: json, with: scenarioReader)
         } catch {
             throw .invalidScenario("\(error)")
         }
 
+        // Versions 0.9 and 0.10 gave a verdict even to a run that its script had ended early.
         let endsEarly = isPartial || ReportCorrection.hidesEarlyEnd(json, of: scenario)
         outcome = try Self.outcome(in: json, seed: scenario.seed, endsEarly: endsEarly)
         outcome.protocolMetrics = Self.metrics(of: scenario.broadcastProtocol.rule, in: json)
@@ -171,10 +172,11 @@ struct RunLine {
     }
 
     /// Reads `"scenario":{"node-count":25,…}`.
-    private static func scenario(in json: JSONValue, with scenarios: ScenarioReader) throws
+    private static func scenario(in json: JSONValue, with scenarioReader: ScenarioReader) throws
         -> Scenario
     {
-        let stored = try scenarios.scenario(json.value(at: "scenario") ?? .null)
+        let stored = try scenarioReader.scenario(json.value(at: "scenario") ?? .null)
+        // An earlier release may have simulated the same settings with other models.
         return try stored.adoptingModels(impliedBy: json)
     }
 
@@ -246,7 +248,8 @@ struct RunLine {
             let perOperation = Metric.messagesPerOperation.value(inReport: json)
         else { return [:] }
 
-        // A report does not have the number of operations. Without messages, any number will do.
+        // A report does not have the number of operations, but it follows from these two figures.
+        // Without messages, any number will do.
         let operationCount = perOperation > 0 ? max(1, (total / perOperation).rounded()) : 1
 
         var readings: [String: Double?] = [:]

@@ -52,7 +52,7 @@ struct SweepAxis: Equatable {
         return axes
     }
 
-    /// Returns `arguments` with options for the bare words at their start, as in a race:
+    /// Returns `arguments` with options for the bare words at their start, as for `race`:
     /// `grid heap plumtree` becomes `--topology grid,heap --protocol plumtree`.
     private static func spellingOutBareWords(in arguments: [String]) -> [String] {
         var rest = arguments[...]

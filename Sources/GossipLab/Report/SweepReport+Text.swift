@@ -29,6 +29,7 @@ extension SweepReport {
         let names = CombinationNames(self)
         let evaluation = GoalEvaluation(goals: goals, report: self, names: names)
 
+        // The last section names the best combination: for the user's goals, if there are any.
         let sections: [[String]] = [
             openingLines(names, columns: columns),
             SweepTable(self, names, evaluation, isUTF8: isUTF8).lines(columns: columns),
@@ -55,8 +56,8 @@ extension SweepReport {
             return chosenAxes != nil || !endsAtConvergence
         }
 
-        // Without clients, `axesWithoutClients` are the default. They get a chart only if x is an
-        // option; all other axes get one.
+        // Without clients, the default axes get a chart only if x is a varied option, such as the
+        // fan-out. Any other axes always get one.
         let hasOptionOnXAxis = axes.x.metric.subject == .settings
         return hasOptionOnXAxis || axes != axesWithoutClients
     }
@@ -113,7 +114,8 @@ extension SweepReport {
         var facts: [Fact] = []
 
         // A value has *stopped* if a run ended early while some node lacked it, and no node spread
-        // it any more. This fact has no name, because it continues the one about such runs.
+        // it any more. This fact has no name, because it continues the line above, which ends with
+        // "but in 2, a value had stopped spreading".
         if runs.contains(where: \.hasStoppedValues) {
             facts.append(Fact("", "combinations with such a value are not on the front"))
         }
@@ -156,6 +158,8 @@ extension SweepReport {
     private var explanationFact: Fact? {
         for combination in combinations {
             guard let failedRun = combination.outcomes.first(where: \.hasFailed) else { continue }
+
+            // The key of a combination is its scenario with the seed 0.
             let preset = chosenPresets[combination.scenario.seeded(0)]
             return Fact(explaining: combination.scenario.seeded(failedRun.seed), preset: preset)
         }

@@ -38,10 +38,11 @@ struct MembershipSeries {
         let share: Double
     }
 
-    /// The number of crashes from which the slowest 5 % are at least one crash.
+    /// The fewest crashes for a column `p95`. With fewer, 5 % would be less than one crash.
     private static let minCountForP95 = 20
 
     private var reports: [MembershipReport] = []
+    /// The cost of the detector's probes.
     private let traffic: ProbeTraffic
 
     /// Runs `scenario` with `seedCount` consecutive seeds, starting with its own. Stops early if

@@ -26,7 +26,8 @@ extension RunReport {
         return Fact("INVALID", missingValueVerdict ?? lossesText)
     }
 
-    /// The word for a node that must have all values.
+    /// The word for a node that must have all values: `node`, or `live node` if those that are down
+    /// do not count.
     var judgedNoun: String { scenario.convergesOnLiveNodes ? nodeNoun : "node" }
 
     private var partialText: String {
@@ -41,6 +42,9 @@ extension RunReport {
 
     private var validText: String {
         if workload.validity == .valid { return "every value is at every \(judgedNoun) in the end" }
+
+        // Here the reads have proved nothing. `hasValues` is true if clients could broadcast
+        // values, even if they did not.
         if hasValues { return "there was no value to lose" }
         return "the run has ended; without clients, nothing is checked"
     }
@@ -86,6 +90,7 @@ extension RunReport {
         }
         var facts = [Fact("missing", sentences.joined(separator: "; "))]
 
+        // If the verdict is `lossesText`, explain how its "lost" differs from "missing".
         let verdictCountsLostValues =
             !isPartial && missingValueVerdict == nil && !workload.lost.isEmpty
         if verdictCountsLostValues {
@@ -125,6 +130,8 @@ extension RunReport {
 
     /// The value for the command `explain`; nil if all have arrived or are merely under way.
     var valueToExplain: ValueID? {
+        // A partial run has no verdict. A *stranded* value has stopped, is blocked, or waits for a
+        // repair.
         let hasFailed = isPartial ? missingValues.contains(where: \.state.isStranded) : !isValid
         guard hasFailed, !hasOwnGoal else { return nil }
         return exampleMissingValue
@@ -159,11 +166,12 @@ extension RunReport {
         }
 
         let hasStoppedValues = missingValues.contains(where: \.state.hasStopped)
-        guard hasStoppedValues, let limit = scenario.broadcastProtocol.repairLimit else {
+        guard hasStoppedValues, let limitClause = scenario.broadcastProtocol.repairLimit else {
             return nil
         }
 
-        var text = "\(limit): add '--gossip-mode push-pull-digest'"
+        // For example: retries do not recover what a crash erases: add …
+        var text = "\(limitClause): add '--gossip-mode push-pull-digest'"
         let silentCount = scenario.broadcastProtocol.silentNodes(among: scenario.nodeCount).count
         if silentCount > 0 {
             text =

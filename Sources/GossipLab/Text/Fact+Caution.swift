@@ -9,7 +9,7 @@ import Text
 /// Each initializer returns nil if its caution does not apply. The file also has the advice for a
 /// split brain.
 extension Fact {
-    /// The advice for a split brain.
+    /// The advice for a split brain, in which the sides of a cut have declared each other dead.
     static let rejoinAdvice = Fact(
         "advice",
         "memberlist never contacts a dead node again: add " + "'--rejoin-interval 30s'".nonBreaking)
@@ -77,6 +77,12 @@ extension Fact {
         self = caution
     }
 
+    /// A run ends all faults at its time limit, and then goes on for the recovery period. A user's
+    /// protocol file has its `metrics` read only after that, so they may not show the faults:
+    ///
+    ///     all faults had ended by the time limit of 20 s, and the recorded numbers and marks were
+    ///     read at 30 s: to keep the faults, end the run with '--do end@30s' in place of a time
+    ///     limit
     private init?(endOfFaultsIn scenario: Scenario, metrics: ProtocolMetricValues?) {
         guard scenario.protocolFile != nil, let metrics, !metrics.entries.isEmpty else {
             return nil

@@ -1,0 +1,143 @@
+import ArgumentParser
+import Engine
+import Formats
+import Homework
+import Lessons
+import Text
+
+/// Grades students' submissions, by running their moves in the puzzles of a lesson. Each becomes a
+/// row of a `GradeTable`, with a verdict such as `solved` and a remark such as `best known`.
+///
+/// The scores are compared with that of the lesson's own *sample solution*. Equal solutions are run
+/// only once, and so is the sample solution of each puzzle.
+struct Grader {
+    private let lesson: Lesson
+    private var resultsByChapterIndex: [Int: ChapterResult] = [:]
+    private var rowsBySolution: [Submission.Solution: GradeTable.Row] = [:]
+
+    init(lesson: Lesson) { self.lesson = lesson }
+
+    /// Returns the row of `submission`. Throws if the sample solution of its puzzle is wrong.
+    mutating func row(for submission: Submission) throws(LessonError) -> GradeTable.Row {
+        guard let solution = submission.solution else { return rowWithoutSolution(submission) }
+        if var row = rowsBySolution[solution] {
+            row.submission = submission
+            return row
+        }
+
+        let row = try newRow(for: solution, in: submission)
+        rowsBySolution[solution] = row
+        return row
+    }
+
+    private func rowWithoutSolution(_ submission: Submission) -> GradeTable.Row {
+        if let failure = submission.readFailure {
+            return GradeTable.Row(submission: submission, verdict: .invalid, remark: failure)
+        }
+        let text = submission.textInsteadOfSolution.onOneLine.terminalEscaped.shortened(to: 40)
+        let remark = text.isEmpty ? "" : "no moves in '\(text)'"
+        return GradeTable.Row(submission: submission, verdict: .absent, remark: remark)
+    }
+
+    private mutating func newRow(for solution: Submission.Solution, in submission: Submission)
+        throws(LessonError) -> GradeTable.Row
+    {
+        guard let index = try? lesson.index(of: solution.puzzleName),
+            lesson.chapters[index].puzzle != nil
+        else {
+            return GradeTable.Row(
+                submission: submission, puzzleName: solution.puzzleName, verdict: .invalid,
+                remark: remark(onUnknownPuzzle: solution.puzzleName))
+        }
+        let chapter = lesson.chapters[index]
+        let sample = try checkedResult(ofChapterAt: index).solutionGrade
+
+        // A mistake in the student's moves is a remark, and does not end the grading.
+        var row = GradeTable.Row(submission: submission, puzzleName: chapter.name)
+        do {
+            try row.grade(solution, in: chapter, beside: sample)
+
+            // The student may have used an earlier release, in which the puzzle had another rule.
+            if let rule = lesson.earlierRule(of: chapter) {
+                try row.remarkOnChangedRule(rule.change, from: rule.chapter, for: solution)
+            }
+        } catch {
+            row.remark = "\(error)".onOneLine
+        }
+        return row
+    }
+
+    /// Returns the result of running a chapter. Throws the first mistake in its puzzle.
+    private mutating func checkedResult(ofChapterAt index: Int) throws(LessonError) -> ChapterResult
+    {
+        if let result = resultsByChapterIndex[index] { return result }
+
+        let chapter = lesson.chapters[index]
+        let result = try ChapterResult(chapter)
+        if let mistake = chapter.puzzleMistakes(in: result).first { throw mistake }
+        resultsByChapterIndex[index] = result
+        return result
+    }
+
+    /// Returns a remark such as "there is no such puzzle; did you mean 'shortcut'?"
+    private func remark(onUnknownPuzzle name: String) -> String {
+        let names = lesson.chapters.filter { $0.puzzle != nil }.map(\.name)
+        let advice = ": use \(names.joined(separator: ", "))"
+        if name.isEmpty { return "the solution does not name its puzzle" + advice }
+        return "there is no such puzzle" + name.didYouMeanSuffix(among: names, or: advice)
+    }
+}
+
+extension GradeTable.Row {
+    /// Runs `solution`, and sets the verdict, the scores and the remark. `sample` is the grade of
+    /// the sample solution; nil if there is none to compare with.
+    fileprivate mutating func grade(
+        _ solution: Submission.Solution, in chapter: Chapter, beside sample: Grade?
+    ) throws {
+        guard let moves = solution.moves else {
+            throw ValidationError("the quote around the moves is not closed: some may be missing")
+        }
+        guard let puzzle = chapter.puzzle, let grade = try Grade(puzzle.attempt(moves), in: chapter)
+        else { return }
+
+        verdict = grade.isSolved ? .solved : .unsolved
+        scores = puzzle.score.map { ranking in
+            GradeTable.Scores(
+                metric: ranking.quantity.metric, own: grade.isSolved ? grade.score : nil,
+                sample: sample?.score)
+        }
+        remark = Self.remark(on: grade, beside: sample, in: puzzle)
+    }
+
+    /// Returns what `grade` lacks to solve the puzzle, or else whether it matches or beats the
+    /// `sample`; empty if it does neither.
+    private static func remark(on grade: Grade, beside sample: Grade?, in puzzle: Puzzle) -> String
+    {
+        guard grade.isSolved else { return grade.shortfall }
+        guard let sample else { return "" }
+
+        let isSampleCalledOptimal = puzzle.proof != nil
+        if grade.beats(sample, in: puzzle) {
+            return "beats the sample solution"
+                + (isSampleCalledOptimal ? ": 'optimal' is wrong" : "")
+        }
+
+        let matchesSample = puzzle.score != nil && !sample.beats(grade, in: puzzle)
+        guard matchesSample else { return "" }
+        return isSampleCalledOptimal ? "optimal" : "best known"
+    }
+
+    /// Adds a remark if a `solution` that fails today solves the puzzle as `earlierChapter` has it.
+    /// `change` is a clause such as `the rule has changed from one seed in 0.7.0 to ten`.
+    fileprivate mutating func remarkOnChangedRule(
+        _ change: String, from earlierChapter: Chapter, for solution: Submission.Solution
+    ) throws {
+        guard verdict == .unsolved else { return }
+        var earlier = self
+        try earlier.grade(solution, in: earlierChapter, beside: nil)
+        guard earlier.verdict == .solved, earlier.scores?.own != scores?.own else { return }
+
+        if !remark.isEmpty { remark += "; " }
+        remark += "\(change): this met the earlier rule, with \(earlier.scoreText)"
+    }
+}
