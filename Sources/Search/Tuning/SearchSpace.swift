@@ -37,10 +37,12 @@ package struct SearchSpace: Hashable, Sendable {
     /// The axes other than `period`.
     package private(set) var others: [Axis]
     /// The names of the settings for which a higher value can make the goals harder to meet, for
-    /// example when bandwidth is scarce.
+    /// example when bandwidth is scarce. For the others, the search assumes that it never does.
     let nonMonotonicNames: Set<String>
 
     /// True if a rejoin interval may be added when the cluster would otherwise stay partitioned.
+    /// It is the time between a node's attempts to contact nodes that it considers dead.
+    ///
     /// The interval is not searched like the other settings, because that would multiply the runs.
     package var mayAddRejoinInterval = false
 
@@ -72,18 +74,13 @@ package struct SearchSpace: Hashable, Sendable {
             others = Self.otherAxes(for: scenario, hasFaults: hasFaults).map(restricted)
         }
 
-        let network = scenario.network
-        let isBandwidthLimited = network.nodeBandwidth != nil || network.linkBandwidth != nil
-        if isAboutFailureDetection || isBandwidthLimited {
-            // A longer suspicion time-out means fewer false positives, but slower detection. More
-            // messages compete for a limited bandwidth.
-            nonMonotonicNames = Set(others.map(\.name))
-        } else if scenario.workload.valueSize > 0 {
-            // The packets of memberlist may be full.
-            nonMonotonicNames = ["retransmit-mult"]
-        } else {
-            nonMonotonicNames = []
-        }
+        nonMonotonicNames =
+            if isAboutFailureDetection {
+                // A longer suspicion time-out means fewer false positives, but slower detection.
+                Set(others.map(\.name))
+            } else {
+                Self.nonMonotonicNames(among: others, forDisseminationIn: scenario)
+            }
     }
 
     /// Returns the period at `periodIndex`, followed by `others`.
@@ -179,6 +176,20 @@ package struct SearchSpace: Hashable, Sendable {
             axes.append(Axis(name: "gossip-interval", values: intervals))
         }
         return axes
+    }
+
+    /// Returns the names of the settings with which sending more can make values spread worse.
+    private static func nonMonotonicNames(
+        among axes: [Axis], forDisseminationIn scenario: Scenario
+    ) -> Set<String> {
+        // More messages compete for a limited bandwidth.
+        let network = scenario.network
+        let isBandwidthLimited = network.nodeBandwidth != nil || network.linkBandwidth != nil
+        if isBandwidthLimited { return Set(axes.map(\.name)) }
+
+        // If values have a size, the packets of the memberlist protocol may be full. Its setting
+        // for how often a node sends each value then makes values compete for the room.
+        return scenario.workload.valueSize > 0 ? ["retransmit-mult"] : []
     }
 
     /// Round numbers from 10 ms to a minute, about a fifth apart: …, `800ms`, `1s`, `1200ms`, …

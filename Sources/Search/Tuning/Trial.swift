@@ -156,7 +156,8 @@ package struct Trial: Sendable {
         return outcomes.compactMap { Metric.timeToAllNodes(1).value(in: $0) }
     }
 
-    /// The mean of `maxLatencyMilliseconds`, each capped at an hour.
+    /// The mean of `maxLatencyMilliseconds`, each capped at an hour. It breaks ties between
+    /// settings of nearly equal cost.
     var tailLatencyMilliseconds: Double {
         let millisecondsPerHour = 3_600_000.0
         let capped = maxLatencyMilliseconds.map { min($0, millisecondsPerHour) }
