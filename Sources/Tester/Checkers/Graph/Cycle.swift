@@ -7,8 +7,6 @@
 ///     writeRead    the second read what the first wrote
 ///     readWrite    the second overwrote what the first read: an *anti-dependency*
 ///
-/// In the graph, an edge may pass through an auxiliary node. Its rest is then a `continuation`.
-///
 /// No serial order of the transactions can satisfy such a cycle. Its `form` and `ordering` name the
 /// anomaly. For example, if A completed before B began, but B missed A's write, the cycle has a
 /// real-time edge and one anti-dependency: `G-single-item-realtime`.
@@ -28,7 +26,8 @@ struct Cycle {
         case g2
 
         /// Returns true if every model that forbids `other` also forbids this form, and either both
-        /// forms or neither have anti-dependencies.
+        /// forms or neither have anti-dependencies. So G0 implies G1c, and G-single implies G2, but
+        /// G1c does not imply G-single.
         func implies(_ other: Form) -> Bool {
             self <= other && hasAntiDependencies == other.hasAntiDependencies
         }
@@ -37,6 +36,8 @@ struct Cycle {
 
         /// The kinds of edges to follow, besides ordering edges, from the first edge of such a
         /// cycle back to its start. The one anti-dependency of G-single is that first edge.
+        ///
+        /// A `continuation` is the rest of a dependency that passes through an auxiliary node.
         var kinds: DependencyGraph.Kinds {
             switch self {
             case .g0: [.writeWrite, .continuation]
@@ -121,6 +122,11 @@ struct Cycle {
     }
 
     /// Creates the cycle of `edges`, each of which starts where the previous edge ends.
+    ///
+    /// To save edges, the graph leads some dependencies through auxiliary nodes. Such a path
+    /// becomes a single step, here from A with the kind `readWrite`:
+    ///
+    ///     A ──readWrite──▶ (auxiliary) ──continuation──▶ B
     init(_ edges: [DependencyGraph.Edge]) {
         var steps: [Step] = []
         for edge in edges {

@@ -20,9 +20,10 @@ package struct Findings: Sendable {
     /// A short description of the failure that does not depend on its extent, such as
     /// `lost values`; nil if there is no failure, or if the types of `anomalies` describe it.
     package var failureKind: String?
-    /// The stable latencies in whole milliseconds, ascending; empty unless the workload has them.
+    /// For each value of a set that reached all reads, the whole milliseconds until the last read
+    /// without it; ascending. Empty for other workloads.
     package var stableLatencies: [Int] = []
-    /// The first lost value; nil if there is none.
+    /// The first value that a set has lost; nil if there is none.
     package var firstLost: Int?
 
     /// Creates the findings of a checker.

@@ -40,8 +40,8 @@ extension Linearization {
 ///
 /// A *window* is the part of the history from some start up to the completion that failed.
 private struct ProofSearch {
-    /// The number of states that each of the two phases may visit. A longer proof is better than a
-    /// long wait.
+    /// The number of states that may be visited to find the start, and again to shrink the window.
+    /// A longer proof is better than a long wait.
     private static var budgetPerPhase: Int { 250_000 }
     private static var budgetPerCheck: Int { 20_000 }
     /// A check is also charged one state for every so many of its operations.

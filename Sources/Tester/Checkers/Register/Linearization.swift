@@ -54,15 +54,15 @@ struct Linearization {
     private var states: [State]
 
     /// The index of the pending operation in each slot; nil for a free slot.
-    private var pendingBySlot: [Int?] = []
+    private var pendingOperationBySlot: [Int?] = []
     /// The slot of each pending operation, by the operation's index.
-    private var pendingSlots: [Int: Int] = [:]
+    private var slotByPendingOperation: [Int: Int] = [:]
 
     /// The index of the open operation in each slot. These slots are never freed.
-    private var openBySlot: [Int] = []
+    private var openOperationBySlot: [Int] = []
     /// The slots of equal open operations, which are used in invocation order.
-    private var openSlots: [RegisterOperation.Action: [Int]] = [:]
-    /// The keys of `openSlots` in insertion order.
+    private var openSlotsByAction: [RegisterOperation.Action: [Int]] = [:]
+    /// The keys of `openSlotsByAction` in insertion order.
     private var openActions: [RegisterOperation.Action] = []
 
     /// Checks `operations` on a register that starts with one of `values`. Visits at most `budget`
@@ -173,25 +173,26 @@ struct Linearization {
     }
 
     private mutating func addOpen(_ index: Int) -> Bool {
-        let slot = openBySlot.count
+        let slot = openOperationBySlot.count
         guard slot < Self.maxConcurrency else { return false }
 
         let action = operations[index].action
-        if openSlots[action] == nil { openActions.append(action) }
-        openSlots[action, default: []].append(slot)
-        openBySlot.append(index)
+        if openSlotsByAction[action] == nil { openActions.append(action) }
+        openSlotsByAction[action, default: []].append(slot)
+        openOperationBySlot.append(index)
         return true
     }
 
     private mutating func addPending(_ index: Int) -> Bool {
-        let slot = pendingBySlot.firstIndex { $0 == nil } ?? pendingBySlot.count
+        let slot = pendingOperationBySlot.firstIndex { $0 == nil } ?? pendingOperationBySlot.count
         guard slot < Self.maxConcurrency else { return false }
 
-        if slot == pendingBySlot.count { pendingBySlot.append(nil) }
-        pendingBySlot[slot] = index
-        pendingSlots[index] = slot
+        if slot == pendingOperationBySlot.count { pendingOperationBySlot.append(nil) }
+        pendingOperationBySlot[slot] = index
+        slotByPendingOperation[index] = slot
 
-        // A read takes effect immediately in each state whose value it matches.
+        // A read takes effect immediately in each state whose value it matches. `state(after:)` is
+        // the register's value after an operation, or nil if it cannot take effect on this value.
         let operation = operations[index]
         if operation.isRead {
             for position in states.indices
@@ -207,7 +208,7 @@ struct Linearization {
     /// Completes an operation, keeping only the states in which it has taken effect. Returns false
     /// if no state remains or the budget is exhausted.
     private mutating func complete(_ index: Int) -> Bool {
-        guard let slot = pendingSlots.removeValue(forKey: index) else { return true }
+        guard let slot = slotByPendingOperation.removeValue(forKey: index) else { return true }
 
         // Search depth first from each state, until the operation has taken effect.
         var survivors = MinimalStates()
@@ -227,7 +228,7 @@ struct Linearization {
             guard budget > 0 else { return false }
         }
 
-        pendingBySlot[slot] = nil
+        pendingOperationBySlot[slot] = nil
         states = survivors.states
         return !states.isEmpty
     }
@@ -236,9 +237,8 @@ struct Linearization {
     private func successors(of state: State) -> [State] {
         var successors: [State] = []
 
-        // Each pending operation that has not taken effect yet. `state(after:)` is the register's
-        // value after an operation, or nil if the operation cannot take effect on this value.
-        for (slot, index) in pendingBySlot.enumerated() {
+        // Each pending operation that has not taken effect yet, if it can on this value.
+        for (slot, index) in pendingOperationBySlot.enumerated() {
             guard let index, !state.appliedPending.contains(slot) else { continue }
             guard state.allows(operations[index].action),
                 let value = operations[index].state(after: state.value)
@@ -253,9 +253,11 @@ struct Linearization {
 
         // Of each group of equal open operations, the next one, if it changes the value.
         for action in openActions where state.allows(action) {
-            let firstUnapplied = openSlots[action]?.first { !state.appliedOpen.contains($0) }
+            let firstUnapplied = openSlotsByAction[action]?.first {
+                !state.appliedOpen.contains($0)
+            }
             guard let slot = firstUnapplied,
-                let value = operations[openBySlot[slot]].state(after: state.value),
+                let value = operations[openOperationBySlot[slot]].state(after: state.value),
                 value != state.value
             else { continue }
 
@@ -273,7 +275,7 @@ struct Linearization {
     /// Returns the state after applying all pending reads that match its value.
     private func applyingReads(to state: State) -> State {
         var state = state
-        for (slot, index) in pendingBySlot.enumerated() {
+        for (slot, index) in pendingOperationBySlot.enumerated() {
             if let index, case .read(let value) = operations[index].action, value == state.value {
                 state.appliedPending.insert(slot)
             }
@@ -284,7 +286,8 @@ struct Linearization {
     // MARK: Sets of states and slots
 
     /// A set of states that drops dominated states: a state is redundant if an otherwise equal
-    /// state has used a subset of its open operations.
+    /// state has used a subset of its open operations. An unused open operation may still take
+    /// effect or not, so it only leaves more choices.
     private struct MinimalStates {
         /// For each value and set of pending operations, the sets of open operations that reach it.
         private var openSets: [State: [SlotSet]] = [:]

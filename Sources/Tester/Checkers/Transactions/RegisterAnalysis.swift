@@ -16,13 +16,13 @@
 ///
 /// Transactions, keys and versions are the numbers of `TransactionLog`.
 struct RegisterAnalysis {
-    /// A read that returned the same value as the external read of its key.
+    /// An external read of a value, or a later read of the same value in that transaction.
     struct ValueRead {
         let version: Int32
         let transaction: Int32
     }
 
-    /// A read that returned nil, as did the external read of its key.
+    /// An external read of nil, or a later read of nil from that key in that transaction.
     private struct NilRead {
         let key: Int32
         let transaction: Int32
@@ -38,6 +38,7 @@ struct RegisterAnalysis {
     static var noWriter: Int32 { -1 }
 
     let log: TransactionLog
+    /// The result. Its `obstacle`, if it has one, is the reason why the history cannot be judged.
     var anomalies: TransactionAnomalies
 
     /// The transaction that wrote each version, or `noWriter`.
@@ -57,17 +58,21 @@ struct RegisterAnalysis {
         areFinal = Array(repeating: false, count: log.versions.count)
         guard anomalies.obstacle == nil else { return }
 
+        // 1. The writers.
         findWriters()
         guard anomalies.obstacle == nil else { return }
 
+        // 2. The reads and the version order.
         replayTransactions()
         dropCyclicVersionOrders()
         addVersionEdges(impliedBy: order)
 
+        // 3. The dependencies.
         addWriteReadDependencies()
         addDependenciesOfVersionEdges()
         addDependenciesOfNilReads()
 
+        // Finally, notes on mistakes that Maelstrom does not see.
         noteGarbageReads()
         noteInterleavedWrites()
     }
@@ -131,7 +136,8 @@ struct RegisterAnalysis {
         mutating func record(read: TransactionLog.Step) {
             if firstRead == nil { firstRead = read.version }
             if externalRead == nil, !hasWritten { externalRead = read.version }
-            // Maelstrom lets any value follow a first read of nil.
+            // The next read must agree with this one. The exception is a read of nil (no version)
+            // while nothing is expected yet: Maelstrom lets any value follow it.
             if read.hasVersion || expected != nil { expected = read.version }
         }
 

@@ -20,7 +20,7 @@ package struct TransactionChecker: HistoryChecker {
 
     private let values: Values
     private let models: [ConsistencyModel]
-    private let order: KeyOrder
+    private let keyOrder: KeyOrder
     private var log: TransactionLog
 
     /// Creates the checker of a run, which must satisfy all of `models`.
@@ -32,7 +32,7 @@ package struct TransactionChecker: HistoryChecker {
     ) {
         self.values = values
         self.models = models
-        self.order = order
+        keyOrder = order
         log = TransactionLog(
             initialValue: values == .registers ? initialValue : .null, readsLists: values == .lists)
     }
@@ -43,10 +43,10 @@ package struct TransactionChecker: HistoryChecker {
         return nil
     }
 
-    package func findings() -> Findings { findings(ofEach: [models])[0] }
+    package func findings() -> Findings { findings(forModelGroups: [models])[0] }
 
     package func findings(underEach models: [ConsistencyModel]) -> [Findings]? {
-        findings(ofEach: models.map { [$0] })
+        findings(forModelGroups: models.map { [$0] })
     }
 
     package func keyHistory(ofKey key: String) -> [Evidence]? {
@@ -56,12 +56,8 @@ package struct TransactionChecker: HistoryChecker {
     // MARK: Judging
 
     /// Returns the findings for each group of models. The history is analysed only once.
-    private func findings(ofEach groups: [[ConsistencyModel]]) -> [Findings] {
-        let analysis =
-            switch values {
-            case .lists: ListAnalysis(log).anomalies
-            case .registers: RegisterAnalysis(log, order).anomalies
-            }
+    private func findings(forModelGroups groups: [[ConsistencyModel]]) -> [Findings] {
+        let analysis = analyzeLog()
         if let obstacle = analysis.obstacle ?? keyTypeObstacle {
             return groups.map { _ in .unknown(because: obstacle) }
         }
@@ -73,7 +69,8 @@ package struct TransactionChecker: HistoryChecker {
         log.addTimeEdges(to: &graph, orderings)
         let cycles = CycleSearch.findings(in: graph, upTo: orderings.max() ?? .none)
 
-        let anomalies = analysis.ranked + cycles.map { log.anomaly(of: $0) }
+        let anomaliesWithoutCycles = analysis.ranked
+        let anomalies = anomaliesWithoutCycles + cycles.map { log.anomaly(of: $0) }
         let notes = log.notes + analysis.notes
         let defect = analysis.defect ?? (log.readsAreAlwaysNil ? "all reads returned null" : nil)
 
@@ -87,6 +84,15 @@ package struct TransactionChecker: HistoryChecker {
             findings.defect =
                 defect ?? (overlooked.isEmpty ? nil : "the consistency model forbids a read")
             return findings
+        }
+    }
+
+    /// Returns the dependency graph and the anomalies that need no cycle, or else an `obstacle`:
+    /// the reason why the history cannot be judged.
+    private func analyzeLog() -> TransactionAnomalies {
+        switch values {
+        case .lists: ListAnalysis(log).anomalies
+        case .registers: RegisterAnalysis(log, keyOrder).anomalies
         }
     }
 
@@ -168,7 +174,7 @@ package struct TransactionChecker: HistoryChecker {
 
         // Strictly serializable transactions imply linearizable keys.
         let impliesLinearizableKeys = models.contains { $0.ordering == .realtime }
-        if values == .registers, impliesLinearizableKeys, order != .linearizable,
+        if values == .registers, impliesLinearizableKeys, keyOrder != .linearizable,
             let violation = RegisterAnalysis.linearizabilityViolation(in: log)
         {
             notes.append(
