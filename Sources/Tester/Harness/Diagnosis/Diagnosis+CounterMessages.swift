@@ -6,100 +6,23 @@ import Text
 /// Observations on a wrong counter whose nodes keep the sum in memory, and send each other numbers.
 ///
 /// A *delta* is the number that a client adds. An *update* is a message from another node, such as
-/// `{"type":"share","by":4}`. Each number in it is an *entry*, and its *owner* is the node whose
-/// clients are taken to have added it. The *adding model* is the guess that a node adds up all
-/// entries of one field. It *fits* if it reproduces all reads of the nodes that end up wrong.
+/// `{"type":"share","by":4}`, and its `entries` are the numbers in it.
 ///
 /// A call's `start` and `end`, `sendOrder` and `arrivalOrder` are positions in the traffic log.
 extension Diagnosis {
-    /// Returns up to two observations on the node of a wrong final `read`. Each prefers a finding
-    /// of the adding model, and otherwise is one that needs no model.
+    /// Returns two observations on the node of a wrong final `read`: what has reached it, and what
+    /// went wrong first. Either may be nil.
+    ///
+    /// If the nodes evidently add up the numbers that they get, `Diagnosis+AddingModel` has the
+    /// more precise observations. Those in this file assume nothing about the nodes.
     func observationsOfPeerMessages(
         before read: CounterFailure.Read, _ counter: CounterFailure
     ) -> [Observation?] {
-        let whatArrived = addedNumbers(before: read, counter) ?? lastMessages(before: read, counter)
-        let firstError = repeatedDelta(to: read.node, counter) ?? firstImpossibleRead(counter)
+        let whatArrived =
+            observationOfAddedNumbers(before: read, counter) ?? lastMessages(before: read, counter)
+        let firstError =
+            observationOfRepeatedDelta(to: read.node, counter) ?? firstImpossibleRead(counter)
         return [whatArrived, firstError]
-    }
-
-    // MARK: Nodes that add up the numbers in their messages
-
-    /// Returns what the messages brought to a node that adds up all numbers in one field; nil if
-    /// that model does not reproduce the reads.
-    ///
-    ///     every read of n0 equals its own clients' adds plus each "by" that had reached it
-    ///         40 messages brought 85; the other nodes' clients added 91
-    ///         lost on the way: 3 messages with 6
-    private func addedNumbers(
-        before read: CounterFailure.Read, _ counter: CounterFailure
-    ) -> Observation? {
-        guard let model = fitCounterModel(.adding) else { return nil }
-        let updates = (counterUpdates[read.node] ?? []).filter { !model.entries(of: $0).isEmpty }
-        guard !updates.isEmpty else { return nil }
-
-        func messageCount(_ updates: [CounterModel.Update]) -> String {
-            updates.count.withNoun("message")
-        }
-        func total(_ updates: [CounterModel.Update]) -> Int {
-            updates.flatMap(model.entries).reduce(0) { $0 &+ $1.number }
-        }
-
-        let arrived = updates.filter { ($0.message.arrivalOrder ?? .max) < read.call.end }
-        let addedElsewhere = nodeNames.filter { $0 != read.node }.map(counter.total).reduce(0, +)
-        var evidence = [
-            "\(messageCount(arrived)) brought \(total(arrived)); the other nodes' clients added "
-                + "\(addedElsewhere)"
-        ]
-
-        let lost = updates.filter { $0.message.dropReason != nil }
-        if !lost.isEmpty {
-            evidence.append("lost on the way: \(messageCount(lost)) with \(total(lost))")
-        }
-
-        let withLostReply = arrived.filter { trafficLog.answer(to: $0.message)?.dropReason != nil }
-        if !withLostReply.isEmpty {
-            evidence.append(
-                "arrived, but the reply was lost: \(messageCount(withLostReply)) with "
-                    + "\(total(withLostReply))")
-        }
-
-        return Observation(
-            .wrongResult, at: read.call.answer.sentAt,
-            "every read of \(read.node) equals its own clients' adds plus each \"\(model.field)\" "
-                + "that had reached it", evidence: evidence)
-    }
-
-    /// Returns the first delta that reached a node more often than clients had added it.
-    ///
-    ///     by 1.300 s, the delta 4 of n1 had been sent to n0 3 times, and clients had added it
-    ///     there 2 times
-    private func repeatedDelta(to node: String, _ counter: CounterFailure) -> Observation? {
-        guard let model = fitCounterModel(.adding) else { return nil }
-
-        // The messages so far, by the owner of a delta and by the delta.
-        var copies: [String: [Int: [Message]]] = [:]
-        for update in counterUpdates[node] ?? [] where update.message.arrivalOrder != nil {
-            let message = update.message
-            for entry in model.entries(of: update) where entry.number != 0 {
-                let addCount = (counter.adds[entry.owner] ?? []).count {
-                    $0.delta == entry.number && $0.start < message.sendOrder
-                }
-                // No client had added this number, so the field does not hold single deltas.
-                guard addCount > 0 else { return nil }
-
-                let messages = (copies[entry.owner]?[entry.number] ?? []) + [message]
-                copies[entry.owner, default: [:]][entry.number] = messages
-                guard messages.count > addCount else { continue }
-
-                return Observation(
-                    .wrongResult, at: message.sentAt,
-                    "by \(message.sentAt.secondsText), the delta \(entry.number) of \(entry.owner) "
-                        + "had been sent to \(node) \(messages.count.times), and clients had added "
-                        + "it there \(addCount.times)",
-                    evidence: messages.suffix(3).map(traceLine))
-            }
-        }
-        return nil
     }
 
     // MARK: Reads that the adds cannot explain

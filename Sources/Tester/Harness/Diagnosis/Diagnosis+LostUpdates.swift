@@ -105,8 +105,11 @@ extension Diagnosis {
 
         switch firstValue {
         case .array, .object:
+            // The leaves are the simple values, however deeply they are nested.
             let addedByFirst = firstValue.leafSet.subtracting(base?.leafSet ?? [])
-            return !addedByFirst.isSubset(of: secondValue.leafSet) && !isCommittingOffsets(second)
+            let lacksAddition = !addedByFirst.isSubset(of: secondValue.leafSet)
+            // In a Kafka log, the checker does not judge the committed offsets.
+            return lacksAddition && !isCommittingOffsets(second)
         default:
             return losesDelta(of: first, by: second)
         }
@@ -115,11 +118,14 @@ extension Diagnosis {
     /// Returns true if both changes are of a counter, and `second` added to the sum that `first`
     /// had replaced, the *base*.
     ///
-    /// For example, `first` has changed 5 to 8, and `second` writes 6 while its node has an open
-    /// add of 1. That write follows from the base 5, and no open add explains the step from 8 to 6.
+    /// An add is *open* while its client waits for the reply. For example, `first` has changed 5 to
+    /// 8, and `second` writes 6 while its node has an open add of 1. That write follows from the
+    /// base 5, and no open add explains the step from 8 to 6.
     private func losesDelta(of first: StoreAccess, by second: StoreAccess) -> Bool {
         let isCounterKey = storedCounter?.values[second.storeKey] != nil
         guard isCounterKey, let counter = counterFailure else { return false }
+
+        // A `cas` states the sum that it adds to, and `lostUpdate` has already compared that.
         if second.request.type == "cas" { return true }
 
         let openAdds = counter.openAdds(of: second.node, at: second.request.sendOrder)
@@ -127,13 +133,16 @@ extension Diagnosis {
         let base = first.latestStoredValue?.integer ?? 0
         let addedToBase = (second.attemptedValue?.integer ?? 0) - base
 
-        // A node may batch deltas, but then its own changes do not overlap.
+        // A node may batch deltas, so any amount will do, unless it lowers a grow-only counter. But
+        // a node whose own changes overlap does not batch: it must have added a single delta.
         let mayFollowBase =
             if first.node == second.node {
                 openDeltas.contains(addedToBase)
             } else {
                 addedToBase >= 0 || !counter.isGrowOnly
             }
+
+        // `difference` is the step from the stored sum, that of `first`, to the written one.
         let addedToFirst = second.difference ?? 0
         let mayFollowFirst = openDeltas.contains(addedToFirst)
         return mayFollowBase && !mayFollowFirst
@@ -143,7 +152,8 @@ extension Diagnosis {
     func isCommittingOffsets(_ change: StoreAccess) -> Bool {
         let position = change.request.sendOrder
         let requests = requestsByNode[change.node] ?? []
-        let earlierRequests = requests.between(-1, and: position, by: \.sendOrder)
+        let earlierRequests = requests.between(
+            TrafficLog.positionBeforeStart, and: position, by: \.sendOrder)
         return earlierRequests.suffix(Self.searchedClientRequests).contains { request in
             guard request.type == "commit_offsets" else { return false }
             let answeredAt = trafficLog.answer(to: request)?.sendOrder ?? .max

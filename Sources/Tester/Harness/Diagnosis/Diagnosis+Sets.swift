@@ -100,16 +100,11 @@ extension Diagnosis {
                 else { continue }
 
                 guard let kill = trafficLog.firstKill(of: node, after: add.end),
-                    let readAfterKill = reads.first(where: { $0.start > kill }),
-                    reads.contains(where: { $0.start > add.end && $0.end < kill })
+                    let readAfterKill = reads.first(where: { $0.start > kill })
                 else { continue }
-
-                let isShownExactlyUntilKill = reads.allSatisfy { read in
-                    if read.start < add.end { return true }
-                    let isShown = read.answer.shownValues.contains(value)
-                    return read.end < kill ? isShown : !isShown
-                }
-                guard isShownExactlyUntilKill else { continue }
+                let wasReadBeforeKill = reads.contains { $0.start > add.end && $0.end < kill }
+                guard wasReadBeforeKill, isShown(value, by: reads, from: add.end, onlyUntil: kill)
+                else { continue }
 
                 return readAfterKill.mistake(
                     .forgetting,
@@ -120,6 +115,18 @@ extension Diagnosis {
             }
         }
         return nil
+    }
+
+    /// Returns true if, of the `reads` that began from `start` on, those that ended before `kill`
+    /// all show `value`, and none of the others does.
+    private func isShown(
+        _ value: ValueID, by reads: [CompletedCall], from start: Int, onlyUntil kill: Int
+    ) -> Bool {
+        reads.allSatisfy { read in
+            if read.start < start { return true }
+            let showsValue = read.answer.shownValues.contains(value)
+            return read.end < kill ? showsValue : !showsValue
+        }
     }
 
     // MARK: Values that another set replaces
@@ -164,7 +171,7 @@ extension Diagnosis {
             .filter { $0.message.destination == node && $0.message.arrivalOrder != nil }
             .sorted { arrival(of: $0) < arrival(of: $1) }
         func carriers(before position: Int) -> ArraySlice<ValueFlow.Carrier> {
-            received.between(-1, and: position, by: arrival)
+            received.between(TrafficLog.positionBeforeStart, and: position, by: arrival)
         }
         let additions = calls(to: node, ["add", "broadcast"]).map(\.request)
 

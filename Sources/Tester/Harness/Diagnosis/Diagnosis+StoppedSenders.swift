@@ -9,7 +9,7 @@ import Workloads
 /// An *update* is any request of a client but a read. A *burst* is the messages that a node sends
 /// at once, such as one to each neighbour.
 extension Diagnosis {
-    /// The messages of one type that a node has stopped sending.
+    /// A *stop*: the messages of one type that a node has stopped sending.
     struct StoppedSender {
         /// The messages, in order; never empty.
         let messages: [Message]
@@ -47,14 +47,14 @@ extension Diagnosis {
         let updateTimes = trafficLog.requests(to: node).filter { $0.type != "read" }.map(\.sentAt)
 
         var stops: [StoppedSender] = []
-        for ofType in Dictionary(grouping: requests, by: \.type).values {
-            if let stopForAll = stop(of: ofType, to: nil, despite: updateTimes) {
+        for requestsOfType in Dictionary(grouping: requests, by: \.type).values {
+            if let stopForAll = stop(of: requestsOfType, to: nil, despite: updateTimes) {
                 stops.append(stopForAll)
                 continue
             }
 
             // A loop for one receiver stops if it waits for a reply without a time-out.
-            for (receiver, messages) in Dictionary(grouping: ofType, by: \.destination) {
+            for (receiver, messages) in Dictionary(grouping: requestsOfType, by: \.destination) {
                 guard let last = messages.last, isAwaitingReply(last),
                     let stopForOne = stop(of: messages, to: receiver, despite: updateTimes)
                 else { continue }

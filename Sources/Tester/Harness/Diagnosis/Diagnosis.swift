@@ -11,8 +11,8 @@ import Workloads
 ///
 /// A *rule* is a method that looks for one mistake. It returns the clearest instance, or nil
 /// without a proof. The rules are in the extensions; this file has the record that they share, and
-/// `findCause`, which tries them in order, except those of `causeOfTimeouts`. `ProcessRun+Mistakes`
-/// has the mistakes that a single line proves.
+/// `findCause`, which tries them in order. Two groups are tried elsewhere: the rules about
+/// time-outs in `causeOfTimeouts`, and those that need only one line in `ProcessRun+Mistakes`.
 ///
 /// People act on a cause, so a rule names it only if the relevant messages can be decoded, and none
 /// of them contradicts it. The cause must also explain the direction of the error. For example,
@@ -42,7 +42,8 @@ final class Diagnosis {
 
     // MARK: Views of the record, computed on first use
 
-    /// The messages that nodes have sent to other nodes, under their own names.
+    /// The messages that nodes have sent to other nodes, under their own names. The `sender` is the
+    /// program that printed a message, and the `source` is its `src`, which may name a client.
     private(set) lazy var peerMessages = trafficLog.messages.filter {
         isNode($0.sender) && isNode($0.destination) && $0.sender == $0.source
     }
@@ -100,7 +101,9 @@ final class Diagnosis {
     /// Returns the first proven mistake whose kind is not among the `known` mistakes. `isValid` is
     /// true if the checker has accepted the run.
     func findCause(isValid: Bool, excluding known: [Mistake]) -> Mistake? {
-        // The rules that explain a wrong result, with causes before their consequences.
+        // Causes come before their consequences, so in an invalid run, missing replication precedes
+        // the wrong results. In a valid run, `causeOfWrongResult` tries only a few rules, for
+        // mistakes that the checker accepts.
         var rules =
             isValid
             ? [causeOfWrongResult, findMissingReplication]

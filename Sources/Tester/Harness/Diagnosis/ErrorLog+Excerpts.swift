@@ -103,7 +103,8 @@ extension ErrorLog {
         var seen: Set<[UInt8]> = []
         var indices: [Int] = []
         for index in lines.indices.suffix(Self.lastLineReach).reversed() {
-            // Even a logged message counts as the very last line: it shows how far the program got.
+            // A line that only logs a message, such as `Received {…}`, counts only if it is the
+            // very last: it then shows how far the program got.
             let isInformative = roles[index] == .other || index == lines.count - 1
             guard isInformative, !inEntries.contains(index) else { continue }
 

@@ -30,22 +30,26 @@ struct StderrLines {
     init(endOf path: String, from start: Int64 = 0, length: Int64 = 1 << 16) {
         let end = NodeLogs.lengthWithoutStacks(of: path)
         // If `start` is beyond the end, the file was too long and has been truncated.
-        let start = start > end ? 0 : start
+        let firstOffset = start > end ? 0 : start
 
         // Read a window at the end of the file. If it has long lines, little text remains once
         // they are shortened, so try again with a larger window.
         let enoughBytes = length / 16
         var windowBytes = length
         var windowStart = end
-        while windowStart > start, windowBytes <= Self.maxWindowBytes, byteCount < enoughBytes {
-            windowStart = max(start, end - windowBytes)
-            let window = FilePart(of: path, atMost: end - windowStart) { _ in windowStart }
-            self = StderrLines(window.bytes)
+        var window = StderrLines([])
+        while windowStart > firstOffset, windowBytes <= Self.maxWindowBytes,
+            window.byteCount < enoughBytes
+        {
+            windowStart = max(firstOffset, end - windowBytes)
+            let part = FilePart(of: path, atMost: end - windowStart, start: { _ in windowStart })
+            window = StderrLines(part.bytes)
             windowBytes *= 4
         }
+        lines = window.lines
 
         // The window may begin in the middle of a line.
-        if windowStart > start, lines.count > 1 { lines.removeFirst() }
+        if windowStart > firstOffset, lines.count > 1 { lines.removeFirst() }
 
         keepLastLines(fitting: length)
     }

@@ -61,7 +61,7 @@ struct SystemProcess {
         if threadIDs.map(name(ofThread:)).contains("VM Thread") { return .java }
 
         // Go's linker puts a note with the build ID near the start of the file. The compiler, which
-        // `go run` may be running, has that note too.
+        // `go run` may be running, has that note too. Its type, 4, is followed by its name.
         let goNote: [UInt8] = [4, 0, 0, 0] + "Go\0\0".utf8
         if bytes(in: "exe").contains(goNote) {
             let isGoTool = path.hasSuffix("/bin/go") || path.contains("/pkg/tool/")

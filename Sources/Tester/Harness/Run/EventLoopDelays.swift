@@ -19,6 +19,8 @@ struct EventLoopDelays {
 
         /// The part of `length` that counts as time of the run.
         var stall: TimeSpan { max(.zero, length - suspension) }
+        /// The time of the run at which the delay began. Only the stall has advanced that clock.
+        var start: Instant { end - stall }
     }
 
     /// The delay that a turn may have on an idle machine.
@@ -39,12 +41,15 @@ struct EventLoopDelays {
     /// Returns the log without the delays that began after `end`.
     func prefix(until end: Instant) -> EventLoopDelays {
         var log = self
-        log.delays = Array(delays.prefix { $0.end - $0.stall <= end })
+        log.delays = Array(delays.prefix { $0.start <= end })
         return log
     }
 
-    /// Returns the lateness of a run whose slowest value took `maxLatency`. `cpuWait` is the
-    /// longest time that a node is known to have waited for a CPU.
+    /// Returns the time that the run has lost: in total, and at most while one value spread. The
+    /// slowest value took `maxLatency`, so the peak is that of the worst period of this length.
+    ///
+    /// `cpuWait` is the longest time that a node is known to have waited for a CPU. It takes the
+    /// place of the tester's own figures where it exceeds them.
     func lateness(maxLatency: TimeSpan, cpuWait: TimeSpan) -> MachineLateness {
         let testerPeak = self.peak(of: \.length, within: maxLatency)
         let peak = max(testerPeak, cpuWait - Self.tolerance)

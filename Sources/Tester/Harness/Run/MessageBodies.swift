@@ -1,7 +1,7 @@
 import Engine
 
 /// The bodies of messages in flight, by number. The simulated network knows only their numbers and
-/// values, so the engine needs no JSON.
+/// the broadcast values that they carry, so the engine needs no JSON.
 ///
 /// A body, such as `{"type":"gossip","messages":[3,4]}`, is added when its message is sent. It is
 /// freed when the last copy of the message has been delivered or dropped.

@@ -18,14 +18,14 @@ extension ProcessRun {
     /// 6. Otherwise: its silence.
     ///
     /// Rules 2 to 6 are tried only at a node's 1st, 2nd, 4th, 8th … time-out.
-    func reportTimeout(of call: ClientTracker.PendingCall) {
-        let nodeIndex = call.node.index
+    func reportTimeout(of pending: ClientTracker.PendingCall) {
+        let nodeIndex = pending.node.index
         guard let program = programs[nodeIndex], program.termination == nil else { return }
         // If a node's output is ignored, its mistake was already reported.
         guard !hasRecentFault(at: nodeIndex), program.isOutputRead else { return }
 
         let name = plan.nodeNames[nodeIndex]
-        let request = trafficLog.recordTimeout(call.messageID, of: call.client, at: name)
+        let request = trafficLog.recordTimeout(pending.messageID, of: pending.client, at: name)
         let timeoutCount = monitor.timeoutCounts[nodeIndex, default: 0] + 1
         monitor.timeoutCounts[nodeIndex] = timeoutCount
 
@@ -37,16 +37,16 @@ extension ProcessRun {
             report(errors.mistake(.threadEnded, of: name, at: request?.sentAt ?? .zero))
             return
         }
-        if let request, let reply = misdirectedReply(to: request, ofType: call.call.replyType) {
+        if let request, let reply = misdirectedReply(to: request, ofType: pending.call.replyType) {
             reportMisdirected(reply, from: nodeIndex)
             return
         }
 
         if isTimeoutExcused(at: nodeIndex) { return }
-        if let receiver = forwardingTarget(of: call) {
-            reportUnanswered(call, forwardedTo: receiver)
+        if let receiver = forwardingTarget(of: pending) {
+            reportUnanswered(pending, forwardedTo: receiver)
         } else {
-            reportSilence(of: program, to: call)
+            reportSilence(of: program, to: pending)
         }
     }
 
@@ -106,9 +106,11 @@ extension ProcessRun {
 
     /// Reports a node that has sent a message in the client's name instead of a reply, as in
     /// `n1 passed write on to n0, which did not answer`.
-    private func reportUnanswered(_ call: ClientTracker.PendingCall, forwardedTo receiver: String) {
-        let nodeIndex = call.node.index
-        let request = call.call
+    private func reportUnanswered(
+        _ pending: ClientTracker.PendingCall, forwardedTo receiver: String
+    ) {
+        let nodeIndex = pending.node.index
+        let request = pending.call
         let evidence = [request.body.bytes[...].excerpt()]
 
         if receiver == plan.nodeNames[nodeIndex] {
@@ -128,9 +130,9 @@ extension ProcessRun {
 
     // MARK: Silence
 
-    private func reportSilence(of program: RunningProgram, to call: ClientTracker.PendingCall) {
-        let nodeIndex = call.node.index
-        let request = call.call
+    private func reportSilence(of program: RunningProgram, to pending: ClientTracker.PendingCall) {
+        let nodeIndex = pending.node.index
+        let request = pending.call
         let kind: Mistake.Kind =
             switch request.type {
             case "init": .notInitialized

@@ -11,6 +11,8 @@ import Maelstrom
 ///                         ^ from here, remove the previous values and add the new values
 ///
 /// This is only a fast path. Whatever it declines is left to the general JSON parser.
+///
+/// The parser also remembers what each node's latest read has shown, to tell which values are new.
 struct ReadListParser {
     /// A line that is split into a list and the rest.
     struct Parts {

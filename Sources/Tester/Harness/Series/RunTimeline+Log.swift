@@ -8,44 +8,63 @@ import Workloads
 ///
 /// It is built from the run's log, and leaves out reads that would only distract.
 extension RunTimeline {
+    /// The lines of a log that a timeline may show.
+    private struct LogContents {
+        /// The events of clients, of messages and of faults.
+        var steps: [Step] = []
+        /// The programs that have exited on their own.
+        var exits: [TimelineEntry] = []
+        /// The requests, other than reads, that a node has passed on in its client's name.
+        var forwards: [TimelineEntry] = []
+    }
+
     /// Reads the record and the timeline of a run of real nodes from the lines of its log.
     static func read(_ lines: [JSONValue]) throws -> (record: TestRecord, timeline: RunTimeline) {
         var reader = try TestRecord.Reader(lines.first ?? .null)
-        var steps: [Step] = []
-        var exits: [TimelineEntry] = []
-        var forwards: [TimelineEntry] = []
-        for line in lines.dropFirst() {
-            switch try reader.read(line) {
-            case .event(let entry, _, let message)?:
-                let body = message?.reply ?? line.value(at: "body")?.object
-                steps.append(Step(entry: entry, body: body.map(Body.init)))
-            case .mistake(let mistake)? where mistake.kind == .ended:
-                exits.append(TimelineEntry(mistake.at, mistake.clause))
-            case .forwarded(let message)? where message.body.type != "read":
-                // For example: n1 passes it on to n0: write "n" 3
-                let request = message.body.bodySummary
-                let text = "\(message.node) passes it on to \(message.receiver): \(request)"
-                forwards.append(TimelineEntry(message.at, text))
-            default: break
-            }
-        }
+        let contents = try readContents(of: lines.dropFirst(), with: &reader)
         let record = reader.record
 
         // Early reads of a set or a counter are hidden. But if reads are the only requests, they
         // are what the nodes have failed at.
         let isSetOrCounter = record.plan.workload.canRepeatFinalReads
-        let hidesReads = isSetOrCounter && steps.contains(where: isRequestOtherThanRead)
+        let hidesReads = isSetOrCounter && contents.steps.contains(where: isRequestOtherThanRead)
+        let steps = hidesReads ? withoutEarlyReads(contents.steps) : contents.steps
 
         // If a value was lost, the timeline is about that value, and omits forwarded requests.
         var lostValue: ValueID?
         if let lost = record.verdict.findings.firstLost, lost >= 0 { lostValue = ValueID(lost) }
-        let extraEntries = lostValue == nil ? forwards + exits : exits
+        let extraEntries = lostValue == nil ? contents.forwards + contents.exits : contents.exits
 
         let timeline = RunTimeline(
-            hidesReads ? withoutEarlyReads(steps) : steps, about: lostValue,
-            names: (record.plan.nodeNames, Services.addresses), extraEntries: extraEntries,
-            mistake: record.likelyCause.map { ($0.node, $0.at) })
+            steps, about: lostValue,
+            names: (nodes: record.plan.nodeNames, services: Services.addresses),
+            extraEntries: extraEntries,
+            mistake: record.likelyCause.map { (node: $0.node, at: $0.at) })
         return (record, timeline)
+    }
+
+    /// Passes all `lines` to the `reader`, and collects those that a timeline may show.
+    private static func readContents(
+        of lines: ArraySlice<JSONValue>, with reader: inout TestRecord.Reader
+    ) throws -> LogContents {
+        var contents = LogContents()
+        for line in lines {
+            switch try reader.read(line) {
+            case .event(let event, text: _, let clientMessage)?:
+                // The body is that of a reply to a client, or else the one in the line, if any.
+                let body = clientMessage?.reply ?? line.value(at: "body")?.object
+                contents.steps.append(Step(entry: event, body: body.map(Body.init)))
+            case .mistake(let mistake)? where mistake.kind == .ended:
+                contents.exits.append(TimelineEntry(mistake.at, mistake.clause))
+            case .forwarded(let message)? where message.body.type != "read":
+                // For example: n1 passes it on to n0: write "n" 3
+                let request = message.body.bodySummary
+                let text = "\(message.node) passes it on to \(message.receiver): \(request)"
+                contents.forwards.append(TimelineEntry(message.at, text))
+            default: break
+            }
+        }
+        return contents
     }
 
     private static func isRequestOtherThanRead(_ step: Step) -> Bool {
@@ -96,7 +115,7 @@ extension RunTimeline.Body {
     fileprivate init(_ body: JSONObject) {
         self.init(
             type: body["type"]?.string,
-            messageIDs: (body["msg_id"]?.integer, body["in_reply_to"]?.integer),
+            messageIDs: (own: body["msg_id"]?.integer, request: body["in_reply_to"]?.integer),
             requestSummary: body.bodySummary,
             replySummary: body.replySummary)
     }
