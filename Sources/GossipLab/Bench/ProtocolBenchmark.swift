@@ -27,11 +27,12 @@ struct ProtocolBenchmark {
         let echoCount = 10_000
         let echoSeconds = try Self.seconds { try file.echo(count: echoCount) }
 
+        let defaultCluster = ""
         let largeCluster =
             "--topology random-regular:8 --node-count 10000 --until-converged --network ideal"
         parts = [
             Part(name: "bare echo", eventCount: echoCount, seconds: echoSeconds),
-            try Self.run("25 nodes, 100 op/s for 20 s", of: file, with: ""),
+            try Self.run("25 nodes, 100 op/s for 20 s", of: file, with: defaultCluster),
             try Self.run("10,000 nodes, one value", of: file, with: largeCluster),
         ]
     }

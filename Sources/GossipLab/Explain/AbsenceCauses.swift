@@ -26,9 +26,11 @@ struct AbsenceCauses {
         reasonForNotSending = broadcastProtocol.traits.wording.reasonForNotSending
 
         // The links can be the reason only if the value travels along them. It does in a flood, and
-        // in the protocols with a repair of their own: acked-flood, GossipSub and protocol files.
+        // in acked-flood, GossipSub and protocol files. Those three are recognized by having a
+        // repair of their own for some losses, such as retries.
         let hasOwnRepair = broadcastProtocol.traits.recovery.partialRepair != nil
         let followsLinks = floods || hasOwnRepair
+
         // If no node has the value, none could send it.
         let canBlameLinks = followsLinks && journey.heldCount > 0
         linkSources = canBlameLinks ? Self.linkSources(in: scenario) : []
@@ -48,13 +50,16 @@ struct AbsenceCauses {
     /// Returns the reason why nothing was sent to the node; nil if it is unknown. The first case
     /// that applies decides:
     ///
-    /// 1. The node had the value, and lost it in a crash.
+    /// 1. The node had the value, and lost it in a crash. That is a reason only in a flood, which
+    ///    never sends a value again.
     /// 2. A fault was in the way while the value spread, and the protocol is not a flood.
     /// 3. No neighbour ever had the value.
     /// 4. Neighbours had the value, but did not send it.
     func cause(of absence: ValueJourney.Absence) -> String? {
         guard !linkSources.isEmpty else { return nil }
-        if absence.forgottenAt != nil { return floods ? "a flood passes only once" : nil }
+
+        let wasLostInCrash = absence.forgottenAt != nil
+        if wasLostInCrash { return floods ? "a flood passes only once" : nil }
         if !floods, let fault = faultText(about: absence.node) { return fault }
 
         let neighbors = linkSources[absence.node.index]
@@ -90,7 +95,10 @@ struct AbsenceCauses {
 
     /// Returns the reason why the neighbours with these `learnings`, at least one, sent nothing.
     private func causeAtNeighbors(with learnings: [ValueJourney.Learning]) -> String? {
-        let silentCount = learnings.count { $0.hop > 0 && silentNodes.contains($0.node) }
+        let silentCount = learnings.count { learning in
+            let isFromAnotherNode = learning.hop > 0
+            return isFromAnotherNode && silentNodes.contains(learning.node)
+        }
         if silentCount == learnings.count { return "only silent neighbours had it" }
         if 2 * silentCount > learnings.count { return "most neighbours that had it are silent" }
 

@@ -17,8 +17,9 @@ extension Explanation {
         let carrier: Carrier
         let start: ValueJourney.Learning
         let end: ValueJourney.Learning
-        /// The link's mean latency, if the message arrived only when its paused receiver resumed.
-        /// Any longer flight then counts as the pause. Nil for other messages.
+        /// The link's mean latency, if the message arrived only when its paused receiver resumed;
+        /// otherwise nil. With a latency of 100 ms, a transit of 900 ms then counts as 100 ms of
+        /// flight and 800 ms of pause.
         var latencyBeforePause: TimeSpan?
 
         var senderLearnedAt: Instant { start.at }
@@ -57,8 +58,9 @@ extension Explanation {
 
     // MARK: The wait at the sender
 
-    /// The name of the messages that carry values without disseminating them: `anti-entropy`. In a
-    /// protocol with a goal, they serve its computation, and have the protocol's name.
+    /// The general name for messages that have values, but are not part of their dissemination:
+    /// `anti-entropy`. If the protocol works towards a goal, such as push-sum's average, these
+    /// messages serve that computation, and are named after the protocol.
     var exchangeName: String {
         let traits = scenario.broadcastProtocol.traits
         return traits.goal == nil ? "anti-entropy" : traits.name
@@ -133,6 +135,9 @@ extension Explanation {
     private func cutText(before hop: Hop) -> String? {
         let carrier = hop.carrier
         let wait = min(hop.senderLearnedAt, carrier.sentAt)...carrier.sentAt
+
+        // With `.fromAll`, the fault names a node only if that was cut off from all others.
+        // Otherwise the clause is about the link.
         let fault = journey.faults.blockage(
             from: carrier.source, to: carrier.destination, during: wait, isolation: .fromAll)
 
@@ -159,8 +164,10 @@ extension Explanation {
 
         let leastWait = (flight - longestLatency - clog).adaptiveUnitText
         let wait = latency.distribution == .constant ? leastWait : "at least \(leastWait)"
-        let whole = hop.carrier.hasTimeBreakdown ? "the flight" : "it"
-        var text = "\(wait) of \(whole) in \(hop.end.node)'s queue"
+
+        // If the hop's time is shown in several parts, "it" would not say which is meant.
+        let flightName = hop.carrier.hasTimeBreakdown ? "the flight" : "it"
+        var text = "\(wait) of \(flightName) in \(hop.end.node)'s queue"
         if let forerunner = hop.end.behind { text += " \(Self.text(of: forerunner))" }
         return text
     }

@@ -12,6 +12,9 @@ import Text
 /// combination of a sweep that ran in parts. Given the folder of a `gossip-lab test`, it prints the
 /// results of that test instead.
 ///
+/// The *criteria* of a report are its goals, which choose the best combination, and the two axes of
+/// its chart. Each line of a sweep stores them, and the user's options replace them.
+///
 /// It never plans a sweep again from the stored options, because that would read the files that
 /// they name, and run their code. So a metric that is not in a run's JSON report, such as `detect`,
 /// is known only if the sweep had it as a goal or an axis when it made the run.
@@ -56,6 +59,7 @@ struct ReportCommand: ParsableCommand {
     @Option(help: "The output: the summary, or each run as a row of CSV.")
     var format = Format.text
 
+    /// The criteria that the user has given: goals as well as axes.
     @OptionGroup var axes: ComparisonOptions
 
     func validate() throws {
@@ -113,7 +117,8 @@ struct ReportCommand: ParsableCommand {
         let sweeps = collection.sweeps()
         let missing = MissingRuns(in: collection, of: sweeps)
         let criteria = try criteria(for: sweeps)
-        let cautions = try cautions(onUnmeasured: criteria.requiredQuantities, in: collection)
+        let cautions = try cautionsOnUnmeasuredRuns(
+            in: collection, needing: criteria.requiredQuantities)
         let openingLines = missing.lines(columns: SweepReport.outputColumnCount) + cautions
 
         var report = collection.report.choosingAxes(x: criteria.xAxis, y: criteria.yAxis)
@@ -159,12 +164,14 @@ struct ReportCommand: ParsableCommand {
     /// Prints a notice if the user has given none, and the stored lines disagree.
     private func criteria(for sweeps: [StoredSweep]) throws -> SweepCriteria {
         let given = axes.criteriaText
-        // Each sweep has the goals and axes of its last line.
-        let stored = Set(sweeps.map(\.outline.criteria))
-        let agreed = stored.count == 1 ? stored.first : nil
 
-        let doLinesDisagree = stored.count > 1 || sweeps.contains(where: \.hasOtherGoals)
-        if given.arguments.isEmpty, doLinesDisagree {
+        // The lines of one sweep may differ in their criteria. Those of its last line count.
+        let latestCriteria = Set(sweeps.map(\.outline.criteria))
+        let agreed = latestCriteria.count == 1 ? latestCriteria.first : nil
+
+        let doSweepsDisagree = latestCriteria.count > 1
+        let hasAnySweepChanged = sweeps.contains(where: \.hasOtherGoals)
+        if given.arguments.isEmpty, doSweepsDisagree || hasAnySweepChanged {
             let used = agreed == nil ? "none" : "those of the last line"
             Scenario.printWarnings([
                 "the runs were stored with different goals or axes, so the report has "
@@ -185,9 +192,9 @@ struct ReportCommand: ParsableCommand {
     /// Returns a caution for each quantity that only some runs were measured for, such as
     /// `5 runs were stored without 'missing': …`. Throws an `InputFailure` about a quantity that no
     /// run has.
-    private func cautions(onUnmeasured quantities: [Quantity], in collection: RunCollection) throws
-        -> [String]
-    {
+    private func cautionsOnUnmeasuredRuns(
+        in collection: RunCollection, needing quantities: [Quantity]
+    ) throws -> [String] {
         let advice =
             "give this axis or goal to 'gossip-lab sweep', which measures it, and with a new "
             + "'--output' also stores it"
@@ -200,7 +207,8 @@ struct ReportCommand: ParsableCommand {
                 throw InputFailure("no stored run has '\(quantity.text)': \(advice).")
             }
 
-            // A goal may judge an invalid run by a variant of the quantity.
+            // For an invalid run, a goal may need a variant of the quantity that also counts the
+            // nodes which a value has missed.
             let unmeasuredCount = collection.outcomes.count { outcome in
                 !outcome.hasMeasured(outcome.quantityForGoal(quantity))
             }

@@ -35,8 +35,8 @@ extension RunReport {
         return facts
     }
 
-    /// True if the run is about values: clients have broadcast some, or could have while the
-    /// protocol has no goal of its own besides spreading them.
+    /// True if the run is about values. It is if clients have broadcast some, or if there are
+    /// clients and the protocol's only goal is to spread values.
     var hasValues: Bool { traffic.broadcastCount > 0 || (scenario.hasClients && !hasOwnGoal) }
 
     /// True if the report counts the clients' operations, which a run until convergence does not.

@@ -65,10 +65,10 @@ extension SeriesReport {
 
 extension MeanEstimate {
     /// The mean, the ends of its interval, and the size of the sample; null for missing values.
+    /// For an estimate of a median, the interval is unbounded if some values never arrive.
     var json: JSONValue {
         [
             "mean": JSONValue(mean), "low": JSONValue(interval?.lowerBound),
-            // The interval of a median is unbounded if some values never arrive.
             "high": JSONValue(interval?.upperBound),
             "count": JSONValue(count),
         ]

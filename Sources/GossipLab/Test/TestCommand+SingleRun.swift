@@ -27,8 +27,9 @@ extension TestCommand {
             switch try attempt(plan) {
             case .ended(let result): return result
             case .inconclusive(let rerun):
-                // Virtual time needs the nodes to be traced. After a failed start, only the rerun
-                // shows whether tracing was to blame, so there is nothing to announce yet.
+                // A node may fail to start because it is traced, which virtual time requires. Only
+                // the rerun, without tracing, shows whether that was the cause, so there is nothing
+                // to announce yet.
                 if rerun.cause != .failedStartup {
                     StandardError.writeLine("Note: \(rerun.announcement)")
                 }
@@ -52,8 +53,8 @@ extension TestCommand {
         var printer = TestRunPrinter(
             for: self, plan: plan, folder: run.store.path, progress: progress)
 
-        // Anomalies and mistakes wait for a second of real time. In virtual time, most runs end
-        // before anyone could read an earlier message.
+        // Look for anomalies at most once a second, and print a mistake only after a second of real
+        // time. In virtual time, most runs end before anyone could read an earlier message.
         run.reportFirstAnomaly(checkInterval: .seconds(1))
         while run.state.isActive {
             printer.show(run.runTurn(), mistakesOlderThan: .seconds(1))
@@ -64,9 +65,13 @@ extension TestCommand {
         let lastNotifications = run.endAndWriteResults()
         if let rerun = run.rerun { return .inconclusive(rerun) }
 
-        // Print all mistakes that still wait, or none (nil) if a text report will include them.
-        let mistakeDelay: Duration? = format == .text ? nil : .zero
-        printer.show(lastNotifications, mistakesOlderThan: mistakeDelay)
+        if format == .text {
+            // The report will include the mistakes that have not been printed, so print none.
+            printer.show(lastNotifications, mistakesOlderThan: nil)
+        } else {
+            // Print all remaining mistakes.
+            printer.show(lastNotifications, mistakesOlderThan: .zero)
+        }
         if let end = run.provenInvalidAt {
             StandardError.writeLine(
                 "The run was stopped at \(end.text), because it can no longer be valid.")

@@ -37,7 +37,8 @@ struct Fact {
     /// Returns the fact with `names` in place of `n0`, `n1` ….
     func withNodeNames(_ names: NodeNames) -> Fact { Fact(names.naming(name), names.naming(text)) }
 
-    /// The fact in one line of any length, so that a file's name cannot pose as another fact.
+    /// The fact in one line of any length. A line break in the text, such as in a file's name, is
+    /// not kept, because the rest would look like another fact.
     var line: String { (name.padded(to: Self.nameWidth) + " " + text).onOneLine }
 
     /// Returns the fact in lines of at most `columns` characters; only a longer word exceeds them.
