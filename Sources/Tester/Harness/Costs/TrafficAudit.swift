@@ -141,7 +141,8 @@ struct TrafficAudit: Sendable {
     }
 
     /// The number of messages other than pushes, empty batches, whole sets and their
-    /// acknowledgements.
+    /// acknowledgements. That leaves replies with values, errors, and control messages such as
+    /// `ping` with the `pong` in reply.
     var otherMessageCount: Int {
         var count = directMessageCount(of: .replyingWithValues) + (roleCounts[.error] ?? 0)
         for kind in kinds where !kind.isAcknowledgement {
@@ -150,7 +151,8 @@ struct TrafficAudit: Sendable {
         return count
     }
 
-    /// Returns the expected number of batches per value, if each node sent only its own values.
+    /// Returns the expected number of batches per value, if each node sent only the values from its
+    /// own clients, on a timer with this `interval`.
     func batchesPerOwnValue(every interval: TimeSpan) -> Double {
         var expectedBatchCount = 0.0
         var valueCount = 0
@@ -159,10 +161,11 @@ struct TrafficAudit: Sendable {
             valueCount += times.count
 
             // The first value starts a batch. A later value does if the timer has fired since the
-            // previous value.
+            // previous value: with a timer of 100 ms, the chance after 25 ms is a quarter.
             expectedBatchCount += 1
             for (previous, time) in zip(times, times.dropFirst()) {
-                expectedBatchCount += min(1, (time - previous).inSeconds / interval.inSeconds)
+                let chanceOfNewBatch = min(1, (time - previous).inSeconds / interval.inSeconds)
+                expectedBatchCount += chanceOfNewBatch
             }
         }
         return expectedBatchCount / Double(max(1, valueCount))
@@ -188,8 +191,9 @@ struct TrafficAudit: Sendable {
         var history = links.removeValue(forKey: transfer.link) ?? LinkHistory()
         defer { links[transfer.link] = history }
 
-        // A kind *spreads* values once a message of it has a value that did not come from its
-        // receiver. `classify` needs to know that, and the JSON keys of such messages.
+        // A value that did not come from the receiver is spread, and not just acknowledged. Noting
+        // the JSON keys of its message makes `spreadsValues` true for the kind from now on, and
+        // lets `classify` recognize an empty batch by its keys.
         let listsOnlyReceivedValues = transfer.values.allSatisfy(history.receivedValues.contains)
         if !listsOnlyReceivedValues {
             kinds[kindIndex].spreadingKeys.formUnion(transfer.heading.keys)
@@ -229,7 +233,8 @@ struct TrafficAudit: Sendable {
         guard let request else { return }
 
         if let habit = request.habit {
-            // It answers values or an empty batch, as an acknowledgement does.
+            // It answers values or an empty batch, as an acknowledgement does. A kind whose control
+            // messages nearly all do so `isAcknowledgement`.
             kinds[kindIndex].answerCount += 1
             kinds[kindIndex].answerCountsByHabit[habit, default: 0] += 1
         } else {
@@ -348,6 +353,7 @@ struct TrafficAudit: Sendable {
             history.add(request)
         }
 
+        // All values count as *received* over the link, but only the new ones as *learned* there.
         var newValueCount = 0
         for value in message.transfer.values {
             _ = history.receivedValues.insert(value)

@@ -17,17 +17,22 @@ import Text
 extension Diagnosis {
     /// Returns an observation that continues `fact` with how the nodes handled `calls`.
     ///
-    /// `terms` are numbers, such as a key and an offset. Among messages that may belong to other
-    /// requests, it prefers messages with all terms, and then messages with the first term.
+    /// Messages do not say which call they serve, so `terms` help to choose them. These are
+    /// numbers, such as a key and an offset. Messages with all terms are preferred, and then those
+    /// with the first term.
     func observation(
         _ fact: String, of calls: [CompletedCall], mentioning terms: [String] = []
     ) -> Observation {
         let calls = calls.sorted { $0.start < $1.start }
+
+        // Select requests that nodes sent during the calls. Then add a few more messages with the
+        // terms, from all that the nodes involved exchanged in that time.
         var selection = selectMessages(during: calls, mentioning: terms)
         let exchanged = messagesBetweenNodes(of: calls, and: selection)
         selection.add(furtherMessages(among: exchanged, besides: selection, mentioning: terms))
 
         var sentences = [fact] + circumstances(of: calls)
+        // A *foreign* change is another node's change to a service's key that the calls used.
         if let change = selection.foreignChanges.first {
             sentences.append(
                 "Meanwhile, \(change.node) changed \(change.key.abridged) in \(change.store)")
@@ -57,6 +62,7 @@ extension Diagnosis {
             let ownCalls = calls.filter { $0.node == node }
             return !ownCalls.isEmpty && !ownCalls.contains(where: hasCoordinated)
         }
+        // This is left out if no node sends anything to a peer or a service in the whole run.
         if !uncoordinated.isEmpty, !nonClientMessages.isEmpty {
             sentences.append(
                 "\(uncoordinated.listed) answered without a reply from another node or a service")
@@ -160,10 +166,12 @@ extension Diagnosis {
         let wasForwarded = call.answer.source != call.node
         if wasForwarded { return true }
 
+        // The node must have sent something during the call.
         let sent = nonClientMessages.between(call.start, and: call.end, by: \.sendOrder)
             .filter { $0.sender == call.node }
         guard let first = sent.first else { return false }
 
+        // And it must have heard from one of the receivers before it replied.
         let receivers = Set(sent.map(\.destination))
         let sentTypes = Set(sent.map(\.type))
         let later = trafficLog.messages.between(first.sendOrder, and: call.end, by: \.sendOrder)
@@ -172,8 +180,8 @@ extension Diagnosis {
                 let arrival = message.arrivalOrder, arrival < call.end
             else { return false }
 
-            // Periodic messages may cross by chance, so a type that the node sent counts only in a
-            // reply.
+            // Two periodic messages, such as `gossip` in each direction, may cross by chance. So a
+            // message of a type that the node has sent too counts only if it is a reply.
             return message.inReplyTo != nil || !sentTypes.contains(message.type)
         }
     }
@@ -184,7 +192,9 @@ extension Diagnosis {
         func end(of request: Message) -> Int { trafficLog.answer(to: request)?.sendOrder ?? .max }
 
         let requestsToNode = requestsByNode[request.destination] ?? []
-        let sentBeforeReply = requestsToNode.between(-1, and: end(of: request), by: \.sendOrder)
+        let beforeFirstPosition = -1
+        let sentBeforeReply = requestsToNode.between(
+            beforeFirstPosition, and: end(of: request), by: \.sendOrder)
         let latest = sentBeforeReply.suffix(200)
         return !latest.contains { other in
             other.sendOrder != request.sendOrder && end(of: other) > request.sendOrder

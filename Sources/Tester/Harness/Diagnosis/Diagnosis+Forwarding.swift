@@ -7,7 +7,8 @@ import Text
 ///
 /// An *incomplete read* is a node's final read that lacks values. A *carrier* is a message to a
 /// node or a service that contains values. A value's *origin* is the node at which a client added
-/// it.
+/// it. The `ValueFlow` has all carriers of the run. The absence of a carrier proves something only
+/// if the carriers explain all values that were read; otherwise `flowBehindIncompleteReads` is nil.
 extension Diagnosis {
     // MARK: No relay
 
@@ -53,6 +54,7 @@ extension Diagnosis {
             let onwardLink = DirectedLink(from: relay, to: dependent)
             guard flow.hasCarrier(on: onwardLink, sentAfter: arrival) else { continue }
 
+            // The `source` is the name under which the origin sent, which may be a client's.
             return Mistake(
                 .noRelay, of: relay, at: message.time,
                 "got \(value) from \(message.source), and did not forward it to "
@@ -89,6 +91,8 @@ extension Diagnosis {
                 continue
             }
 
+            // A sender that asked for a reply, and sent no further carrier on the link, may still
+            // be waiting for that reply.
             let expectsReply = message.id != nil
             let mayBeStuck =
                 expectsReply
@@ -129,12 +133,13 @@ extension Diagnosis {
 
         for carrier in flow.carriers where carrier.message.sentAt >= finalReadsStart {
             let message = carrier.message
-            guard let value = firstValueMissed(in: carrier),
-                let read = requestsByNode[message.sender]?.last
-            else { continue }
+            guard let value = firstValueMissed(in: carrier) else { continue }
+
+            // The last request that a node gets from a client is its final read.
+            guard let ownFinalRead = requestsByNode[message.sender]?.last else { continue }
             let isPromptedByRead =
-                read.sendOrder < message.sendOrder
-                && message.sentAt - read.time < .milliseconds(100)
+                ownFinalRead.sendOrder < message.sendOrder
+                && message.sentAt - ownFinalRead.time < .milliseconds(100)
             guard isPromptedByRead else { continue }
 
             let receiver = message.destination
@@ -144,7 +149,7 @@ extension Diagnosis {
                 .noTimer, of: message.sender, at: message.sentAt,
                 "still owed \(value) to \(receiver) when the clients stopped, and sent it only "
                     + "when it was read itself, \(quietTime.inSeconds.fixed(0)) s later",
-                evidence: Message.timeline([read, message]),
+                evidence: Message.timeline([ownFinalRead, message]),
                 advice: "Retry unacknowledged values on a timer, not only when a request arrives.")
         }
         return nil

@@ -33,10 +33,12 @@ extension Diagnosis {
 
         let accesses = counter.stored.accesses
         let readsByNode = Dictionary(grouping: accesses.filter(\.isRead), by: \.node)
+
+        // Check every write against the reads of its node, and keep the first blind write.
         var latestChanges: [StoreAccess.StoreKey: StoreAccess] = [:]
         var example: BlindWrite?
         for write in accesses where write.isAcceptedChange {
-            let previous = latestChanges.updateValue(write, forKey: write.storeKey)
+            let previousChange = latestChanges.updateValue(write, forKey: write.storeKey)
             let isInitialization = write.attemptedValue == 0 && write.difference == 0
             if isInitialization { continue }
 
@@ -44,12 +46,11 @@ extension Diagnosis {
             let bases = possibleBases(of: write, among: readsByNode[write.node] ?? [], counter)
             guard let read = bases.last else { return nil }
 
-            // Keep the first write for which no possible base returned the count that it replaced.
+            guard example == nil, let previousChange else { continue }
             let replacedCount = write.latestCount
-            if example == nil, let previous,
-                !bases.contains(where: { $0.countInReply == replacedCount })
-            {
-                example = BlindWrite(read: read, lostChange: previous, write: write)
+            let hasReadReplacedCount = bases.contains { $0.countInReply == replacedCount }
+            if !hasReadReplacedCount {
+                example = BlindWrite(read: read, lostChange: previousChange, write: write)
             }
         }
         return example.map(lostUpdate(by:))
@@ -112,6 +113,8 @@ extension Diagnosis {
             let first = changes[0]
             let second = changes[1]
 
+            // The retry begins with the node's next request for the key, which may be a read before
+            // the second change.
             let retry = accesses.first {
                 $0.request.sendOrder > first.request.sendOrder && $0.storeKey == first.storeKey
             }
@@ -179,9 +182,9 @@ extension Diagnosis {
     /// - Evidence: for each wrong read, `seq-kv` gave the node a stale value.
     /// - Ruled out: if the latest values would not have corrected one of these reads.
     func findStaleStoreRead() -> Mistake? {
-        guard let failure = counterFailure, let stored = storedCounter,
-            failure.deviation(of: stored.total) == 0
-        else { return nil }
+        guard let failure = counterFailure, let stored = storedCounter else { return nil }
+        let isTotalRight = failure.deviation(of: stored.total) == 0
+        guard isTotalRight else { return nil }
 
         var example: (finalRead: CounterFailure.Read, stale: StoreAccess)?
         for finalRead in failure.wrongReads {
@@ -212,10 +215,10 @@ extension Diagnosis {
     ///
     /// For example, a node returned 50 after two reads of one key, which were 5 and 0 behind the
     /// key's latest count. The results are 55 and 50.
-    private func resultsWithLatestCounts(insteadOf result: Int, from readsPerKey: [[StoreAccess]])
+    private func resultsWithLatestCounts(insteadOf returned: Int, from readsPerKey: [[StoreAccess]])
         -> Set<Int>
     {
-        var results: Set = [result]
+        var results: Set = [returned]
         for reads in readsPerKey {
             let lags = reads.map { $0.latestCount &- $0.countInReply }
             var corrected: Set<Int> = []
@@ -227,19 +230,20 @@ extension Diagnosis {
         return results
     }
 
-    // MARK: The record
+    // MARK: Evidence that the rules share
 
     /// The counter, if the values in the service are wrong in the end; nil otherwise.
     private var miscountedStore: MiscountedStore? {
-        guard let failure = counterFailure, let stored = storedCounter,
-            failure.deviation(of: stored.total) != 0
-        else { return nil }
+        guard let failure = counterFailure, let stored = storedCounter else { return nil }
+        let isTotalWrong = failure.deviation(of: stored.total) != 0
+        guard isTotalWrong else { return nil }
 
         // `lww-kv` loses accepted changes by itself.
-        if stored.cells.contains(where: { $0.store == "lww-kv" }) { return nil }
+        let storedKeys = stored.cells
+        if storedKeys.contains(where: { $0.store == "lww-kv" }) { return nil }
 
         // Without keys the stored total is 0, which explains only reads of 0.
-        if stored.cells.isEmpty, failure.wrongReads.contains(where: { $0.value != 0 }) {
+        if storedKeys.isEmpty, failure.wrongReads.contains(where: { $0.value != 0 }) {
             return nil
         }
         return MiscountedStore(failure: failure, stored: stored)
@@ -260,9 +264,12 @@ private struct MiscountedStore {
     /// The keys in the service, with the requests for them.
     let stored: StoredCounter
 
+    private var isTotalTooLow: Bool { failure.deviation(of: stored.total) < 0 }
+    private var isTotalTooHigh: Bool { failure.deviation(of: stored.total) > 0 }
+
     // With negative deltas, either mistake can move the total in either direction.
-    var mayHaveLostAdds: Bool { !failure.isGrowOnly || failure.deviation(of: stored.total) < 0 }
-    var mayHaveRepeatedAdds: Bool { !failure.isGrowOnly || failure.deviation(of: stored.total) > 0 }
+    var mayHaveLostAdds: Bool { !failure.isGrowOnly || isTotalTooLow }
+    var mayHaveRepeatedAdds: Bool { !failure.isGrowOnly || isTotalTooHigh }
 }
 
 /// A comparison of the accepted `cas` requests with the adds of clients, for each node and delta.

@@ -3,20 +3,29 @@ import Checkers
 /// The rules that name the cause of a wrong sum, identifier, offset, register or transaction, in
 /// the order in which they are tried.
 ///
-/// Each case stands for a method of `Diagnosis`: `.lostUpdate` for `findLostUpdate()`. A single
-/// counterexample anywhere in the run silences a rule. `ResultRuleTests` has a node with the bug
-/// and a near miss for each.
+/// `mistake(by:)` maps each case to the method of `Diagnosis` that implements and describes it. A
+/// rule finds nothing if a single event anywhere in the run contradicts its explanation. For each
+/// rule, `ResultRuleTests` has a node with the bug, and one whose similar symptom has another
+/// cause.
 enum ResultRule: CaseIterable {
+    // Unique IDs.
     case sameIdentifiers, restartedIdentifiers, roundedIdentifiers, timeIdentifiers
+
+    // Counters that nodes replicate themselves, and then those in a key-value service.
     case lostDeltas, reorderedSums, doubleCounting, maxMerge
     case lostUpdate, doubleChange, acknowledgedFailedCAS, staleRead
+
+    // Kafka-style logs.
     case negativeOffset, swappedPairs, shiftedOffset, wrongPollStart, wrongPollOrder
     case uncoordinatedOffsets, racingOffsets
+
+    // Registers and transactions.
     case changedValue, prependedElements, sharedRegister, ignoredComparison, nonAtomicCAS
     case divergentReplicas, staleCopy
     case echoedTransaction, missingValue, spuriousCASFailure
 
-    /// Returns true if the rule is tried on a run with this verdict of the checker.
+    /// Returns true if the rule is tried on a run with this verdict of the checker. Most rules
+    /// explain why the checker has not accepted a run, so they are not tried on a valid one.
     fileprivate func isTried(isRunValid: Bool) -> Bool {
         switch self {
         case .echoedTransaction: true

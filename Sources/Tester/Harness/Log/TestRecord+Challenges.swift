@@ -12,16 +12,14 @@ import Workloads
 extension TestRecord {
     // MARK: Verdicts
 
-    /// Returns the verdict in the run's own challenge. A run with the setup for which limits are
-    /// defined also gets a verdict in each challenge that has limits for its workload.
+    /// Returns the verdict in the run's own challenge. An undisturbed run with the cluster and the
+    /// load of 3d and 3e also gets a verdict in each challenge that has limits for its workload.
     func challengeResults(isValid: Bool?, _ findings: Findings) -> [ChallengeResult] {
-        // That setup is the cluster and the load of 3d and 3e, without any disturbance.
-        let hasSetupOfLimits =
-            ChallengeLimits.areMeant(for: plan.scenario) && !plan.scenario.hasFaults
-            && !plan.isStressed
+        let isUndisturbed = !plan.scenario.hasFaults && !plan.isStressed
+        let doLimitsApply = ChallengeLimits.areMeant(for: plan.scenario) && isUndisturbed
         let challenges = Challenge.all.filter { challenge in
             if challenge.name == plan.challengeName { return true }
-            return hasSetupOfLimits && challenge.limits != nil
+            return doLimitsApply && challenge.limits != nil
                 && challenge.workload.name == plan.workload.name
         }
         let metrics = isJudged ? limitedMetrics(with: findings) : [:]
@@ -30,8 +28,11 @@ extension TestRecord {
             var evidence = ChallengeEvidence(
                 plan.scenario, measurements.disturbances, isValid: isValid,
                 measuring: { metrics[$0] })
+
+            // The delays of a busy machine may explain a missed limit, but not if the links alone
+            // take longer than the limit.
             evidence.lateness = lateness
-            if hasSetupOfLimits { evidence.longestPathTime = longestPathTime }
+            if doLimitsApply { evidence.longestPathTime = longestPathTime }
 
             // A `defect` is a proof that the nodes are broken, so even a valid run fails with it.
             if isValid ?? false, defect != nil { evidence.failures.append(.defect) }
@@ -55,7 +56,8 @@ extension TestRecord {
         return metrics
     }
 
-    /// The latency along the diameter of the links in use; nil if values may also take other ways.
+    /// The time on the links in use between the two most distant nodes; nil if values may also
+    /// travel through services, or in forwarded requests of clients.
     private var longestPathTime: TimeSpan? {
         // Services are numbered after the nodes.
         let nodeCount = receiversByNode.count
@@ -109,14 +111,14 @@ extension TestRecord {
         let messagesPerValue = measurements.traffic.serverSendCount.textPerValue(valueCount)
         let total = "sent \(messagesPerValue) messages per value"
 
-        guard let trafficFindings, trafficFindings.outcomes != nil else { return total }
+        guard let trafficFindings, !trafficFindings.countsByRole.isEmpty else { return total }
         return "\(total): \(trafficFindings.breakdownText(per: valueCount))"
     }
 
     private var adviceOnLimits: [String] {
         var lines = trafficFindings?.advice ?? []
 
-        // Advice without a prediction comes from 0.12.0, and can make a node lose values.
+        // Advice without a prediction comes from version 0.12.0, and can make a node lose values.
         let isOutdated = !lines.isEmpty && trafficFindings?.predictedCost == nil
         if isOutdated { lines = ["This log is from an earlier version. Test again to get advice."] }
 
@@ -126,28 +128,6 @@ extension TestRecord {
                     + "again when it is idle, or on more cores.")
         }
         return lines
-    }
-
-    // MARK: A busy machine
-
-    /// A warning that a busy machine may have caused the run's failure. It is given if the machine
-    /// lost at least a second and a tenth of the run, unless an anomaly is proven, which no delay
-    /// can cause.
-    var busyMachineWarning: String? {
-        guard isJudged, let lateness else { return nil }
-
-        let duration = plan.scenario.workload.timeLimit ?? end.sinceStart
-        let hasLostMuchTime = lateness.total >= max(.seconds(1), duration / 10)
-        guard hasLostMuchTime, !hasProvenAnomaly else { return nil }
-
-        return "\(lateness.text). That can delay messages and fire the time-outs of correct nodes, "
-            + "so repeat the test on an idle machine"
-    }
-
-    /// True if a node waited for a CPU for a quarter of the time in which clients worked.
-    var isCPUStarved: Bool {
-        guard let timeLimit = plan.scenario.workload.timeLimit else { return false }
-        return cpuWait.inSeconds > timeLimit.inSeconds / 4
     }
 }
 

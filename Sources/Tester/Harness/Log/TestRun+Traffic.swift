@@ -5,14 +5,17 @@ import Engine
 /// An *audit* gives each message a role, which the report shows as in `160 messages per value: 24
 /// useful, 24 sent back, …`. For that, it must know in which fields the messages carry values.
 ///
-/// The fields are right if they *explain the reads*: the values that nodes show to clients were
-/// seen on their way there. A value that a node shows without that is *hidden*.
+/// Suppose that n1 returns 7 in a read, but no client gave it 7, and no message to n1 had 7 in
+/// these fields. Then 7 is *hidden*: it must have come in another field. The fields *explain the
+/// reads* if messages have values in them, and at most one value is hidden.
 extension TestRun {
-    /// Returns where the messages went; nil if there are none, or if the run has no values.
+    /// Returns where the messages went; nil if there are none, or if the run has no values. If no
+    /// fields explain the reads, the findings have neither roles nor advice.
     func trafficFindings(_ diagnosis: Diagnosis) -> TrafficFindings? {
         let traffic = record.measurements.traffic
         guard traffic.serverSendCount > 0, traffic.broadcastCount > 0 else { return nil }
 
+        // `messageReader` has audited the messages during the run.
         var findings = TrafficFindings(hasHiddenValues: !messageReader.hiddenValues.isEmpty)
         var audit = messageReader.audit
 
@@ -64,11 +67,11 @@ extension TestRun {
             let limits = judgement.decisiveResults.last?.limits
         else { return nil }
 
-        // If the nodes waited for CPUs and values already take at most two hops, the machine is to
-        // blame for high latencies.
+        // If the nodes waited for CPUs and values already take at most two hops, as in a star, the
+        // machine is to blame for high latencies.
         let isOnlySlow = judgement.exceededLimits.allSatisfy(\.metric.isTime)
-        let hasPathsAsShortAsAStar = audit.deliveries.maxHops <= 2
-        let isDueToMachine = record.isCPUStarved && isOnlySlow && hasPathsAsShortAsAStar
+        let hasShortPaths = audit.deliveries.maxHops <= 2
+        let isDueToMachine = record.isCPUStarved && isOnlySlow && hasShortPaths
         return isDueToMachine ? nil : CostAdvisor(audit, of: record, limits: limits)
     }
 }

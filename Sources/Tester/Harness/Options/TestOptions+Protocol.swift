@@ -38,6 +38,7 @@ extension TestOptions {
 
     /// Throws a `ValidationError` unless `arguments` describe a valid scenario.
     private static func checkNodeAccepts(_ arguments: [String]) throws {
+        // The code of a protocol file may run only if the user has typed its name, as here.
         let options = try ScenarioOptions.parse(reading: arguments, isTyped: true)
         _ = try options.scenario(knowsNodeCount: false)
     }

@@ -58,7 +58,7 @@ extension TestOptions {
             + "give one list, such as '--nemesis partition,duplicate'."
     }
 
-    /// A warning for each option of `history` that the workload does not use, as in
+    /// A warning for each option in the group `history` that the workload does not use, as in
     /// `-w kafka --max-txn-length 3`.
     private var unsupportedOptionWarnings: [String] {
         let workload = try? chosenWorkload(chosenChallenge())

@@ -64,9 +64,10 @@ package struct Build: Hashable, Sendable {
         let words = ["/bin/sh", "-c", #"exec /bin/sh -c "$0" </dev/null 2>&1"#, command]
         // This variable in their environment identifies the processes of a build.
         let mark = "GOSSIP_BUILD=1"
+        let currentFolder = "."
         var shell = started_program()
         let code = unsafe words.withCArguments { arguments in
-            unsafe program_start(arguments, mark, nil, ".", STDERR_FILENO, nil, &shell)
+            unsafe program_start(arguments, mark, nil, currentFolder, STDERR_FILENO, nil, &shell)
         }
         guard code == 0 else {
             throw Failure(reason: "the build cannot be started: \(ProgramFailure(code: code))")

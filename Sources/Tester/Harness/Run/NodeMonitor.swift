@@ -78,7 +78,8 @@ struct NodeMonitor {
     /// The mistakes that may still be withdrawn.
     var provisionalMistakes: [Mistake] = []
 
-    /// Clears all times and counts, because the run's clock restarts at zero after the setup.
+    /// Clears all times and counts, because the run's clock restarts at zero after the setup. Keeps
+    /// only what has been found out about the nodes.
     mutating func restart() {
         var fresh = NodeMonitor()
         fresh.exitsByNode = exitsByNode
