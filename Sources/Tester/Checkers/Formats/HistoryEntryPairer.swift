@@ -10,7 +10,8 @@ import JSON
 struct HistoryEntryPairer {
     /// An entry, as Jepsen records it.
     struct Entry {
-        /// The number of the client; nil if the history has a single one without a number.
+        /// The number of the client; nil if the history has a single one without a number, which
+        /// then counts as process 0.
         var process: Int?
         /// False for an entry of the nemesis, the process that injects faults.
         var isClient = true
@@ -66,7 +67,8 @@ struct HistoryEntryPairer {
         let moment: HistoryOperation.Moment
     }
 
-    /// About three years. A first time above this is taken for Unix time, which some tools write.
+    /// About three years. Some tools record Unix time, and not the time since the start of the run.
+    /// If the first time of a history is above this, it is taken for Unix time.
     private static var longestRunNanoseconds: Int64 { 100_000_000_000_000_000 }
 
     /// The number of entries so far.
@@ -171,8 +173,9 @@ struct HistoryEntryPairer {
         return nil
     }
 
-    /// Returns the completion as its own invocation, if the history has no invocations. Its start
-    /// is unknown, so it follows no other operation. That suffices for transactions and logs.
+    /// Makes up the invocation of a completion, in a history that has only completions. Returns nil
+    /// in any other history, and for functions other than those of transactions and Kafka-style
+    /// logs, which can be judged without knowing when they began.
     private mutating func implicitInvocation(for completion: Entry) -> Invocation? {
         let transactionAndLogFunctions = ["txn", "send", "poll", "assign", "subscribe"]
         guard !hasInvocations, transactionAndLogFunctions.contains(completion.function) else {
@@ -180,7 +183,8 @@ struct HistoryEntryPairer {
         }
         hasLoneCompletions = true
 
-        // Far below zero, and different for each operation.
+        // The start is unknown, so no other operation may seem to have ended before it. An index
+        // far below zero ensures that, and `count` makes it different for each operation.
         let indexBeforeAllEntries = count - Int.max / 2
         let moment = HistoryOperation.Moment(
             index: indexBeforeAllEntries, nanoseconds: elapsedNanoseconds)

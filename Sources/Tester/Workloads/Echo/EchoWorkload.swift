@@ -10,6 +10,7 @@ package struct EchoWorkload: MaelstromWorkload {
     package let name = "echo"
     package let kind = WorkloadKind.independent
     package let replyFieldsByType: [String: [ReplyField]] = ["echo": [("echo", .anything)]]
+    /// Each request has a random number from this range in its string.
     package let requestKinds: [RequestKind] = [.call(0...127)]
 
     package init() {}
