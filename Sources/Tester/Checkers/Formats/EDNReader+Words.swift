@@ -20,7 +20,8 @@ extension EDNReader {
         }
         let word = bytes[start..<position]
 
-        // A fast path for positive integers, which make up most reads of sets.
+        // A fast path for positive integers, which make up most reads of sets. A first byte above
+        // `0` rules out both a minus and a leading zero, so the word is a valid JSON number.
         if looksLikeInteger, let first = word.first, first > UInt8(ascii: "0") {
             return .number(JSONNumber(validated: String(decoding: word, as: UTF8.self)))
         }
@@ -94,7 +95,7 @@ extension EDNReader {
     }
 
     private static func unescaped(_ content: ArraySlice<UInt8>) -> String {
-        // The escapes are JSON's, so the JSON parser decodes them where it can.
+        // The escapes are JSON's, so the JSON parser decodes them. If it fails, they are kept.
         let quoted = [UInt8(ascii: "\"")] + content + [UInt8(ascii: "\"")]
         return (try? JSONValue(parsing: quoted[...]))?.string
             ?? String(decoding: content, as: UTF8.self)

@@ -28,7 +28,8 @@ package struct HistoryError: Error, Hashable, CustomStringConvertible {
         location = Location(of: index, in: text, firstLine: firstLine)
     }
 
-    /// Returns the error relative to the whole file, given that its text starts at `origin`.
+    /// Returns the error relative to the whole file, given that it was found in a piece that starts
+    /// at `origin`. Line 2 of a piece that starts in line 10 is line 11.
     func locatedInFile(textOrigin origin: Location) -> HistoryError {
         if isInWholeFile { return self }
         var error = self

@@ -70,8 +70,10 @@ struct ListAnalysis {
                 }
                 latestElementOfKey[Int(step.key)] = step.version
 
-                // An element may be appended again if one of the two transactions failed. The
-                // other one then counts as its appender.
+                // The element may have been appended before. Then:
+                // - If this transaction failed, the earlier one stays the appender.
+                // - If only the earlier one failed, this one replaces it.
+                // - If neither failed, the history cannot be judged.
                 if let earlierAppender = appender(of: step.version) {
                     guard transaction.mayHaveCommitted else { continue }
                     if log[transaction: earlierAppender].mayHaveCommitted {
@@ -98,6 +100,11 @@ struct ListAnalysis {
     // MARK: Within transactions
 
     /// A transaction's knowledge of a key's list, after some of its steps.
+    ///
+    ///     steps so far            the next read must
+    ///     append 3                end with 3
+    ///     read [1], append 3      be [1, 3]
+    ///     read null, append 3     be [3]
     private struct ListState {
         /// The whole list as the transaction must see it next; nil if others may have changed it.
         private var expectedList: [Int32]?
@@ -194,12 +201,13 @@ struct ListAnalysis {
         state.recordAppend(of: step.version)
     }
 
-    /// Checks the elements of one read, independently of other reads. They must not:
+    /// Checks the elements of one read, independently of other reads. It reports:
     ///
-    /// - come from a failed transaction (G1a);
-    /// - come from a later step of the reader (a future read);
-    /// - occur twice;
-    /// - end between two appends of another transaction (G1b).
+    /// - an element from a failed transaction (an aborted read, G1a);
+    /// - an element that the reader itself appends only later (a future read);
+    /// - an element that occurs twice;
+    /// - a last element after which another transaction, its appender, went on appending to the key
+    ///   (an intermediate read, G1b).
     private mutating func checkElements(
         of step: TransactionLog.Step, at stepIndex: Int, readBy reader: Int32
     ) {
@@ -248,7 +256,7 @@ struct ListAnalysis {
                     anomalies.addIncompatibleOrder(longest, read)
                 }
             } else {
-                // A key whose elements were never read has an order only if it has a single one.
+                // No read shows an element, so the order is known only if there is just one.
                 let hasSingleElement =
                     appended.count == 1 && appenderUnlessFailed(of: appended[0]) != nil
                 order = hasSingleElement ? appended[...] : []
@@ -336,7 +344,8 @@ struct ListAnalysis {
     /// Orders the appender of each element before the appender of the next.
     private mutating func addWriteDependencies(in order: ElementOrder) {
         for (element, next) in zip(order.elements, order.elements.dropFirst()) {
-            // An element that occurs twice counts only at its last position.
+            // An element that occurs twice counts only at its last position. In `[1, 2, 1]`, the
+            // pair (2, 1) is adjacent, and the pair (1, 2) is not.
             let areAdjacent = order.positions[next] == order.positions[element, default: 0] + 1
             guard areAdjacent, let writer = appenderUnlessFailed(of: element),
                 let nextWriter = appenderUnlessFailed(of: next)

@@ -7,18 +7,21 @@ import Text
 ///     1. Use a star: link n0 to every other node, and use no other links. Forward each new …
 ///     2. Do not send a value back to the node that it came from.
 struct Recommendation {
-    /// One change. Its words must fix all that the prediction assumes, because users follow them
-    /// literally. They speak of "neighbours" only where a star defines them, because a node may
-    /// ignore the topology that it was given.
+    /// One change to the nodes.
     enum Step {
+        /// Forward values over a *star*, in which only the `hub` is linked to the other nodes.
         case star(hub: String, skipsSender: Bool, keepsBatches: Bool)
+        /// Use a star for nodes that gossip periodically instead of forwarding each value.
         case starForRounds(hub: String)
         case skipSender
         case acknowledge
         case waitBeforeRetry
         case batches(every: TimeSpan, areAcknowledged: Bool)
+        /// Send the whole set periodically, besides forwarding new values.
         case antiEntropy(every: TimeSpan)
+        /// Contact all peers at this interval.
         case rounds(every: TimeSpan)
+        /// Send the whole set periodically, and nothing else.
         case onlyWholeSets(every: TimeSpan)
     }
 
@@ -48,7 +51,8 @@ struct Recommendation {
 }
 
 extension Recommendation.Step {
-    /// A second is five round trips in the challenges, and a tenth of their recovery period.
+    /// The end of each instruction to resend. Its wait of one second is five round trips in the
+    /// challenges, and a tenth of their recovery period.
     private static let retryRule = "if 1 s passes without an acknowledgement, as often as needed"
 
     private static func starSentence(around hub: String) -> String {
@@ -56,6 +60,10 @@ extension Recommendation.Step {
     }
 
     /// The instruction for the user.
+    ///
+    /// Users follow it literally, so it must state everything that the predicted cost assumes. Only
+    /// the steps that prescribe a star say "neighbours": otherwise the word is ambiguous, because a
+    /// node may ignore the topology that it was given.
     fileprivate var text: String {
         switch self {
         case .star(let hub, let skipsSender, let keepsBatches):

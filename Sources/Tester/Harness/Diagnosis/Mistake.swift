@@ -196,7 +196,8 @@ extension Mistake.Kind {
     /// True if the mistake may be a mere consequence of a decisive mistake.
     var isConsequence: Bool { Self.consequences.contains(self) }
 
-    /// The predicate of the sentence that withdraws such a mistake; nil if it cannot prove false.
+    /// The words after the node's name in the sentence that withdraws such a mistake; nil if it
+    /// cannot prove false.
     var withdrawalPredicate: String? {
         switch self {
         case .unfinishedLine: "has ended its line after all, so it was only late"

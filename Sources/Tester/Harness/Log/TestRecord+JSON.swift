@@ -62,6 +62,8 @@ extension TestRecord {
         ]
     }
 
+    /// The *lateness* is the time that the run lost to a busy machine. The `hidden` members are the
+    /// amounts by which that may have lowered the measured latencies and messages per operation.
     private var latenessJSON: JSONValue {
         guard let lateness else { return .null }
         let hidden = lateness.possibleUnderstatement
@@ -103,15 +105,17 @@ extension TestRecord {
         if let total = json.timeSpan(at: "total-us"), let peak = json.timeSpan(at: "peak-us") {
             lateness = MachineLateness(total: total, peak: peak)
         }
+        guard var lateness else { return }
 
-        lateness?.possibleUnderstatement.median = json.timeSpan(at: "hidden-median-us") ?? .zero
-        lateness?.possibleUnderstatement.maximum = json.timeSpan(at: "hidden-maximum-us") ?? .zero
+        lateness.possibleUnderstatement.median = json.timeSpan(at: "hidden-median-us") ?? .zero
+        lateness.possibleUnderstatement.maximum = json.timeSpan(at: "hidden-maximum-us") ?? .zero
         if case .number(let amount) = json.value(at: "hidden-msgs-per-op") {
-            lateness?.possibleUnderstatement.messagesPerOperation = Double(amount.text) ?? 0
+            lateness.possibleUnderstatement.messagesPerOperation = Double(amount.text) ?? 0
         }
         if case .number(let amount) = json.value(at: "timed-msgs-per-op") {
-            lateness?.timerMessagesPerOperation = Double(amount.text)
+            lateness.timerMessagesPerOperation = Double(amount.text)
         }
+        self.lateness = lateness
     }
 
     /// Reads `{"hops":2,"wait-us":450000}`.

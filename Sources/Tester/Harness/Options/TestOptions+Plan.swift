@@ -76,7 +76,7 @@ extension TestOptions {
 
         if let challenge { return challenge.workload }
 
-        // Maelstrom's default workload, `lin-kv`, cannot start without `--concurrency`.
+        // Maelstrom's default, `lin-kv`, needs `--concurrency`, so it applies only with that.
         if concurrency != nil { return Workloads.standard }
         throw ValidationError(
             "choose a challenge with '--challenge', or a workload with '-w': \(allNames).")
@@ -180,7 +180,8 @@ extension TestOptions {
         return share
     }
 
-    /// Returns true for `--seq-kv correct`, and false if the option is not given.
+    /// Returns true for `--seq-kv correct`, with which clients of that service never see it go back
+    /// in time; false if the option is not given.
     private func hasMonotonicSeqKV() throws -> Bool {
         guard let seqKv else { return false }
         guard seqKv == "correct" else {

@@ -4,12 +4,13 @@ import Platform
 
 /// A request for one node's stack dump. The node is killed afterwards.
 ///
-/// The kernel reports the system calls in which threads are blocked. Go, the JVM, and Python with
-/// the `PythonHook` also print their stacks on SIGQUIT. Both go into the `StackDump`, and are
-/// appended to the node's log.
+/// The `StackDump` has two parts, both of which are also appended to the node's log:
+///
+/// - The system calls in which threads are blocked, which a `ThreadSampler` gets from the kernel.
+/// - The stacks that Go, the JVM, and Python with the `PythonHook` print on SIGQUIT.
 final class StackRequest {
     /// A process that does the node's work, unlike a wrapper such as a shell or `go run`.
-    private struct Worker {
+    struct Worker {
         let process: SystemProcess
         let runtime: SystemProcess.Runtime
     }
@@ -47,10 +48,12 @@ final class StackRequest {
         workers = candidates.filter { !StackRequest.isWrapper($0) }
     }
 
+    /// Returns true if the process has children, and is taken to leave the work to them.
     private static func isWrapper(_ candidate: Worker) -> Bool {
         if candidate.process.children.isEmpty { return false }
         guard candidate.runtime == .python else { return true }
-        // A node in Python may do a part of its work in other processes.
+        // A node in Python may do a part of its work in other processes, so it is a wrapper only
+        // if it waits for a child.
         return candidate.process.sampleThreads().first?.systemCall == .waitForChild
     }
 
@@ -59,10 +62,10 @@ final class StackRequest {
         _ requests: [StackRequest], on machine: any Machine, within timeLimit: TimeSpan
     ) -> [Int: StackDump] {
         // 1. Sample the threads twice, to see which of them spin.
-        let firstSamples = requests.map { $0.sampleWorkers() }
+        let samplers = requests.map { ThreadSampler(sampling: $0.workers) }
         wait(on: machine, atMost: sampleInterval, until: { false })
-        for (request, samples) in zip(requests, firstSamples) {
-            request.noteThreadStates(since: samples)
+        for (request, sampler) in zip(requests, samplers) {
+            request.dump.threads += sampler.sampleAgain()
         }
 
         // 2. Let the runtimes print their stacks.
@@ -109,58 +112,7 @@ final class StackRequest {
         }
     }
 
-    // MARK: The kernel's view
-
-    private typealias ThreadSample = SystemProcess.ThreadSample
-
-    /// Returns the threads of each worker.
-    private func sampleWorkers() -> [[ThreadSample]] { workers.map { $0.process.sampleThreads() } }
-
-    /// Takes the second sample, except of Go and the JVM. `firstSamples` has one entry per worker.
-    private func noteThreadStates(since firstSamples: [[ThreadSample]]) {
-        for (worker, earlierThreads) in zip(workers, firstSamples) {
-            guard worker.runtime != .go && worker.runtime != .java else { continue }
-
-            let programName = worker.process.name
-            for thread in worker.process.sampleThreads() {
-                let isMain = thread.id == worker.process.id
-                let belongsToRuntime =
-                    !isMain && (worker.runtime == .javaScript || thread.name.hasPrefix(".NET"))
-                guard !belongsToRuntime else { continue }
-
-                let earlier = earlierThreads.first { $0.id == thread.id }
-                guard var state = Self.state(of: thread, after: earlier) else { continue }
-                state.name = name(of: thread, isMain: isMain, programName: programName)
-                dump.threads.append(state)
-            }
-        }
-    }
-
-    /// Returns the name by which a dump shows `thread`; nil if it only has that of its program.
-    private func name(of thread: ThreadSample, isMain: Bool, programName: String) -> String? {
-        // Among several processes, 'main' would be ambiguous.
-        if workers.count > 1 { return thread.name }
-        if isMain { return "main" }
-        return thread.name == programName ? nil : thread.name
-    }
-
-    /// Returns the state of `thread`; nil if it is blocked, but in no known system call.
-    private static func state(of thread: ThreadSample, after earlier: ThreadSample?) -> ThreadState?
-    {
-        let id = Int(thread.id)
-        let isSteady = thread.blockCount == earlier?.blockCount
-        guard thread.isRunnable else {
-            return thread.systemCall.map { ThreadState(id: id, activity: $0, isSteady: isSteady) }
-        }
-
-        // A thread spins if it has used the CPU between the samples, and has never blocked.
-        if let earlier, earlier.isRunnable, isSteady, thread.processorTime > earlier.processorTime {
-            return ThreadState(id: id, activity: .spinning, isSteady: isSteady)
-        }
-        return ThreadState(id: id, activity: .running, isSteady: isSteady)
-    }
-
-    // MARK: The runtime's view
+    // MARK: The stacks that runtimes print
 
     private func askForStacks() {
         logStart = NodeLogs.length(of: errorPath)
@@ -200,7 +152,8 @@ final class StackRequest {
     /// The last bytes that the log has received since the request.
     private var endOfLog: [UInt8] {
         let limit: Int64 = 1 << 13
-        let end = FilePart(of: errorPath, atMost: limit) { length in max(logStart, length - limit) }
+        let end = FilePart(
+            of: errorPath, atMost: limit, start: { length in max(logStart, length - limit) })
         return end.bytes
     }
 
@@ -215,7 +168,9 @@ final class StackRequest {
         NodeLogs.append(javaStacks, to: errorPath)
 
         if !askedWorkers.isEmpty {
-            dump.text = FilePart(of: errorPath, atMost: Int64(byteLimit)) { _ in logStart }.bytes
+            let newPart = FilePart(
+                of: errorPath, atMost: Int64(byteLimit), start: { _ in logStart })
+            dump.text = newPart.bytes
             if dump.text.count == byteLimit { dump.isComplete = false }
         }
 

@@ -41,12 +41,14 @@ extension ProcessRun {
         // 1. Nothing is inferred if a decisive mistake is known. The exception is `.refusedCommit`:
         // it also stands for a `commit_offsets` that timed out, which is only a symptom.
         let decisiveKinds = known.map(\.kind).filter(\.isDecisive)
-        guard decisiveKinds.allSatisfy({ $0 == .refusedCommit }) else { return [] }
+        let hasRefusedCommit = decisiveKinds.contains(.refusedCommit)
+        let hasOtherDecisiveMistake = decisiveKinds.contains { $0 != .refusedCommit }
+        if hasOtherDecisiveMistake { return [] }
 
         // 2. Explain the time-outs. The search ends here if there is a decisive mistake by now.
         var causes: [Mistake] = []
         if let cause = diagnosis.causeOfTimeouts() { causes.append(cause) }
-        let isExplained = !decisiveKinds.isEmpty || causes.contains(where: \.kind.isDecisive)
+        let isExplained = hasRefusedCommit || causes.contains(where: \.kind.isDecisive)
         if isExplained { return causes }
 
         // 3. The error "not the leader" counts only if the run is not valid, since correct nodes

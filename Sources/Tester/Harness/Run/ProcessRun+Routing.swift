@@ -32,14 +32,15 @@ extension ProcessRun {
             case .tooLong(let count): rejectLine(from: nodeIndex, byteCount: count)
             }
 
-            // Take back the report of an unfinished line, unless the next line has already begun,
-            // as it would have if the node were not flushing its buffer.
+            // The line has ended after all, so take back any report that it was unfinished. But
+            // keep it if more output has come with it, as from a node that does not flush.
             if program.unfinishedLength == 0 { withdraw(.unfinishedLine, of: nodeIndex) }
         }
     }
 
     private func receiveLine(_ line: ArraySlice<UInt8>, outline: [UInt8]?, from nodeIndex: Int) {
-        if receiveLongReadReply(line, from: nodeIndex) { return }
+        let isHandledByFastPath = receiveLongReadReply(line, from: nodeIndex)
+        if isHandledByFastPath { return }
 
         do throws(PrintedLineError) {
             route(try message(in: line, outline), from: nodeIndex, line)
@@ -48,8 +49,10 @@ extension ProcessRun {
         }
     }
 
-    /// The maximum length of a reply that is parsed in full. It is generous, because Maelstrom
-    /// accepts lists that repeat values: all values so far fit twice, and typically 25 times.
+    /// The maximum length of a reply that is parsed in full.
+    ///
+    /// It is generous, because Maelstrom accepts a read that lists a value several times. There is
+    /// room to list each value so far twice, and in a typical run 25 times.
     var maxReplyLength: Int {
         let bytesPerOperation = 16
         return PrintedLines.outlineThresholdBytes + bytesPerOperation * operationCount
@@ -70,8 +73,8 @@ extension ProcessRun {
     }
 
     private func route(_ message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>) {
-        // Text after the message, as in `{…}{…}`, is reported later, when an empty line may have
-        // shown its cause. Keep a copy of the first such line.
+        // Text after the message, as in `{…}{…}`, is reported later: if an empty line follows, two
+        // threads have printed at the same time. Until then, keep a copy of the first such line.
         if message.hasTrailingText && monitor.mergedLines[nodeIndex] == nil {
             monitor.mergedLines[nodeIndex] = Array(line)[...]
         }
@@ -91,8 +94,9 @@ extension ProcessRun {
         }
     }
 
-    /// Returns true if a message's `src` names a node, a service or a client that is not retired,
-    /// and otherwise rejects the line. Like Maelstrom, this does not require the sender's own name.
+    /// Returns true if a message's `src` names a node, a service or a client that has not been
+    /// replaced by a new one, and otherwise rejects the line. Like Maelstrom, this does not require
+    /// the sender's own name.
     private func checkSender(
         of message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>
     ) -> Bool {

@@ -4,7 +4,12 @@ import Workloads
 /// Variants of a test for challenges that require network partitions.
 ///
 /// The seed decides when random partitions begin and end, and a run with too little separation
-/// proves nothing. These properties therefore search for a suitable seed.
+/// proves nothing. There are two searches for a suitable seed:
+///
+/// - `seedThatCanBeJudged` needs one separation of `ChallengeRules.minSeparation`, at any time.
+///   Without it, a run is not judged in the challenge.
+/// - `partitioned` needs more: a long separation that lasts until the clients stop. Only then does
+///   a run count as the challenge's run with partitions.
 extension TestPlan {
     /// The number of seeds that `seedThatCanBeJudged` tries. Seven seeds in eight are suitable.
     private static let seedCountForLongSeparation: UInt64 = 20
@@ -26,7 +31,7 @@ extension TestPlan {
             let limit = scenario.workload.timeLimit, limit > ChallengeRules.minSeparation
         else { return nil }
 
-        // A longer run has the partitions of its first minute, too.
+        // Look only at the first minute: a longer run begins with the same partitions.
         var probe = scenario
         probe.workload.timeLimit = min(limit, .seconds(60))
 
@@ -53,10 +58,9 @@ extension TestPlan {
         for offset in 0..<Self.seedCountForFinalSeparation {
             probe.scenario.seed = scenario.seed &+ offset
 
-            // Run the test with correct nodes, and see when its partitions begin and end.
+            // Run the test with correct nodes, and see if it has such a separation.
             guard let record = probe.referenceRecord else { continue }
-            let separatesUntilClientsStop = !record.lacksPartitions
-            guard separatesUntilClientsStop else { continue }
+            if record.lacksPartitions { continue }
 
             plan.scenario.seed = probe.scenario.seed
             return plan

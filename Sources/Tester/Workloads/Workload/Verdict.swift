@@ -92,6 +92,7 @@ package struct OperationCounts: Hashable, Sendable {
         ]
     }
 
-    /// Returns true if any operation succeeded, or if `type` is `crash`, which never succeeds.
+    /// Returns true if any operation succeeded, or if `type` is `crash`: the deliberate crash of a
+    /// client in the workload `kafka`, which never succeeds.
     fileprivate func hasSuccess(for type: String) -> Bool { ok > 0 || type == "crash" }
 }

@@ -1,0 +1,67 @@
+import Engine
+
+/// Finds the states of a node's threads from two samples of the kernel's view of them.
+///
+/// One sample shows the system call in which a thread is blocked, such as `read`. It takes two to
+/// tell a thread that spins from one that has just woken up.
+struct ThreadSampler {
+    private typealias ThreadSample = SystemProcess.ThreadSample
+
+    /// The node's processes, without wrappers such as a shell.
+    private let workers: [StackRequest.Worker]
+    /// The threads of each worker in the first sample.
+    private let firstSamples: [[ThreadSample]]
+
+    /// Takes the first sample.
+    init(sampling workers: [StackRequest.Worker]) {
+        self.workers = workers
+        firstSamples = workers.map { $0.process.sampleThreads() }
+    }
+
+    /// Takes the second sample, and returns the states of the threads that are not the runtime's.
+    func sampleAgain() -> [ThreadState] {
+        var states: [ThreadState] = []
+        for (worker, earlierThreads) in zip(workers, firstSamples) {
+            // Go and the JVM print the states of their threads themselves, with their stacks.
+            guard worker.runtime != .go && worker.runtime != .java else { continue }
+
+            let programName = worker.process.name
+            for thread in worker.process.sampleThreads() {
+                let isMain = thread.id == worker.process.id
+                let belongsToRuntime =
+                    !isMain && (worker.runtime == .javaScript || thread.name.hasPrefix(".NET"))
+                guard !belongsToRuntime else { continue }
+
+                let earlier = earlierThreads.first { $0.id == thread.id }
+                guard var state = Self.state(of: thread, after: earlier) else { continue }
+                state.name = name(of: thread, isMain: isMain, programName: programName)
+                states.append(state)
+            }
+        }
+        return states
+    }
+
+    /// Returns the name by which a dump shows `thread`; nil if it only has that of its program.
+    private func name(of thread: ThreadSample, isMain: Bool, programName: String) -> String? {
+        // Among several processes, 'main' would be ambiguous.
+        if workers.count > 1 { return thread.name }
+        if isMain { return "main" }
+        return thread.name == programName ? nil : thread.name
+    }
+
+    /// Returns the state of `thread`; nil if it is blocked, but in no known system call.
+    private static func state(of thread: ThreadSample, after earlier: ThreadSample?) -> ThreadState?
+    {
+        let id = Int(thread.id)
+        let isSteady = thread.blockCount == earlier?.blockCount
+        guard thread.isRunnable else {
+            return thread.systemCall.map { ThreadState(id: id, activity: $0, isSteady: isSteady) }
+        }
+
+        // A thread spins if it has used the CPU between the samples, and has never blocked.
+        if let earlier, earlier.isRunnable, isSteady, thread.processorTime > earlier.processorTime {
+            return ThreadState(id: id, activity: .spinning, isSteady: isSteady)
+        }
+        return ThreadState(id: id, activity: .running, isSteady: isSteady)
+    }
+}
