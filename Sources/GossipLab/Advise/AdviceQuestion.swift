@@ -11,12 +11,16 @@ import Search
 /// Here the fan-out is a setting that the search may change, so its list *restricts* the search to
 /// 3 and 4. Any other list gives *conditions*: the goal must be met with 100 and with 1000 nodes.
 ///
-/// A scenario is built in layers. The *base* supplies the defaults. The user's options turn it into
-/// the *baseline*, of which each condition has its own. The search adds the settings that it tries.
+/// A scenario is built in layers, each of which adds to the one before:
+///
+///     base           the defaults
+///     baseline       the options with a single value
+///     `scenarios`    the values of one condition, such as `--node-count 100`
+///     trial          the settings that the search tries, such as `--gossip-nodes 4`
 struct AdviceQuestion {
     /// The search among all settings of the protocol.
     let search: SettingSearch
-    /// The baseline of each condition.
+    /// The scenario of each of the `conditions`, before the search changes any setting.
     let scenarios: [Scenario]
     /// The warnings about values that were probably meant differently.
     let warnings: [String]
@@ -28,7 +32,7 @@ struct AdviceQuestion {
     let isAboutFailureDetection: Bool
     /// The settings that were given under each condition.
     let conditions: [GivenSettings]
-    /// The scenario to which the settings are applied.
+    /// The scenario that supplies the defaults.
     let base: Scenario
     /// The settings that the user has restricted to some values.
     let restrictedAxes: [SearchSpace.Axis]
@@ -88,23 +92,32 @@ struct AdviceQuestion {
         isRateAssumed = !axes.contains { $0.name == "rate" }
         givenValues = Self.memberlistValues(of: given, in: baseline)
 
-        // 4. Set up the search.
+        // 4. Set up the search, which starts from the baseline's value of each setting.
         var space = SearchSpace(
             for: baseline, given: restrictedAxes, hasFaults: scenarios.contains(where: \.hasFaults),
             isAboutFailureDetection: isAboutFailureDetection)
         if !isAboutFailureDetection {
             space.mayAddRejoinInterval = Self.isRejoinIntervalFree(axes: axes, scenarios: scenarios)
         }
-        let baselineSettings = space.axes.map { $0.at(baseline.text(of: $0.name)) }
+        let baselineSettings = space.axes.map { axis in axis.at(baseline.text(of: axis.name)) }
         let defaultSeedCount = isAboutFailureDetection ? 60 : 10
         search = SettingSearch(
             space, current: baselineSettings, keepsCurrent: baseline.usesMemberlist,
-            goals: goals, cost: cost, seedCount: seedCount ?? defaultSeedCount
-        ) { [conditions, scenarios, base] settings in
-            let values = settings.map { (name: $0.name, value: $0.text) }
-            return try? zip(conditions, scenarios).map { condition, ownBaseline in
-                try condition.scenario(adding: values, baseline: ownBaseline, base: base)
-            }
+            goals: goals, cost: cost, seedCount: seedCount ?? defaultSeedCount,
+            scenarios: { [conditions, scenarios, base] settings in
+                Self.trialScenarios(with: settings, under: conditions, scenarios, base: base)
+            })
+    }
+
+    /// Returns the scenario in which the search tries `settings`, for each condition; nil if the
+    /// settings are inconsistent. `scenarios` are those of the conditions without the settings.
+    private static func trialScenarios(
+        with settings: [SearchSpace.SettingChoice], under conditions: [GivenSettings],
+        _ scenarios: [Scenario], base: Scenario
+    ) -> [Scenario]? {
+        let values = settings.map { (name: $0.name, value: $0.text) }
+        return try? zip(conditions, scenarios).map { condition, scenario in
+            try condition.scenario(adding: values, baseline: scenario, base: base)
         }
     }
 
@@ -182,8 +195,8 @@ struct AdviceQuestion {
         return warnings
     }
 
-    /// Returns the `given` settings of memberlist, with the values that they have in `scenario`.
-    /// `--tcp` is not among them.
+    /// Returns the `given` settings of memberlist, with the values that they have in `scenario`,
+    /// such as `["probe-interval": "2s", "probes": "on"]`. `--tcp` is not among them.
     private static func memberlistValues(
         of given: GivenSettings, in scenario: Scenario
     ) -> MemberlistProgram.SettingValues {
@@ -194,7 +207,9 @@ struct AdviceQuestion {
 
             switch value {
             case .flag(let isSet): values[name] = isSet ? "on" : "off"
-            case .absent: if name == "rejoin-interval" { values[name] = "0s" }
+            case .absent:
+                // A cluster that never rejoins has no interval, which `lanDefaults` writes as zero.
+                if name == "rejoin-interval" { values[name] = "0s" }
             default: values[name] = value.text
             }
         }
@@ -219,7 +234,8 @@ extension GivenSettings {
     }
 
     /// Returns the scenario for these settings plus `values`. `baseline` is the scenario without
-    /// `values`. Unless it is given, the time-out of a probe follows the probe interval.
+    /// `values`, and `base` supplies the defaults. Unless it is given, the time-out of a probe
+    /// follows the probe interval.
     func scenario(
         adding values: [(name: String, value: String)], baseline: Scenario, base: Scenario
     ) throws -> Scenario {

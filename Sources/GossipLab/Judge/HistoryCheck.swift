@@ -6,9 +6,13 @@ import Workloads
 
 /// The check of a recorded history, whose operations are added as they are read and are not kept.
 ///
-/// A `Judge` applies the workload's rules. This class adds what only a history from elsewhere
-/// needs: it notices operations of another workload, and a history that is valid only because no
-/// reply was checked. Add all operations, and then ask for `text`, `json` or `verdictLine`.
+/// A `Judge` applies the workload's rules. This class adds two cases that only a history from
+/// elsewhere has:
+///
+/// - An *obstacle*: the history is empty, or has operations of another workload.
+/// - An *unjudged* history: Maelstrom finds it valid, but only because it checks no reply.
+///
+/// Add all operations, and then ask for `text`, `json`, `verdictLine` or `keyHistoryText`.
 final class HistoryCheck {
     /// The operations that are not part of the workload, such as a `txn` under `-w lin-kv`.
     private struct ForeignOperations {
@@ -16,7 +20,7 @@ final class HistoryCheck {
         var earliest: HistoryOperation
     }
 
-    /// An operation that adds or returns the value to be explained.
+    /// An operation that adds or returns the value after `--explain`.
     private struct Sighting {
         let invocationIndex: Int
         let evidence: Evidence
@@ -46,7 +50,7 @@ final class HistoryCheck {
     private var hasFinalRead = false
 
     /// The key or value after `--explain`, which `keyHistoryText` describes; nil for none.
-    private let explained: String?
+    private let nameToExplain: String?
     private var sightings: [Sighting] = []
 
     /// Creates the check of an empty history, with the rules of `workload` and `options`.
@@ -54,7 +58,7 @@ final class HistoryCheck {
     {
         self.workload = workload
         self.options = options
-        explained = name
+        nameToExplain = name
         judge = Judge(workload, options)
     }
 
@@ -83,7 +87,7 @@ final class HistoryCheck {
             if operation.isFinal { hasFinalRead = true }
         }
 
-        if let explained, operation.shows(explained) {
+        if let nameToExplain, operation.shows(nameToExplain) {
             let evidence = operation.evidenceOfValue
             sightings.append(Sighting(invocationIndex: operation.begin.index, evidence: evidence))
         }
@@ -183,6 +187,7 @@ final class HistoryCheck {
             verdictJSON = JSONValue(members: members)
             worst = findingsByModel.map(\.validity).min() ?? .valid
         } else {
+            // Unlike in `verdict`, an unjudged history stays valid here, and gets its own member.
             let findings = judge.verdict(obstacle: obstacle).findings
             verdictJSON = findings.briefJSON
             worst = findings.validity
@@ -264,12 +269,14 @@ final class HistoryCheck {
         return mistake
     }
 
-    /// Everything that happened to the key or value to be explained, as text; nil if no operation
-    /// uses it.
+    // MARK: --explain
+
+    /// Everything that happened to the key or value after `--explain`, as text; nil if no operation
+    /// uses it. If the checker knows no such key, the name is taken for a value.
     var keyHistoryText: String? {
-        guard let explained else { return nil }
+        guard let nameToExplain else { return nil }
         let keyHistory =
-            judge.checker.keyHistory(ofKey: explained)
+            judge.checker.keyHistory(ofKey: nameToExplain)
             ?? sightings.sorted { $0.invocationIndex < $1.invocationIndex }.map(\.evidence)
         return keyHistory.isEmpty ? nil : Evidence.lines(of: keyHistory).joined(separator: "\n")
     }

@@ -5,6 +5,7 @@ import Text
 /// The reading of a file of runs, which has a `RunLine` of JSON for each run.
 ///
 /// The lines are read in batches. Each batch is parsed on all cores, and then handed over in order.
+/// A line can have both runs and a failure, if a run was appended to a line that lacks its end.
 extension LineFile {
     private struct NumberedLine {
         let line: LineReader.Line
@@ -29,7 +30,7 @@ extension LineFile {
         _ take: (_ run: RunLine, _ number: Int) throws(InvalidLine.Flaw) -> Void
     ) throws -> SkippedLines {
         var skipped = SkippedLines()
-        var hasRuns = false
+        var fileHasRuns = false
         while let batch = try nextBatch() {
             let parsedLines = batch.concurrentMap(chunkSize: 100) { numbered in
                 RunLine.parseAll(in: numbered.line.text, with: scenarios)
@@ -41,7 +42,7 @@ extension LineFile {
                 } catch {
                     throw InvalidLine(lineNumber: numbered.number, flaw: error)
                 }
-                if !parsed.runs.isEmpty { hasRuns = true }
+                if !parsed.runs.isEmpty { fileHasRuns = true }
                 if let failure = parsed.failure {
                     try skipped.skip(
                         numbered.line, number: numbered.number, because: failure,
@@ -49,7 +50,7 @@ extension LineFile {
                 }
             }
 
-            let isOtherKindOfFile = !hasRuns && skipped.count >= Self.maxLeadingLines
+            let isOtherKindOfFile = !fileHasRuns && skipped.count >= Self.maxLeadingLines
             if isOtherKindOfFile, let first = skipped.firstInvalidLine { throw first }
         }
         return skipped

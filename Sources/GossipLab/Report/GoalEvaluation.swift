@@ -71,8 +71,8 @@ struct GoalEvaluation {
         let cost = costMetric
 
         var facts: [Fact] = []
-        for task in tasks {
-            let candidates = candidates(among: task.map { report.combinations[$0] })
+        for indicesOfTask in tasks {
+            let candidates = candidates(among: indicesOfTask.map { report.combinations[$0] })
             if let best = cheapest(among: candidates.filter(isMet), cost: cost) {
                 facts.append(Fact("cheapest", description(of: best, cost: cost)))
                 if tasks.count == 1, let command = report.repeatCommand(of: best) {

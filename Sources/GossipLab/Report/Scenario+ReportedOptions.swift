@@ -7,7 +7,7 @@ import Formats
 ///
 ///     children        a setting of a protocol file, from `--set children=2`
 ///     topology-hash   the version of an input file, if the scenarios have several versions
-///     --do            the script
+///     --do            the *script*: timed commands such as `kill n3@2`
 extension Scenario {
     /// The name under which a script counts as an option.
     fileprivate static let scriptOptionName = "--do"
@@ -25,6 +25,8 @@ extension Scenario {
         for (name, value) in settingValues {
             if name == "seed" || name == setOptionName { continue }
 
+            // `recoveryForExchanges` is the default: the usual period, plus any time that the
+            // protocol needs for anti-entropy.
             let isDefaultRecovery = name == "recovery" && recovery == recoveryForExchanges
             options.append((name, isDefaultRecovery ? .absent : value))
         }
@@ -38,6 +40,7 @@ extension Scenario {
     func reportedValue(of option: String) -> SettingValue? {
         if let setting = Setting.named(option) { return setting.value(self) }
 
+        // An option such as `topology-hash`.
         if let file = inputFiles.first(where: { $0.hashColumnName == option }) {
             return .text(String(file.hash().prefix(Self.versionHashLength)))
         }
@@ -47,6 +50,7 @@ extension Scenario {
             return .text(script.lines.joined(separator: " "))
         }
 
+        // An option such as `children`.
         let fileSetting = protocolFile?.settings.first { $0.optionName == option }
         guard let text = fileSetting?.value else { return nil }
         if let number = Double(text) { return .number(number) }

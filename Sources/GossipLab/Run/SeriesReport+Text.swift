@@ -22,14 +22,12 @@ extension SeriesReport {
         // The verdict, and the cautions about it.
         var lines = (verdictFacts + challengeFacts(request.challenge)).wrappedLines
         lines += Fact.cautionLines(on: [(scenario, outcomes)]) { seriesCommand(for: $0) }
-        lines += Fact(forcedHealingIn: outcomes)?.lines() ?? []
+        // This caution says that values reached all nodes only after a run had ended its faults.
+        if let caution = Fact(forcedHealingIn: outcomes) { lines += caution.lines() }
 
-        // A command stays in one line, so that it can be copied.
+        // The commands to try next. Each stays in one line, so that it can be copied.
         lines += commandsForFailure(of: request).map(\.line)
-        let challengeResult = request.challenge?.result(of: evidence)
-        let testCommand = Fact(
-            testCommandCompleting: challengeResult, of: scenario, preset: request.preset)
-        if let testCommand { lines.append(testCommand.line) }
+        if let command = commandForWholeChallenge(of: request) { lines.append(command.line) }
 
         // The measurements.
         if let membership { lines += membership.lines + [""] }
@@ -79,25 +77,33 @@ extension SeriesReport {
         return facts
     }
 
+    /// Returns the `gossip-lab test` command that runs the chosen challenge both with and without
+    /// partitions; nil unless the series lacks one of the two.
+    private func commandForWholeChallenge(of request: RunRequest) -> Fact? {
+        let result = request.challenge?.result(of: evidence)
+        return Fact(testCommandCompleting: result, of: scenario, preset: request.preset)
+    }
+
     // MARK: Table
 
     private var tableLines: [String] {
         var lines = [Self.row("", ["mean", "95 % from", "to"])]
-        lines += (tableMetrics + outcomes.protocolMetrics).map(row(of:))
-        lines.append(Self.row("valid runs, %", validShare, times: 100))
+        lines += (tableMetrics + outcomes.protocolMetrics).map(metricRow)
+        lines.append(Self.estimateRow("valid runs, %", validShare, times: 100))
         return lines
     }
 
-    /// The built-in metrics that get a row.
+    /// The built-in metrics that get a row. `hasRounds` means that the protocol gossips only in
+    /// rounds, and `hasOneValue` that clients broadcast a single value in each run.
     private var tableMetrics: [Metric] {
         let rounds: [Metric] = hasRounds ? [.rounds] : []
         guard scenario.hasClients else { return [.messages, .messagesPerSecond, .bytes] + rounds }
 
-        let shares = Quantiles<Int>.shares
+        let quantiles = Quantiles<Int>.shares
         var omitted: [Metric] = []
-        if !hasReads || hasOnlyFinalReads { omitted += shares.map(Metric.stableLatency) }
+        if !hasReads || hasOnlyFinalReads { omitted += quantiles.map(Metric.stableLatency) }
         // All quantiles of a single value are equal, so only the maximum stays.
-        if hasOneValue { omitted += shares.dropLast().map(Metric.latency) }
+        if hasOneValue { omitted += quantiles.dropLast().map(Metric.latency) }
 
         var metrics = Metric.basicColumns.filter { !omitted.contains($0) }
         metrics += [.meanDeliveryLatency, .deliveryLatency(0.95), .duplicatesPerNode]
@@ -108,14 +114,15 @@ extension SeriesReport {
         return metrics + coverageMetrics
     }
 
-    /// The metrics of coverage; none unless gossip runs in rounds, or a single value spreads.
+    /// The time, the rounds and the messages until a value has reached certain shares of the nodes;
+    /// none unless gossip runs in rounds, or a single value spreads.
     var coverageMetrics: [Metric] {
         guard hasRounds || hasOneValue else { return [] }
         return Metric.allCoverageMetrics.filter { !values(of: $0).isEmpty }
     }
 
     /// Returns the row with the mean of `metric`. It counts the runs if only some have a number.
-    private func row(of metric: Metric) -> String {
+    private func metricRow(for metric: Metric) -> String {
         let values = values(of: metric)
 
         // A single infinite value leaves no mean to show.
@@ -137,11 +144,11 @@ extension SeriesReport {
             let cells = numbers.map { $0.map(metric.tableCellText) ?? "-" }
             return Self.row(metric.name, cells) + remark
         }
-        return Self.row(metric.shortHeading, estimate, times: metric.displayFactor) + remark
+        return Self.estimateRow(metric.shortHeading, estimate, times: metric.displayFactor) + remark
     }
 
     /// Returns a row with the mean and the ends of its interval, each multiplied by `factor`.
-    private static func row(_ title: String, _ estimate: MeanEstimate, times factor: Double)
+    private static func estimateRow(_ title: String, _ estimate: MeanEstimate, times factor: Double)
         -> String
     {
         func cell(_ number: Double?) -> String {

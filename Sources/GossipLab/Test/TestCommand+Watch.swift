@@ -63,18 +63,20 @@ extension TestCommand {
     ) throws -> MinimalRun? {
         guard let path = Self.folderToShrink(minimal, or: failure) else { return nil }
 
+        let isResultWanted = { @Sendable in !ProgressLine.isInterrupted && !program.hasChanged }
+
         // The search polls `shouldContinue`, which therefore also prints the notice about a slow
         // search: at most once, and not if a minimal run is known already.
         let start = ContinuousClock.now
-        let skipsNotice = Atomic(minimal != nil)
+        let isNoticePending = Atomic(minimal == nil)
         let shouldContinue = { @Sendable in
             let isSlow = ContinuousClock.now - start > Self.slowSearchNoticeDelay
-            if isSlow, !skipsNotice.exchange(true, ordering: .relaxed) {
+            if isSlow, isNoticePending.exchange(false, ordering: .relaxed) {
                 StandardError.writeLine(
                     "Still shrinking the failure. That has low priority, so a busy machine delays it."
                 )
             }
-            return !ProgressLine.isInterrupted && !program.hasChanged
+            return isResultWanted()
         }
 
         var found: MinimalRun?
@@ -89,9 +91,8 @@ extension TestCommand {
             reasonForNone = "\(error)"
         }
 
-        // Print nothing after a change or Ctrl-C. The search is over, so its notice is not due.
-        skipsNotice.store(true, ordering: .relaxed)
-        guard shouldContinue() else { return found }
+        // Print nothing after a change or Ctrl-C.
+        guard isResultWanted() else { return found }
         if let found {
             try StandardOutput.writeLine(found.text)
         } else if minimal == nil, let reasonForNone {
@@ -117,8 +118,9 @@ extension TestCommand {
     /// Repeats the minimal run and, unless that proves the program wrong, the failed seeds. Keeps
     /// the runs that still fail.
     ///
-    /// A program that is correct for the whole test may fail a smaller run, such as one without
-    /// its hub. So a new failure of the minimal run counts only in two cases:
+    /// A program that is correct for the whole test may fail a smaller run, such as one that lacks
+    /// the node which the program uses as its hub. So a new failure of the minimal run counts only
+    /// in two cases:
     ///
     /// - It is a *proof*: the replies have an anomaly that no size of the test excuses.
     /// - A seed, which is a run of full size, fails in the same way.
@@ -135,7 +137,7 @@ extension TestCommand {
         if minimal != nil && repetition == nil {
             try StandardOutput.writeLine(Fact("minimal run", "valid now").line)
         }
-        minimal = nil
+        minimal = nil  // step 3 may replace it with the repetition
 
         // 2. Repeat the failed seeds, unless the program is already proven wrong.
         let isProvenWrong = repetition?.isProof ?? false
@@ -147,7 +149,8 @@ extension TestCommand {
         // 3. Report, and keep the minimal run if its failure counts.
         var lines = seeds.facts.map(\.line)
         if let run = repetition?.run {
-            let seedFailsAlike = failures.contains { $0.failures.contains(run.failureKind) }
+            let failureKindsOfSeeds = failures.flatMap(\.failures)
+            let seedFailsAlike = failureKindsOfSeeds.contains(run.failureKind)
             if isProvenWrong || seedFailsAlike {
                 minimal = run
                 let text = "still fails: \(run.failureKind)"

@@ -51,9 +51,9 @@ struct TestLog: ~Copyable {
     private static let maxFirstLineBytes = 1 << 20
     private static let advice = "give the log of a run of 'gossip-lab test' as it was written"
 
-    /// Reads all events with the values that the test has found in them, and passes each to `take`
-    /// with its client message and, for a delivery, its outcome. Returns the `MessageReader`
-    /// that has seen them all.
+    /// Reads all events through a `MessageReader`, which finds the broadcast values in the nodes'
+    /// messages. Passes each event to `take` with its client message and, for a delivery, its
+    /// outcome. Returns the reader that has seen them all.
     mutating func readValues(
         showing progress: ProgressLine,
         _ take: (TimedEvent, ClientMessage?, MessageOutcome?) -> Void

@@ -31,11 +31,11 @@ struct NumberedLines: ~Copyable {
         self.path = path
     }
 
-    /// Returns the next line, or the start of one that is longer than `longest` bytes; nil at the
+    /// Returns the next line, or the start of one that is longer than `maxLength` bytes; nil at the
     /// end.
-    mutating func next(maxLength longest: Int) throws(InputFailure) -> LineReader.Line? {
+    mutating func next(maxLength: Int) throws(InputFailure) -> LineReader.Line? {
         do {
-            return try reader.next(maxLength: longest)
+            return try reader.next(maxLength: maxLength)
         } catch {
             throw Self.unreadable(path, error)
         }

@@ -22,8 +22,8 @@ extension Provenance {
     /// Returns `new` reshaped to the members of `stored`, a JSON object of this origin. The result
     /// equals `stored` if the runs agree in everything that can be compared.
     func comparableJSON(from new: JSONValue, like stored: String) -> JSONValue {
-        // Today's reports need no reshaping. But the version alone does not identify them: some
-        // builds with the same version number wrote reports without these members.
+        // A report of this version needs no reshaping, provided that it has these members. Some
+        // builds with the same version number wrote reports without them.
         let laterKeys = ["duplicates-per-node", "until-95-percent-of-nodes", "by-outcome"]
         let hasCurrentShape =
             self == .current && laterKeys.allSatisfy { stored.contains("\"\($0)\":") }
@@ -48,16 +48,15 @@ extension Provenance {
         return Array("\(storedJSON.updated(with: newJSON, except: exceptions))\n".utf8)
     }
 
-    /// The members that may differ for the same run. Besides `version` and `engine`, these are:
-    ///
-    /// - `do`, the timed commands, for which another engine may need fewer words.
-    /// - `digest`, if that engine computes digests differently.
-    /// - `events`, their number, if that engine gives other events.
+    /// The members that may differ although the run is the same.
     var ignoredKeys: Set<String> {
-        if engine == .current { return ["version", "engine"] }
-        if engine.hasSameDigests(as: .current) { return ["version", "engine", "do"] }
-        if engine.hasSameEvents(as: .current) { return ["version", "engine", "do", "digest"] }
-        return ["version", "engine", "do", "digest", "events"]
+        var keys: Set = ["version", "engine"]
+        // `do` has the timed commands, which another engine may write in fewer words.
+        if engine != .current { keys.insert("do") }
+        // `digest` is the fingerprint of the run, and `events` is the number of its events.
+        if !engine.hasSameDigests(as: .current) { keys.insert("digest") }
+        if !engine.hasSameEvents(as: .current) { keys.insert("events") }
+        return keys
     }
 
     /// Returns the cause to report if the replay of `scenario` differs, by the first rule that
@@ -116,6 +115,8 @@ extension EngineVersion {
 extension JSONValue {
     /// Returns this value's structure with the content of `other`. Members that `other` lacks, and
     /// members named in `exceptions`, are unchanged; members that only `other` has are ignored.
+    ///
+    /// `{"a":1,"b":1}` updated with `{"a":2,"c":2}` is `{"a":2,"b":1}`.
     func updated(with other: JSONValue, except exceptions: Set<String> = []) -> JSONValue {
         switch (self, other) {
         case (.object(let own), .object(let others)):

@@ -135,16 +135,17 @@ struct RunFile: ~Copyable {
         guard let line = try readLine() else { return nil }
         let text = line.text
         let isPretty = line.spansSeveralLines
+        // Only the first report of a file can be indented, and its lines come joined into one.
         let lineNumber = isPretty ? 1 : lines.lineNumber
 
         let run: RunLine
         do {
             run = try RunLine(parsing: text, with: scenarioReader)
         } catch {
-            let lacksLineBreak = line.end == .endOfFile
+            // The last line has no line break, or the whole file is `{`.
             let beginsPrettyReport = text == "{"
-            // A first `{` comes joined with the rest of the file, so alone it has nothing after it.
-            if lacksLineBreak || (beginsPrettyReport && isFirstEntry) {
+            let isCutOff = line.end == .endOfFile || (beginsPrettyReport && isFirstEntry)
+            if isCutOff {
                 throw lines.failure("it is cut off", advice: NumberedLines.wrongFileAdvice)
             }
             if beginsPrettyReport {
@@ -216,10 +217,10 @@ struct RunFile: ~Copyable {
 
         let newJSON: JSONValue
         if let job = stored.job, let line = try? job.line(measuring: report, while: { true }) {
-            // The run is part of a sweep, whose lines also have the metrics of its goals and axes.
+            // A job is one run of a sweep. Its line also has the metrics of the goals and axes.
             newJSON = line
         } else {
-            // A run with timed commands has them in its session.
+            // A run with timed commands, such as `kill n3@2`, has them in its session.
             let session = stored.session?.recorded(by: report)
             newJSON = results.json(in: stored.challenge, as: session)
         }
