@@ -112,7 +112,7 @@ package struct RunPool: Sendable {
             return !hasFailed && shouldContinue(currentProgress)
         }
 
-        // However many workers there are, no more of them run at a time than there are cores.
+        // `performInParallel` runs no more of the workers at a time than there are cores.
         let workerCount = min(workerCount ?? .max, scenarios.count, Self.maxWorkerCount)
         DispatchQueue.performInParallel(iterations: workerCount) { _ in
             while isActive(), let index = state.withLock({ $0.takeNext(of: scenarios.count) }) {
