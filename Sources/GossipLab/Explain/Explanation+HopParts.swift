@@ -4,6 +4,8 @@ import Text
 /// The table that splits each hop of a path into its parts, for a run with a bandwidth limit or a
 /// validation time. `HopTimes` defines the parts. A hop's *carrier* is its message.
 ///
+/// Each line is a `Fact`: a name, such as the link `n1>n0`, and a text with the numbers.
+///
 ///     in ms        validation  queue  upload  flight  total
 ///     n1>n0               0.0    0.0   100.1   100.0  200.1
 ///     n0>n3               0.0  100.1   100.1   100.0  300.1  behind 1 copy
@@ -31,10 +33,10 @@ extension Explanation {
     /// Returns a heading, a row for each of `hops` with the causes of its delays, and a row with
     /// the `sum` over the whole path.
     func hopTableFacts(of hops: [Hop], sum: HopTimes) -> [Fact] {
-        // The nodes get their names only later, but the layout depends on the widths of the names.
-        let linkWidths = hops.map {
-            scenario.overlay.nodeNames.naming($0.carrier.linkText).displayWidth
-        }
+        // The facts say `n1>n0`, and the user's own node names replace those only later. The layout
+        // must leave room for them already.
+        let nodeNames = scenario.overlay.nodeNames
+        let linkWidths = hops.map { nodeNames.naming($0.carrier.linkText).displayWidth }
         let table = HopTable(times: hops.map(\.times), sum: sum, nameWidths: linkWidths)
 
         var facts = [Fact("in ms", table.heading)]
@@ -44,6 +46,7 @@ extension Explanation {
         }
         facts.append(Fact("sum", table.row(of: sum)))
 
+        // Say what a sender waited for, a `round` or a `batch`, unless the hop repaired a loss.
         let hasScheduledWait = hops.contains { !$0.isRepair && $0.times[.waiting] > .zero }
         if hasScheduledWait, let awaitedEventName {
             facts.append(Fact("waiting", "for the sender's next \(awaitedEventName)"))
@@ -58,7 +61,8 @@ extension Explanation {
         if causes.isEmpty { return [Fact(link, row)] }
 
         // One space follows the link, and two follow the row.
-        let lineWidth = max(Fact.nameWidth, linkWidth) + 1 + row.count + 2 + causes.count
+        let paddedLinkWidth = max(Fact.nameWidth, linkWidth)
+        let lineWidth = paddedLinkWidth + 1 + row.count + 2 + causes.count
         guard lineWidth <= 80 else { return [Fact(link, row), Fact("", causes)] }
         return [Fact(link, "\(row)\(Fact.nonBreakingSpace) \(causes)")]
     }
@@ -68,6 +72,8 @@ extension Explanation {
         var causes: [String] = []
         if let exchange = exchangeName(of: hop.carrier) { causes.append("by \(exchange)") }
 
+        // The receiver may have been down or paused while the value waited at the sender. If the
+        // message then waited for the end of a pause, that is left to `delayNotes`.
         let arrivedAtEndOfPause = hop.latencyBeforePause != nil
         if hop.times[.waiting] > .zero, !arrivedAtEndOfPause,
             let outagesOfReceiver = outagesText(
@@ -139,7 +145,8 @@ private struct HopTable {
     /// Returns the aligned `cells` as one word, so that the line is never wrapped.
     private func line(of cells: [String], afterNameOfWidth nameWidth: Int) -> String {
         // A `Fact` pads its name only to `Fact.nameWidth`. The indent adds the rest of the column.
-        let indent = "".padded(to: nameColumnWidth - max(Fact.nameWidth, nameWidth))
+        let paddedNameWidth = max(Fact.nameWidth, nameWidth)
+        let indent = "".padded(to: nameColumnWidth - paddedNameWidth)
         let aligned = zip(cells, columnWidths).map { cell, width in cell.rightAligned(to: width) }
         return (indent + aligned.joined(separator: "  ")).nonBreaking
     }

@@ -39,11 +39,12 @@ extension Explanation {
 
     // MARK: Maelstrom's verdict
 
-    /// The verdict of Maelstrom's checker, without a latency that no reads have sampled.
+    /// The verdict of Maelstrom's checker on the value: `stable`, `LOST` or `unread`.
     var verdictFacts: [Fact] {
         switch journey.reads.verdict {
         case .stable(let latency):
-            // Clients that send values at a fixed interval do not read in between.
+            // Clients that send values at a fixed interval do not read in between, so the stable
+            // latency would mean nothing.
             guard scenario.workload.valueInterval == nil else { return [] }
             return [Fact("stable", stableText(latency))]
         case .lost: return [Fact("LOST", lostText)]

@@ -61,6 +61,7 @@ struct LastReads {
 
     /// Returns true if the reply to a read contains the value.
     private func showsValue(_ message: ClientMessage, in run: TestPlan) -> Bool {
+        // The reply has its list either as a set that is already parsed, or in its JSON.
         if case .values(let values, _, _) = message { return values.contains(value) }
         return run.workload.values(shownBy: message.reply ?? JSONObject(), to: .read)
             .contains(JSONValue(value.index))

@@ -32,11 +32,13 @@ struct StudentTable {
         /// decide if both submissions have one, and otherwise verdicts do.
         func best(at chapter: Chapter) -> GradeTable.Row? {
             func isWorse(_ row: GradeTable.Row, than other: GradeTable.Row) -> Bool {
+                // `own` is the student's score, as opposed to that of the sample solution.
                 guard let score = row.scores?.own, let otherScore = other.scores?.own else {
                     return row.verdict < other.verdict
                 }
-                guard let ranking = chapter.puzzle?.score else { return false }
-                return ranking.isBetter(otherScore, than: score)
+                // The puzzle says whether its score is to be minimized or maximized.
+                guard let objective = chapter.puzzle?.score else { return false }
+                return objective.isBetter(otherScore, than: score)
             }
 
             // `max` returns the first of equal elements.
@@ -58,8 +60,11 @@ struct StudentTable {
         var indicesByKey: [String: Int] = [:]
         for row in grades.rows where !row.submission.isRemark {
             let key = Self.groupingKey(of: row.submission)
-            let index = indicesByKey[key] ?? students.count
-            if index == students.count {
+            let index: Int
+            if let knownIndex = indicesByKey[key] {
+                index = knownIndex
+            } else {
+                index = students.count
                 indicesByKey[key] = index
                 students.append(Student(rows: []))
             }
@@ -84,26 +89,28 @@ struct StudentTable {
         puzzles.contains { $0.name == row.puzzleName }
     }
 
-    /// The puzzles for which there is a submission, or the only one.
+    /// The puzzles for which there is a submission. A lesson's only puzzle is always included.
     private var attemptedPuzzles: [Chapter] {
         guard puzzles.count > 1 else { return puzzles }
         return puzzles.filter { puzzle in students.contains { $0.best(at: puzzle) != nil } }
     }
 
-    /// Returns the reasons why a student's submissions that count are no solutions, each after its
-    /// place: "line 3: diameter 6, needs <= 4".
-    ///
-    /// The best submission for each puzzle counts, and so does each that names no puzzle. A line
-    /// without a solution counts only if the student has sent nothing else.
-    private func remark(on student: Student) -> String {
+    /// Returns the submissions on which a student is graded: the best for each puzzle, and each
+    /// that names no puzzle. A line without a solution counts only if there is nothing else.
+    private func countedRows(of student: Student) -> [GradeTable.Row] {
         let hasNoSolution = student.rows.allSatisfy { $0.verdict == .absent }
         var countedRows = puzzles.compactMap(student.best)
         for row in student.rows where !namesPuzzle(row) {
             if row.verdict != .absent || hasNoSolution { countedRows.append(row) }
         }
+        return countedRows
+    }
 
+    /// Returns the reasons why the counted submissions have failed, each after its place:
+    /// "line 3: diameter 6, needs <= 4".
+    private func remark(on student: Student) -> String {
         var reasons: [String] = []
-        for row in countedRows where row.verdict != .solved && !row.remark.isEmpty {
+        for row in countedRows(of: student) where row.verdict != .solved && !row.remark.isEmpty {
             let location = row.submission.sourceLocation
             let place = row.submission.file.isEmpty ? "line \(location)" : location
             reasons.append("\(place): \(row.remark)")
@@ -190,8 +197,11 @@ struct StudentTable {
         return warnings
     }
 
-    /// Returns a warning if the lines of `student` may be from several people: they have one ID but
-    /// different names, or they have only a name in common, and two of them answer the same puzzle.
+    /// Returns a warning if the lines of `student` may be from several people:
+    ///
+    /// 1. They have one ID, but different names.
+    /// 2. They have only a name in common, and two of them answer the same puzzle. This applies
+    ///    only if the whole class is in one file, and not in a folder of files.
     private static func warningAboutGrouping(of student: Student) -> String? {
         let lines = student.locations.listed(atMost: 6, separator: ", ")
 

@@ -12,7 +12,7 @@ extension RaceReport {
         let metrics = (Metric.basicColumns + Metric.deliveryColumns).map {
             ($0.exportKey, comparisonJSON(of: $0))
         }
-        let results: JSONObject = [
+        let members: JSONObject = [
             "names": perSide { .string(self[$0].name) },
             "scenarios": perSide { self[$0].scenario.json },
             "seeds": Self.json(ofSeeds: heats.map(\.seed)),
@@ -23,7 +23,7 @@ extension RaceReport {
         ]
 
         var json = JSONValue.report(
-            by: Provenance.current.jsonMembers, results, isPartial: isPartial)
+            by: Provenance.current.jsonMembers, members, isPartial: isPartial)
         if endsEarly {
             json = json.appendingMember("ended-early-seeds", perSide(endedEarlySeedsJSON))
         }

@@ -54,8 +54,9 @@ struct SweepColumns {
     private let names: CombinationNames
     private let evaluation: GoalEvaluation
     private let plusMinus: String
-    /// True if the sweep compares the time until a single node has a value, and its cost in
-    /// duplicates and bytes.
+    /// True if the sweep compares *deliveries*, the first arrivals of a value at each node: their
+    /// latency, and their cost in duplicates and bytes. Otherwise latency is the time until all
+    /// nodes have a value.
     private let isAboutDeliveries: Bool
 
     /// Creates the columns for `rows`, which are some or all of the combinations in `report`.
@@ -111,7 +112,8 @@ struct SweepColumns {
             columns.append(percentColumn("reached,", .reachedShare).optional(if: !isReachWanted))
         }
 
-        // A restarted node has forgotten its values, so the reach in the end says little.
+        // The reached share counts the nodes that hold a value in the end, and the delivered share
+        // those that ever got it. The second is higher if restarted nodes have forgotten values.
         let hasForgottenValues = rows.contains { row in
             let delivered = row.plainMean(of: .deliveredShare) ?? 0
             let reached = row.plainMean(of: .reachedShare) ?? 1
@@ -137,6 +139,7 @@ struct SweepColumns {
         var leadingAxes = [axes.y, axes.x]
         if !report.hasClients { leadingAxes.removeAll { standardColumn(for: $0) != nil } }
 
+        // An axis moves its standard column to the front, or gets a new one. It is never left out.
         var leading: [SweepColumn] = []
         for axis in leadingAxes where !isAmongOptionColumns(axis.metric) {
             var column = standardColumn(for: axis) ?? quantityColumn(axis)
@@ -176,8 +179,11 @@ struct SweepColumns {
 
     /// The columns for the time until all nodes have a value.
     private var latencyColumns: [SweepColumn] {
+        // For runs until convergence, the column of the rounds replaces the latency.
         if report.isMeasuredInRounds { return [] }
-        if report.isChallenge {
+
+        let doChallengeLimitsApply = report.isChallenge
+        if doChallengeLimitsApply {
             return [
                 meanColumn("stable", "p50, ms", .stableLatency(0.5)),
                 meanColumn("stable", "max, ms", .stableLatency(1)),
@@ -191,8 +197,7 @@ struct SweepColumns {
         ]
     }
 
-    /// The columns for the time until a single node has a value, and for its cost. All are
-    /// optional.
+    /// The columns for the latency and the cost of deliveries. All are optional.
     private var deliveryColumns: [SweepColumn] {
         var columns = [
             meanColumn("delivery", "mean, ms", .meanDeliveryLatency),

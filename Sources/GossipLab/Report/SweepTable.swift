@@ -13,7 +13,8 @@ import Text
 ///     means over seeds, with 95 % confidence intervals
 ///
 /// This type chooses the rows, lays them out, and writes the notes; `SweepColumns` fills the cells.
-/// Rows that differ only in the numeric option along which the chart draws lines form a *series*.
+/// A *series* is the rows that are one line in the sweep's chart. They differ only in one numeric
+/// option: `--topology grid,heap --batch-interval 0ms..500ms/50ms` has a series for each topology.
 ///
 /// The front is judged on the two axes of the chart. The standard axes are the latency and the
 /// messages per operation. *Chosen axes* replace them: the user gives them, as in `--y-axis bytes`,
@@ -41,11 +42,15 @@ struct SweepTable {
         self.evaluation = evaluation
         self.isUTF8 = isUTF8
 
-        // The standard axes have no front across cluster sizes, where the smallest always wins, nor
-        // for runs that spread a single value until it converges, which have no trade-off.
-        let hasChosenAxes = report.chosenAxes != nil
-        let hasFront = hasChosenAxes || (!names.isNodeCountSweep && !report.endsAtConvergence)
-        front = hasFront ? Set(report.paretoFronts(names).joined()) : []
+        let mayHaveFront = report.chosenAxes != nil || Self.hasStandardFront(report, names)
+        front = mayHaveFront ? Set(report.paretoFronts(names).joined()) : []
+    }
+
+    /// Returns true if the sweep is judged by a front on the standard axes. There is none across
+    /// cluster sizes, where the smallest always wins, nor for runs that spread a single value until
+    /// it converges, which have no trade-off.
+    private static func hasStandardFront(_ report: SweepReport, _ names: CombinationNames) -> Bool {
+        report.chosenAxes == nil && !names.isNodeCountSweep && !report.endsAtConvergence
     }
 
     /// Returns the table and its notes. The table's lines have at most `width` characters, unless
@@ -149,19 +154,19 @@ struct SweepTable {
             return "* the Pareto front, \(front.count) of \(total): \(frontDefinition)"
         }
 
-        let isFrontExpected =
-            report.chosenAxes == nil && !names.isNodeCountSweep && !report.endsAtConvergence
+        let note = "the first \(Self.maxRows) of \(total)"
         let isNoneValid = !report.combinations.contains(where: \.isValid)
-        let reason =
-            isFrontExpected && isNoneValid
-            ? ": none is valid in all runs, so there is no front" : ""
-        return "the first \(Self.maxRows) of \(total)\(reason)"
+        if Self.hasStandardFront(report, names) && isNoneValid {
+            return "\(note): none is valid in all runs, so there is no front"
+        }
+        return note
     }
 
     private var frontDefinition: String {
         guard report.chosenAxes != nil else { return "nothing else is both cheaper and faster" }
 
-        // On chosen axes, a row competes only with those under the same conditions.
+        // On chosen axes, a row competes only with those under the same *conditions*: the options
+        // that make the task harder or easier, such as the value size.
         let conditions = names.conditionOptions.joined(separator: ", ")
         if conditions.isEmpty { return "nothing else is lower on both axes" }
         return "nothing with this \(conditions) is lower on both axes"

@@ -35,15 +35,19 @@ struct RunRequest {
         _ sessionOptions: SessionOptions, _ options: ScenarioOptions, isExact: Bool = false,
         isJob: Bool = false
     ) throws {
-        // A bare word stands for an option, as `heap` does for `--topology heap`.
+        // A bare word stands for an option, as `heap` does for `--topology heap`. Such words are
+        // parsed with the session's options, and must join those of the scenario.
         var sessionOptions = sessionOptions
         let options = try sessionOptions.moveBareWords(to: options)
         let session = try sessionOptions.session(with: options, checksMessages: !isJob)
 
         if let session {
             let isStored = session.digest != nil
-            scenario =
-                try isExact && isStored ? session.replayScenario() : session.scriptedScenario()
+            if isExact && isStored {
+                scenario = try session.replayScenario()
+            } else {
+                scenario = try session.scriptedScenario()
+            }
         } else {
             scenario = try options.scenario()
         }
@@ -73,8 +77,11 @@ struct RunRequest {
         Scenario.warnAboutSettingsAndCost(of: [scenario])
     }
 
-    /// Prints the warnings about a finished run: commands without an effect, and a protocol file
-    /// that led to another `digest` in the version that saved it.
+    /// Prints the warnings about a finished run:
+    ///
+    /// - Some commands had no effect.
+    /// - Its `digest` is not the stored one, and the version that saved the session may have run
+    ///   the protocol differently.
     func printResultWarnings(_ result: ScriptResult?, digest: UInt64?) {
         guard !ProgressLine.isInterrupted else { return }
         Scenario.warnAboutUnusedCommands(listedIn: result?.unusedCommands ?? [])
@@ -83,12 +90,13 @@ struct RunRequest {
         Scenario.printWarnings([mismatch].compactMap(\.self))
     }
 
-    /// Compares the `digest` of the finished run with that of its stored session. Returns nil if
-    /// they agree or cannot be compared.
+    /// Returns the run to make instead, if the replay of a stored session was not exact. The
+    /// `digest` of the replay is compared with the stored one:
     ///
-    /// If they differ, and the version that saved the session may have run it differently, returns
-    /// a request for the same commands at the same times. Any other difference throws a
-    /// `ValidationError`.
+    /// - They agree, or cannot be compared: returns nil.
+    /// - They differ, and the version that saved the session may have run it differently: returns a
+    ///   request for the closest replay, with the same commands at the same times.
+    /// - They differ for no known reason: throws a `ValidationError`.
     func fallbackRequest(afterDigest digest: UInt64) throws -> RunRequest? {
         guard let session, let sessionOptions else { return nil }
         guard let fallback = try sessionOptions.fallbackSession(for: session, replayDigest: digest)

@@ -16,8 +16,8 @@ extension TestCommand {
     /// A run that was added, with its title, such as `partitions`.
     typealias AddedRun = (title: String, outcome: TestPool.Outcome)
 
-    /// Returns the result of the whole test that began with `initial`, and writes its pending
-    /// report.
+    /// Adds the required runs if `initial`, the result of the runs that the user asked for, is
+    /// valid. Returns the result of the whole test, and writes the report if it is JSON.
     func finishMustPassTest(_ initial: TestResult) throws -> TestResult {
         var addedRuns: [AddedRun] = []
         var whole = initial
@@ -26,8 +26,8 @@ extension TestCommand {
         // Only a JSON report waits for the final verdict. A text report has been written already.
         guard let report = initial.pendingReport else { return whole }
         let finalReport = report.appendingMember("must-pass", whole.json(addedRuns: addedRuns))
-        let unusedText = ""
-        try format.write(unusedText, finalReport)
+        let noTextReport = ""
+        try format.write(noTextReport, finalReport)
 
         // Only a test without failures gets the hint that its challenge left partitions untested.
         let results = whole.exitStatus == 0 ? initial.outcomes.compactMap(\.challengeResult) : []
@@ -45,12 +45,13 @@ extension TestCommand {
     private func addRequiredRuns(
         to initial: TestResult, _ addedRuns: inout [AddedRun]
     ) throws -> TestResult {
+        // The result that counts for the challenge's limits.
         var judged = initial
         if initial.challengeGaps == [.faults], let seed = initial.outcomes.first?.seed {
             var plan = try plan.withoutFaults
             plan.scenario.seed = seed
-            judged = try addRun(plan, titled: "no faults", to: &addedRuns) {
-                $0.challengeResult?.overallVerdict.text ?? "valid"
+            judged = try addRun(plan, titled: "no faults", to: &addedRuns) { outcome in
+                outcome.challengeResult?.overallVerdict.text ?? "valid"
             }
             if judged.exitStatus != 0 { return judged }
         }
@@ -61,6 +62,7 @@ extension TestCommand {
                     "Error: no partition separates nodes: raise '--time-limit'.")
                 return TestResult(exitStatus: Self.unknownStatus)
             }
+            // A valid run completes the challenge, unless the limits could not be judged.
             let added = try addRun(plan, titled: "partitions", to: &addedRuns) { _ in
                 judged.challengeGaps.isEmpty ? "passed" : "valid"
             }
@@ -142,15 +144,17 @@ extension TestCommand.TestResult {
             ("store", .string(outcome.path)),
         ]
 
-        // A run with partitions need only be valid: no limit is meant for it.
-        let isJudged = outcome.faultFamilies.isEmpty
-        // An outcome that has passed has no `failureKind`, so it adds no reason as a failure.
-        let result = Self(
-            exitStatus: outcome.exitStatus, failures: [outcome], outcomes: isJudged ? [outcome] : []
-        )
+        // The verdict is that of a test with only this run. A run with partitions need only be
+        // valid: no limit is meant for it.
+        var result = Self(exitStatus: outcome.exitStatus)
+        if outcome.failure != nil { result.failures = [outcome] }
+        let doLimitsApply = outcome.faultFamilies.isEmpty
+        if doLimitsApply { result.outcomes = [outcome] }
+
         return JSONValue(members: identity + result.verdictMembers)
     }
 
+    /// The members `verdict`, `reasons` and `exit-status`.
     private var verdictMembers: [(String, JSONValue)] {
         let isValidButNotJudged = exitStatus == 0 && !challengeGaps.isEmpty
         let finalStatus = isValidButNotJudged ? TestCommand.unknownStatus : exitStatus
