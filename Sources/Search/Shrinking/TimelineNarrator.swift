@@ -110,7 +110,7 @@ struct TimelineNarrator: Sendable {
     private func phrase(for operation: ClientOperation, body: RunTimeline.Body?) -> String? {
         let node = name(of: operation.node)
         if let value {
-            guard case .broadcast(value) = operation.action else { return nil }
+            guard operation.action == .broadcast(value) else { return nil }
             return "a client gives \(value) to \(node)"
         }
 

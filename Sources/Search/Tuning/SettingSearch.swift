@@ -79,7 +79,8 @@ package struct SettingSearch: Sendable {
     /// Runs the search, using and extending the cache `runs`. The first rule that applies decides:
     ///
     /// 1. The current settings are to be kept, and they meet the goals: they are the answer.
-    /// 2. The cluster stays partitioned, and may get a rejoin interval: search with that interval.
+    /// 2. The cluster stays partitioned, and may get a *rejoin interval*, at which nodes try to
+    ///    reach those that they consider dead: search with that interval.
     /// 3. Otherwise, search the space as it is.
     package func advice(with runs: RunCache) throws -> Advice {
         let baseline =
@@ -124,8 +125,8 @@ package struct SettingSearch: Sendable {
             trials = winner.trials
             runnersUp = ranking.filter { $0.others != winner.others }
         } else {
-            // No finalist meets the goals, so show the candidate that came closest. Without any
-            // candidate, there was nothing to search.
+            // No finalist meets the goals, so show the candidate that came closest: that with the
+            // lowest ratio of its worst metric to the limit. Without any, nothing was searched.
             let closest = candidates.min { $0.closestLimitRatio < $1.closestLimitRatio }
             guard let closest else { throw CancellationError() }
             trials = try neighborTrials(
@@ -252,16 +253,21 @@ package struct SettingSearch: Sendable {
     /// The current settings other than the period.
     private var currentOthers: ArraySlice<SearchSpace.SettingChoice> { current.dropFirst() }
 
-    /// Returns 0 if only the period differs from the current settings, and otherwise 1.
-    ///
-    /// For failure detection, it returns the difference between the suspicion multipliers instead,
-    /// because a short suspicion time-out is as cheap as a long one, but kills paused nodes.
+    /// Returns the size of the change from the current settings, not counting the period. It breaks
+    /// ties between finalists. Except for failure detection, every change counts as 1.
     private func distanceFromCurrent(_ finalist: Finalist) -> Int {
-        let changes = zip(finalist.others, currentOthers).filter { new, old in new != old }
-        guard runner.isAboutFailureDetection else { return changes.isEmpty ? 0 : 1 }
+        if runner.isAboutFailureDetection { return changeInSuspicionMultiplier(finalist) }
 
+        let hasChanges = zip(finalist.others, currentOthers).contains { new, old in new != old }
+        return hasChanges ? 1 : 0
+    }
+
+    /// Returns the change in `suspicion-mult`, the only setting of failure detection besides the
+    /// period: 2 for a change from 4 to 6. Its size matters, because a short suspicion time-out is
+    /// as cheap as a long one, but kills paused nodes.
+    private func changeInSuspicionMultiplier(_ finalist: Finalist) -> Int {
         var distance = 0
-        for (new, old) in changes {
+        for (new, old) in zip(finalist.others, currentOthers) where new != old {
             // The fallbacks make a change between two values that are not numbers count as 1.
             let newNumber = Int(new.text) ?? 0
             let oldNumber = Int(old.text) ?? 1
@@ -322,7 +328,8 @@ package struct SettingSearch: Sendable {
     /// goals, or with the shortest interval if they never do.
     private func adviceWithRejoinInterval(with runs: RunCache) throws -> Advice {
         var search = self
-        for interval in SearchSpace.rejoinAxis.values {
+        let longestFirst = SearchSpace.rejoinAxis.values
+        for interval in longestFirst {
             search.space = space.rejoining(every: interval)
             search.current = current + [SearchSpace.rejoinAxis.at(interval)]
             let trial = try runner.trialUntilDecided(of: search.current, with: runs)
