@@ -10,7 +10,8 @@ extension Adjacency {
         fileprivate let components: Components
 
         /// Returns true if the anti-dependency `edge` lies on a cycle without adjacent
-        /// anti-dependencies.
+        /// anti-dependencies. The edge leads from a plain to a restricted vertex, so a path leads
+        /// back exactly if these two are in one component.
         func hasCycleThrough(_ edge: Edge) -> Bool {
             components.component(of: Adjacency.plainVertex(of: edge.source))
                 == components.component(of: Adjacency.restrictedVertex(of: edge.target))
@@ -22,7 +23,11 @@ extension Adjacency {
     ///
     /// They are the components of a graph with two vertices per node. The *restricted* vertex is
     /// reached by an anti-dependency and cannot be left by another. The *plain* vertex is reached
-    /// by any other edge.
+    /// by any other edge. An edge from A to B becomes:
+    ///
+    ///     readWrite       A plain      ──▶ B restricted
+    ///     other kinds     A plain      ──▶ B plain
+    ///                     A restricted ──▶ B plain
     func nonadjacentComponents(_ orderingKinds: Kinds) -> NonadjacentComponents {
         let kinds = Kinds.data.union(orderingKinds)
 
@@ -41,7 +46,8 @@ extension Adjacency {
             case .readWrite:
                 add(from: plainSource, to: restrictedTarget)
             case .continuation:
-                // It is part of the preceding edge, so it neither imposes nor lifts a restriction.
+                // This is the rest of an edge that passes through an auxiliary node, which joins
+                // groups of transactions. So it neither imposes nor lifts a restriction.
                 add(from: plainSource, to: plainTarget)
                 add(from: restrictedSource, to: restrictedTarget)
             default:
@@ -58,12 +64,13 @@ extension Adjacency {
     private static func restrictedVertex(of node: Int32) -> Int32 { 2 * node + 1 }
 
     /// Returns the anti-dependencies whose source is reachable from their target along edges of
-    /// `kinds`. `order` has the strongly connected components of those edges.
+    /// `kinds`. `order` has the strongly connected components of those edges, numbered in reverse
+    /// topological order.
     func antiDependenciesOnCycles(among antiDependencies: [Edge], kinds: Kinds, order: Components)
         -> [Edge]
     {
-        // Edges lead to lower component numbers, so a path back needs a target whose number is at
-        // least the source's.
+        // Along a path, component numbers never rise. So a path back needs a target whose number is
+        // at least the source's.
         let candidates =
             antiDependencies
             .filter { order.component(of: $0.source) <= order.component(of: $0.target) }
@@ -90,6 +97,7 @@ private struct Reachability {
 
     private let graph: Adjacency
     private let kinds: Adjacency.Kinds
+    /// The strongly connected components, whose numbers give the order.
     private let order: Adjacency.Components
     /// All nodes, by descending component number.
     private let sortedNodes: [Int32]

@@ -25,6 +25,7 @@ package struct KafkaChecker: HistoryChecker {
         if let obstacle = history.emptyKeyObstacle { return .unknown(because: obstacle, anomalies) }
 
         var forbiddenNames = anomalies.filter(\.isForbidden).flatMap(\.maelstromNames)
+        // A history in which no send or poll is known to follow another is invalid, too.
         if analysis.hasEmptyTransactionGraph { forbiddenNames.append("empty-transaction-graph") }
         let results = Self.results(of: anomalies, forbiddenNames: forbiddenNames)
 

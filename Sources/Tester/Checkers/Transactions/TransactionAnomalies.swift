@@ -49,7 +49,7 @@ struct TransactionAnomalies {
         obstacle = log.obstacle
     }
 
-    /// The anomalies that need no cycle detection, the most informative first.
+    /// The anomalies that need no cycle detection, in the order of `adviceByType`, with advice.
     var ranked: [Anomaly] { found.ranked(by: Self.adviceByType) }
 
     /// Adds an instance of an anomaly, with the transactions' accesses to `key` as its evidence.

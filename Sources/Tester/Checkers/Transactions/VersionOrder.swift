@@ -22,9 +22,15 @@ struct VersionOrder {
     }
 
     /// A transaction's accesses to one key, reduced to the versions at its start and at its end.
+    ///
+    ///     steps                first  last  isFirstRead
+    ///     read 1               1      1     true
+    ///     read 1, write 2      1      2     true
+    ///     write 2, write 3     3      3     false
+    ///     read nil, write 2    2      2     false
     private struct Use {
         let key: Int32
-        /// The first version that was read, or else the last one written.
+        /// The version that the first access read, or else the last one written.
         var first: Int32
         /// The last version that was written, or else the first one read.
         var last: Int32
@@ -64,6 +70,7 @@ struct VersionOrder {
                     Use(key: step.key, first: version, last: version, isFirstRead: step.isRead))
                 continue
             }
+            // After the first access to a key, only writes matter.
             guard !step.isRead else { continue }
 
             uses[index].last = version
@@ -129,8 +136,8 @@ struct VersionOrder {
         /// The index in the history of the latest invocation among the completed uses.
         private var latestBegin = -1
 
-        /// Adds a completed use. It replaces the members that had ended before it began, and the
-        /// member with the same version.
+        /// Adds a completed use. It replaces the member with the same version, and the members that
+        /// had ended before it, or any other completed use, began.
         mutating func add(_ finalVersion: FinalVersion, begin: Int, end: Int) {
             latestBegin = max(latestBegin, begin)
             members.removeAll { [latestBegin] member in

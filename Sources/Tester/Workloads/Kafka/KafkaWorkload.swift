@@ -16,6 +16,7 @@ package struct KafkaWorkload: MaelstromWorkload {
         "send": [("offset", .integer)], "poll": [("msgs", .messages)], "commit_offsets": [],
         "list_committed_offsets": [("offsets", .offsets)],
     ]
+    /// The operations that a history may have. Our own clients make only some of them.
     package let operationNames: Set = [
         "send", "poll", "txn", "assign", "subscribe", "crash", "debug-topic-partitions",
     ]
@@ -32,6 +33,7 @@ package struct KafkaWorkload: MaelstromWorkload {
         switch request["type"] {
         case "send": [["send", request["key"] ?? .null, request["msg"] ?? .null]]
         case "poll": [["poll"]]
+        // `assign` names the keys that its client will poll. `crash` has no value.
         default: request["keys"] ?? .null
         }
     }
@@ -50,6 +52,7 @@ package struct KafkaWorkload: MaelstromWorkload {
 
     package func makeChecker(_ options: WorkloadOptions) -> any HistoryChecker { KafkaChecker() }
 
+    /// Returns the messages that the dashboard shows for the result of a `send` or a `poll`.
     package func keyedAnswer(_ value: JSONValue, to function: String) -> KeyedAnswer? {
         guard let step = value.arrayOrEmpty.first?.arrayOrEmpty, step.first == .string(function)
         else { return nil }
@@ -72,7 +75,8 @@ package struct KafkaWorkload: MaelstromWorkload {
         return .messages(polled)
     }
 
-    /// Returns the message in an `[offset, message]` pair; nil unless both are integers.
+    /// Returns the message in an `[offset, message]` pair; nil unless both are integers. `isNew` is
+    /// true if a `send` has just got this offset, and false if the message was polled.
     private static func sighting(_ pair: JSONValue, key: Int, isNew: Bool) -> LogSighting? {
         let pair = pair.arrayOrEmpty
         guard pair.count == 2, let offset = pair[0].integer, let message = pair[1].integer else {
