@@ -24,7 +24,8 @@ struct CostAdvisor {
     let traffic: TrafficCounts
     let plan: TestPlan
     let limits: ChallengeLimits
-    /// The latencies that the challenge judges.
+    /// The latencies that the challenge judges: for each value, the time until the last read that
+    /// misses it.
     let stableLatencies: LatencyHistogram
     /// True if the machine, and not the program, may have made values wait at nodes.
     let isMachineBusy: Bool

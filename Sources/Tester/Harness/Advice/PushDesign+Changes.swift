@@ -80,10 +80,11 @@ extension PushDesign {
     {
         var steps: [Recommendation.Step] = []
         if changes.contains(.star) {
+            // The step for the star restates the habits that the nodes already have.
+            let skipsSender = !echoesToSender
             let keepsBatches = interval > .zero && !changes.contains(.batches)
             steps.append(
-                .star(
-                    hub: advisor.hubName, skipsSender: !echoesToSender, keepsBatches: keepsBatches))
+                .star(hub: advisor.hubName, skipsSender: skipsSender, keepsBatches: keepsBatches))
         }
         if changes.contains(.skipSender) { steps.append(.skipSender) }
         if changes.contains(.batches) {
@@ -112,17 +113,18 @@ extension PushDesign {
         let keepsOwnAntiEntropy = hasAntiEntropy && !changes.contains(.antiEntropy)
         guard keepsOwnAntiEntropy else { return true }
 
-        // Anti-entropy with random peers stays as it is, unless a star takes those peers away.
         guard let antiEntropyInterval else {
+            // The whole sets do not go regularly to the neighbours, but to random peers, say. That
+            // suffices if it goes on after the last new value, unless a star takes the peers away.
             return hasLastingAntiEntropy && !changes.contains(.star)
         }
 
         // Repaired values may not be forwarded, and then need a round for each hop.
         let repairTime =
             paths(after: changes).maxHops * (antiEntropyInterval + advisor.hopLatency).inSeconds
-        let recoveryPeriod = Scenario().recovery.inSeconds
+        let defaultRecoveryPeriod = Scenario().recovery.inSeconds
         let usableShare = 0.8
-        return repairTime < usableShare * recoveryPeriod
+        return repairTime < usableShare * defaultRecoveryPeriod
     }
 
     // MARK: Predictability
@@ -141,8 +143,10 @@ extension PushDesign {
         return changes.contains(.acknowledge) && keepsEmptyBatches(after: changes)
     }
 
-    /// Returns true if a star would keep the present, short batch interval. Maelstrom's inboxes
-    /// release requests in bunches, so such an interval may need only half of the expected batches.
+    /// Returns true if a star would keep the present, short batch interval.
+    ///
+    /// `batchCount` assumes that values come at random times. But Maelstrom queues the messages to
+    /// a node and releases them in bunches, so a short interval may need only half as many batches.
     private func movesRapidBatchesToStar(_ changes: Set<Change>) -> Bool {
         let hasShortInterval = batchInterval > .zero && batchInterval < advisor.hopLatency * 3 / 4
         let keepsIntervalInStar = changes.contains(.star) && !changes.contains(.batches)

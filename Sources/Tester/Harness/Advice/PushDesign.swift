@@ -45,7 +45,7 @@ struct PushDesign {
         links = audit.links.values.filter { $0.firstPushCount > 0 }
         guard !links.isEmpty else { return nil }
 
-        // A push with its acknowledgement makes 2 messages.
+        // A push makes 2 messages if it is acknowledged, so over 90 % of the pushes must be.
         hasAcknowledgements = audit.messagesPerExchange(of: .pushing) > 1.9
 
         let emptyBatchCount = audit.directMessageCount(of: .sendingEmptyBatches)
@@ -82,7 +82,8 @@ struct PushDesign {
         let totalLoad = Double(loads.reduce(0, +))
         guard interval > .zero else { return totalLoad }
 
-        // Clients take turns, so a node's own values share a batch less often than random ones.
+        // Clients take turns, so a node's own values share a batch less often than random ones. The
+        // audit counts their batches from the actual times of the requests.
         if areOwnValues { return totalLoad * audit.batchesPerOwnValue(every: interval) }
 
         // The values of several origins come at random times. Timers are not aligned with the
@@ -125,15 +126,20 @@ struct PushDesign {
         return .milliseconds(Int64(milliseconds))
     }
 
+    /// The kind of retries that explains how often a value was pushed over the same link.
     private var inferredRetries: Retries {
         let copiesPerValue = total(\.pushedCopyCount) / total(\.pushedValues.count)
         guard copiesPerValue > 1.05 else { return .noneObserved }
 
-        // If each batch repeats the unacknowledged values, batches often mix old and new values,
-        // and a value is repeated only for a round trip.
+        // If each batch repeats the unacknowledged values, batches often mix old and new values.
         let oftenMixesValues = total(\.mixedPushCount) * 5 > total(\.firstPushCount)
-        let ticksUntilReply = 2 * advisor.hopLatency.inSeconds / batchInterval.inSeconds + 1
-        let stopsAfterReply = copiesPerValue < 1.2 * ticksUntilReply
+
+        // A value is then in its first batch, and in those that leave before the reply is back:
+        // 1 + 4 batches with a round trip of 200 ms and a batch every 50 ms. Allow 20 % more.
+        let roundTripSeconds = 2 * advisor.hopLatency.inSeconds
+        let expectedCopies = roundTripSeconds / batchInterval.inSeconds + 1
+        let stopsAfterReply = copiesPerValue < 1.2 * expectedCopies
+
         return oftenMixesValues && stopsAfterReply ? .inEachBatch(copiesPerValue) : .needless
     }
 

@@ -10,8 +10,9 @@ import Workloads
 /// the fields that `ValueFlow` has inferred, such as `gossip.seen`; a `FieldDecoder` then rewrites
 /// the events with the values in those fields.
 ///
-/// A value is *hidden* if a node shows it although no client or message seemed to give it to that
-/// node, for example because messages carry it under an unknown key.
+/// A real node cannot be inspected, but it *shows* that it has a value by sending it, or by listing
+/// it in a reply. A value is *hidden* if a node shows it although no client or message seemed to
+/// give it to that node, for example because messages carry it under an unknown key.
 package struct MessageReader: Sendable {
     /// A notification. If it is about the delivery of a message, it comes with the outcome.
     package typealias Reading = (news: ProcessRun.Notification, outcome: MessageOutcome?)
@@ -66,6 +67,7 @@ package struct MessageReader: Sendable {
     private mutating func record(_ news: ProcessRun.Notification) -> MessageOutcome? {
         switch news {
         case .forwarded(let request):
+            // A node has passed a client's request on, which gives its value to the receiver.
             if let value = request.body.addedValue,
                 let nodeIndex = nodeNames.firstIndex(of: request.receiver)
             {
@@ -73,13 +75,14 @@ package struct MessageReader: Sendable {
             }
             return nil
         case .event(let entry, let text, _):
-            return areValuesOpaque ? nil : record(entry, text: text)
+            return areValuesOpaque ? nil : recordEvent(entry, text: text)
         default:
             return nil
         }
     }
 
-    private mutating func record(_ entry: TimedEvent, text: [UInt8]?) -> MessageOutcome? {
+    /// Records an event, with the JSON `text` of its message. Returns the outcome of a delivery.
+    private mutating func recordEvent(_ entry: TimedEvent, text: [UInt8]?) -> MessageOutcome? {
         switch entry.event {
         // Messages between nodes.
         case .sent(let message):
@@ -101,9 +104,10 @@ package struct MessageReader: Sendable {
                 _ = givenValues[operation.node.index].insert(value)
             }
         case .learned(let node, let value, from: .some):
+            // A message has brought the value.
             _ = givenValues[node.index].insert(value)
         case .learned(let node, let value, from: nil):
-            // No message brought the value, so it is hidden unless the node was given it earlier.
+            // The value has no sender: it is from a client, or the node has just shown it.
             if !givenValues[node.index].contains(value) { _ = hiddenValues.insert(value) }
             audit.recordLocalValue(value, to: node, at: entry.instant)
         case .nodes(let nodes, .killed):

@@ -96,6 +96,7 @@ extension Diagnosis {
                 continue
             }
 
+            // The report puts the blamed node before the finding: `n0` + `and n1 both change …`.
             return second.call.mistake(
                 .divergentReplicas, of: first.node,
                 "and \(second.node) both change key \(first.key), each on its own: no write waits "
@@ -174,7 +175,7 @@ extension Diagnosis {
     ///
     /// If `write 3`, `write 4` and a read of 3 follow each other, the read has missed `write 4`.
     private func change(missedBy read: KeyOperation) -> KeyOperation? {
-        // The search may also return changes that began later.
+        // `changes(of:before:)` may include some that began shortly after the position.
         let past = keyOperations.changes(of: read.key, before: read.end)
             .filter { $0.start < read.end }
         if isListAppendWorkload {

@@ -65,7 +65,7 @@ extension Diagnosis {
         return last.sentAt - firstArrived.time > .seconds(1) + roundTrip
     }
 
-    /// Describes the `retransmission`; nil if there is none.
+    /// Describes `retransmission`, the cached result of `findRetransmission`; nil if there is none.
     ///
     ///     the nodes still sent 240 messages in the last second; n0 has repeated one to n1 30
     ///     times, about every 100 ms: 30 arrived, and 30 got a reply, after about 2 ms

@@ -5,9 +5,10 @@ import Workloads
 /// A second run in real time, after a failure for which virtual time or the machine may be to
 /// blame.
 ///
-/// For virtual time, the tester *traces* the nodes with ptrace, which denies them a few operations.
-/// A node must not fail because of the tester, so the second run has no tracing. See "Reruns
-/// without tracing" in `docs/development/tester.md`.
+/// *Virtual time* skips the periods in which all nodes sleep. For that, the tester *traces* the
+/// nodes with ptrace, which denies them a few operations. A node must not fail because of the
+/// tester, so the second run has no tracing. See "Reruns without tracing" in
+/// `docs/development/tester.md`.
 package struct Rerun: Sendable {
     /// The suspected cause of the first run's result.
     package enum Cause: Sendable {
@@ -53,11 +54,11 @@ extension TestPlan {
 
 /// Decides whether a finished run is repeated.
 extension TestRun {
-    /// The time that a node may wait for a CPU before load may explain a failure.
+    /// The longest wait of a node for a CPU that is no excuse for a failure.
     ///
-    /// Time-outs are seldom shorter than 0.1 s. Under stress, when the tester disturbs the schedule
-    /// on purpose, nodes must tolerate stalls of 0.2 s anyway, and a real-time rerun would have
-    /// none.
+    /// It is 0.1 s, because time-outs are seldom shorter. It is longer under *stress*, when the
+    /// tester stalls nodes for 0.2 s on purpose: they must tolerate that, and a rerun in real time
+    /// would have no such stalls.
     private var toleratedCPUWait: TimeSpan { .milliseconds(record.plan.isStressed ? 500 : 100) }
 
     /// The rerun that replaces this finished run; nil if the result stands.
@@ -95,7 +96,8 @@ extension TestRun {
         let isPacedByUser = plan.isPaced
 
         // 1. A user who paces the run on the dashboard may have caused a wrong result on purpose.
-        let mayBeIntended = isPacedByUser && record.isJudged
+        let hasVerdict = record.isJudged
+        let mayBeIntended = isPacedByUser && hasVerdict
         if let refusal = processRun.machine.tracingRefusal, !mayBeIntended {
             return Rerun(plan: plan.untraced(because: refusal), cause: .tracingRefusal)
         }
@@ -122,8 +124,9 @@ extension TestRun {
         !processRun.monitor.exitsByNode.isEmpty && processRun.machine.tracingRefusal != nil
     }
 
-    /// True if the run may have failed only because virtual time gave the nodes no slack on a busy
-    /// machine. Load never explains a crash, a malformed message or a deadlock.
+    /// True if the run may have failed only because the machine was busy: a node waited long for a
+    /// CPU while idle time was skipped, or the nodes had a backlog. Load never explains a crash, a
+    /// malformed message or a deadlock.
     private var mayBeDueToLoad: Bool {
         guard record.isJudged else { return false }
 

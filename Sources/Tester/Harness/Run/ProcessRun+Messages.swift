@@ -8,7 +8,8 @@ import Workloads
 /// delivers the clients' requests, and the faults of nodes.
 ///
 /// A receiver is a node or a *service*, such as the key-value store `lin-kv`, which the tester
-/// itself provides. The IDs of services follow those of the nodes.
+/// itself provides. The IDs of services follow those of the nodes. *Values* are the numbers that
+/// clients have broadcast, which the simulation follows from node to node.
 extension ProcessRun {
     /// Returns the position of a service among the services; nil if `id` is that of a node.
     func serviceIndex(of id: NodeID) -> Int? { isNode(id) ? nil : id.index - plan.nodeNames.count }
@@ -46,7 +47,8 @@ extension ProcessRun {
         guard let service = serviceIndex(of: destination) else {
             if isNode(source) {
                 monitor.deliveredCount += 1
-                monitor.usedLinks.insert(source.index * plan.nodeNames.count + destination.index)
+                let linkNumber = source.index * plan.nodeNames.count + destination.index
+                monitor.usedLinks.insert(linkNumber)
             }
             write(text, from: addresses[source.index], to: destination)
             return
@@ -82,8 +84,10 @@ extension ProcessRun {
         }
     }
 
-    /// Begins or ends the bursts of requests, held messages and stalled threads.
+    /// Begins or ends *stress*: bursts of requests, held messages and stalled threads.
     func setStress(_ isOn: Bool) {
+        // Note the idle time that the virtual clock has skipped so far. The rest tells later how
+        // busy the nodes were in the recovery period.
         let wasOn = stressDelays != nil
         let endsAtRecovery = wasOn && simulation?.phase == .recovering
         if endsAtRecovery { skippedUnderStress = machine.skippedTime }
@@ -112,6 +116,9 @@ extension ProcessRun {
 
     /// Advances the simulation to `now`, until nothing more is due. A delivery can make more inputs
     /// due, as when a service replies.
+    ///
+    /// The simulation yields *inputs*, which the real nodes must now get (a message, a request or a
+    /// fault), and *events*, which only report what has happened in it.
     private func deliver(until now: Instant) {
         while let inputs = simulation?.advance(to: now) {
             let events = simulation?.takeTrace() ?? []
@@ -141,7 +148,7 @@ extension ProcessRun {
             trafficLog.recordArrival(number: number, at: now)
             arrive(text, from: source, at: destination)
         case .request(let operation):
-            // The simulation carries forwarded messages as requests too.
+            // A message that a node has forwarded under a client's name travels as a request too.
             if deliverForwarded(operation.number, at: operation.node) { return }
             if let (call, line) = requestsInFlight.removeValue(forKey: operation.number) {
                 sendRequest(call, line)

@@ -228,12 +228,13 @@ extension ProcessRun {
 
     /// The most messages per operation that are not a storm.
     ///
-    /// Flooding needs two messages per link and value, including acknowledgements. Several times as
-    /// many are a storm if the nodes cannot keep up; far more always are.
+    /// Flooding needs two messages per link and value, including acknowledgements. The limit is
+    /// twice that, plus a margin, which is small if the nodes cannot keep up.
     private var maxMessagesPerOperation: Int {
         let hasTimeouts = !monitor.timeoutCounts.isEmpty
         let hasTooMuchInput = monitor.reportedKinds.values.contains { $0.contains(.tooMuchInput) }
-        let margin = (hasTimeouts || hasTooMuchInput) ? 100 : 2_000
+        let areNodesOverloaded = hasTimeouts || hasTooMuchInput
+        let margin = areNodesOverloaded ? 100 : 2_000
         return 4 * monitor.usedLinks.count + margin
     }
 }

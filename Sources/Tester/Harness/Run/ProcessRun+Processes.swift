@@ -60,7 +60,8 @@ extension ProcessRun {
         }
     }
 
-    /// Returns the last lines in the logs of the nodes, and the keys of all those lines.
+    /// Returns the last lines in the logs of the nodes, and their keys. Similar lines, which differ
+    /// only in numbers or in a quoted message, have the same key.
     private func lastLines(ofNodesAt nodeIndices: [Int], excluding quotedText: String)
         -> (excerpts: SharedExcerpts, keys: Set<LineKey>)
     {

@@ -117,7 +117,7 @@ package struct TestPlan: Sendable {
 
     var clientCount: Int { scenario.workload.clientCount ?? nodeNames.count }
 
-    /// Returns the node to which a process of the history sends its requests.
+    /// Returns the node to which a *process*, a client as the history numbers it, sends requests.
     func node(ofProcess process: Int) -> NodeID {
         let client = process % clientCount
         return NodeID(client % nodeNames.count)

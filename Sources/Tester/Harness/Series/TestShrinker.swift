@@ -65,10 +65,11 @@ package struct TestShrinker: Sendable {
     /// Creates a shrinker for `record`; nil if that run is valid and has no defect, or if its
     /// program is unknown. New runs are stored in `store`.
     package init?(_ record: TestRecord, storingIn store: String, isLowPriority: Bool = false) {
-        // A valid run is shrunk if it has a *defect*, such as a deadlock, which must then fail new
-        // runs. Exceeded limits of a challenge are not shrunk: they do not apply to smaller runs.
-        let mustPass = record.exitStatus == 0 && record.defect != nil
-        let failureKind = mustPass ? record.objection?.failure : record.failureKinds.first
+        // A run that Maelstrom calls valid is shrunk if it has a *defect*: a proven mistake. New
+        // runs are then judged as with `--must-pass`, and fail as in `not passed (deadlock)`.
+        // Exceeded limits of a challenge are not shrunk: they do not apply to smaller runs.
+        let isValidWithDefect = record.exitStatus == 0 && record.defect != nil
+        let failureKind = isValidWithDefect ? record.objection?.failure : record.failureKinds.first
         guard let failureKind, !record.plan.command.isEmpty else { return nil }
 
         var plan = record.plan
@@ -77,13 +78,15 @@ package struct TestShrinker: Sendable {
         plan.allowedHypotheses = Set(record.mistakes.map(\.kind))
         plan.usesVirtualTime = !record.isStressedInRealTime
         plan.isLowPriority = isLowPriority
-        // A run may stop at its first anomaly, unless the anomaly shows only in the final reads.
-        plan.failsFast = record.verdict.findings.worstForbiddenAnomaly?.isCertain ?? true
+        // A run may stop at its first anomaly, unless later operations, such as the final reads,
+        // can disprove the anomaly that is sought.
+        let soughtAnomaly = record.verdict.findings.worstForbiddenAnomaly
+        plan.failsFast = soughtAnomaly?.isCertain ?? true
 
         self.plan = plan
         self.failureKind = failureKind
         keepsTimeLimit = record.mayFailForLackOfTime
-        pool = TestPool(storingIn: store, mustPass: mustPass)
+        pool = TestPool(storingIn: store, mustPass: isValidWithDefect)
     }
 
     /// Puts all new runs under stress, even if the recorded run was not.
@@ -94,6 +97,7 @@ package struct TestShrinker: Sendable {
     package func shrink(while shouldContinue: @escaping @Sendable () -> Bool) throws
         -> MinimalRun?
     {
+        // `shouldContinue` also stops runs in progress; the time-out only prevents new attempts.
         let start = ContinuousClock.now
         let isInTime = { ContinuousClock.now - start < Self.timeout && shouldContinue() }
 
@@ -107,6 +111,7 @@ package struct TestShrinker: Sendable {
         // 3. If it no longer fails, try the recorded scenario, provided that correct nodes pass it.
         if !outcomes.contains(where: failsAlike) && shouldContinue() {
             if let reason = plan.reasonWhyCorrectNodesFail {
+                // Unless the search has seen a failure, nothing shows that the program is wrong.
                 if latestFailure == nil { throw Self.unpassableRun(because: reason) }
             } else {
                 outcomes = finalRuns(of: plan.scenario, while: shouldContinue)
@@ -135,7 +140,7 @@ package struct TestShrinker: Sendable {
         else { return nil }
 
         run.hypotheses = plan.allowedHypotheses.map { kinds in Set(kinds.map(\.rawValue)) }
-        run.wasShrunk = run.scenario.isShorter(than: plan.scenario)
+        run.wasShrunk = run.scenario.isReduced(from: plan.scenario)
         run.wasCutShort = wasCutShort
         return run
     }
@@ -174,7 +179,9 @@ package struct TestShrinker: Sendable {
     ) -> Reproduction? {
         let seedCountOfFirstRound = candidates.map(Self.seedCount).min() ?? 1
         let seedCount = round == 0 ? seedCountOfFirstRound : 2 * seedCountOfFirstRound
-        // In virtual time, runs are CPU-bound, so try one candidate at a time.
+
+        // The candidates of a group run concurrently. In real time, all are one group. In virtual
+        // time, runs are CPU-bound, so each candidate is a group of its own.
         let groups = pool.usesVirtualTime(in: plan) ? candidates.map { [$0] } : [candidates]
 
         var confirmationCount = 0
@@ -188,6 +195,7 @@ package struct TestShrinker: Sendable {
                 let failsWithMostSeeds = failures.count * 2 > seedCount
                 if failsWithMostSeeds { return found }
 
+                // It fails with only a few seeds, so see whether the first of them fails reliably.
                 guard confirmationCount < Self.maxConfirmations else { continue }
                 confirmationCount += 1
                 if failsRepeatedly(found.scenario, while: shouldContinue) { return found }
@@ -346,7 +354,7 @@ extension TestShrinker {
 
 extension Scenario {
     /// Returns true if shrinking `other` to this scenario has changed its size or its conditions.
-    fileprivate func isShorter(than other: Scenario) -> Bool {
+    fileprivate func isReduced(from other: Scenario) -> Bool {
         nodeCount < other.nodeCount || workload.rate < other.workload.rate
             || workload.timeLimit != other.workload.timeLimit || faults != other.faults
             || nemesis != other.nemesis || network != other.network
