@@ -6,8 +6,8 @@ extension Array where Element == RunOutcome {
     /// on several threads, has returned false. `scenarios[i]` is the scenario of `self[i]`.
     ///
     /// A run is repeated if its outcome lacks a quantity: a report holds only some metrics.
-    package func adding(
-        _ quantities: [Quantity], of scenarios: [Scenario], while isWanted: @Sendable () -> Bool
+    package func measuring(
+        _ quantities: [Quantity], in scenarios: [Scenario], while isWanted: @Sendable () -> Bool
     ) -> [RunOutcome]? {
         let results = [Int](indices).concurrentMap(chunkSize: 1) { index -> RunOutcome? in
             var outcome = self[index]

@@ -50,7 +50,8 @@ import Testing
         let firstEnd = rest.compactMap(\.completionIndex).min()
         guard let firstEnd else { return true }
         return rest.indices.contains { index in
-            guard rest[index].invocationIndex < firstEnd, let next = rest[index].state(after: state)
+            guard rest[index].invocationIndex < firstEnd,
+                let next = rest[index].resultingValue(from: state)
             else {
                 return false
             }

@@ -39,7 +39,9 @@ import Text
 
         let today = try session(options, "version=\(Release.version) \(commands)")
         #expect(releases(of: today).isEmpty && today.replayWarning == nil)
-        #expect(try old.scriptedScenario().withoutLegacyModels == today.scriptedScenario())
+        #expect(
+            try old.scenarioWithCommandsAsScript().withoutLegacyModels
+                == today.scenarioWithCommandsAsScript())
 
         let named = try session(options, "version=\(release) \(commands)")
         #expect(named.scenario == old.scenario && named.entries == old.entries)

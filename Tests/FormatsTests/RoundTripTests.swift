@@ -67,7 +67,9 @@ import Testing
             try check(Self.session(base + option + ["--do", "engine=4 broadcast n1@0.5 end@1.5"]))
             let line = option.joined(separator: " ").trimmingPrefix("--")
             let commands = "engine=4 broadcast n1@0.5s \(line)@0.8s broadcast n2@1s end@1.5s"
-            if setting.isLive, let changed = try? Self.session(base + ["--do", commands]) {
+            if setting.canChangeWhileRunning,
+                let changed = try? Self.session(base + ["--do", commands])
+            {
                 try check(changed)
             }
         }

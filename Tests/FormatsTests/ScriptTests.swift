@@ -21,14 +21,14 @@ import Testing
         ])
     func reseeding(line: String, options: [String]) throws {
         let line = line + " end@4"
-        let first = try session(line, options).scriptedScenario()
+        let first = try session(line, options).scenarioWithCommandsAsScript()
         #expect(first.script?.lines.joined(separator: " ") == line)
 
         var variants: Set<[LiveCommand]> = []
         for seed in UInt64(1)...8 {
             let single = try session(line, options + ["--seed", "\(seed)"])
             let commands = first.seeded(seed).scriptedCommands.map(\.command)
-            #expect(try single.scriptedScenario() == first.seeded(seed))
+            #expect(try single.scenarioWithCommandsAsScript() == first.seeded(seed))
             #expect(commands == single.entries.map(\.liveCommand))
             variants.insert(commands)
         }
@@ -41,7 +41,7 @@ import Testing
     func spelling(options: [String]) throws {
         let line = "kill random 30% at 1s, restart all@2000ms loss 10%@3 resume n1,n2@3 end@4"
         #expect(
-            try session(line, options).scriptedScenario().script?.lines
+            try session(line, options).scenarioWithCommandsAsScript().script?.lines
                 == ["kill 30%@1", "restart@2", "loss 0.1@3", "resume n1-n2@3", "end@4"])
     }
 

@@ -15,7 +15,7 @@ import Testing
         let chapter = try Example.chapter(fields, text)
         do {
             _ = try ChapterResult(
-                chapter, within: WorkBudget(chapterLimit: Self.limit, allowance: 1))
+                chapter, within: WorkBudget(chapterLimit: Self.limit, otherWorkFactor: 1))
             return nil
         } catch {
             return error.message
@@ -89,7 +89,7 @@ import Testing
 
     @Test func `Each chapter has a budget of its own`() throws {
         let chapter = try Example.chapter("scenario: --node-count 400")
-        let budget = WorkBudget(chapterLimit: 2_000, allowance: 1)
+        let budget = WorkBudget(chapterLimit: 2_000, otherWorkFactor: 1)
         for _ in 0..<20 { _ = try ChapterResult(chapter, within: budget) }
         #expect(budget.spent > 6_000)
     }
@@ -113,7 +113,8 @@ import Testing
         let source = Example.source(fields) + "## Without code\n"
         let error = #expect(throws: InvalidLesson.self) {
             try Lesson(
-                source, name: "mine.md", within: WorkBudget(chapterLimit: Self.limit, allowance: 1))
+                source, name: "mine.md",
+                within: WorkBudget(chapterLimit: Self.limit, otherWorkFactor: 1))
         }
         #expect(
             error?.errors.map { $0.message.prefix(33) } == ["the lesson takes more than 30,000"])
@@ -124,7 +125,8 @@ import Testing
         let puzzle = try #require(try Example.chapter(fields + "solution: unlink n0 n1").puzzle)
         let moves = (1...20).map { "unlink n0 n\($0)" }.joined(separator: ", ")
         let error = #expect(throws: (any Error).self) {
-            try puzzle.attempt(moves, within: WorkBudget(chapterLimit: Self.limit, allowance: 1))
+            try puzzle.attempt(
+                moves, within: WorkBudget(chapterLimit: Self.limit, otherWorkFactor: 1))
         }
         #expect(error.map { "\($0)" } == Self.refusal)
     }

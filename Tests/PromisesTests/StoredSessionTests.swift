@@ -164,7 +164,7 @@ import Testing
 
         let report = Experiment(try session.replayScenario()).run()
         #expect(report.digest == history.run.digest && report.eventCount == count)
-        #expect(Experiment(try session.scriptedScenario()).run().eventCount > count)
+        #expect(Experiment(try session.scenarioWithCommandsAsScript()).run().eventCount > count)
     }
 
     @Test(arguments: [("short", false), ("membership", true), ("switch", true)])

@@ -12,7 +12,7 @@ struct SettingSearchTests {
         given: [SearchSpace.Axis] = []
     ) -> SettingSearch {
         let space = SearchSpace(for: scenario, given: given)
-        let current = space.axes.map { $0.at($0.values[0]) }
+        let current = space.axes.map { $0.withValue($0.values[0]) }
         return SettingSearch(space, current: current, goals: goals, cost: cost, seedCount: 4) {
             settings in
             let chosen = settings.compactMap { try? Setting.parser(of: $0.name)($0.text) }
@@ -58,7 +58,7 @@ struct SettingSearchTests {
         let search = Self.search(Self.flood, [Self.goal], given: given)
         let advice = try search.advice(with: RunCache { _ in true })
         let best = try #require(advice.bestTrial)
-        #expect(best.limitRatio <= 1)
+        #expect(best.worstRatioToGoalLimit <= 1)
         let cheapest = try Self.cheapest(of: search, SearchSpace(for: Self.flood, given: given))
         #expect(best.cost <= cheapest * 1.001)
     }
@@ -67,7 +67,7 @@ struct SettingSearchTests {
         let goal = Goal(Quantity(.timeToAllNodes(1)), .atMost, .number(50))
         let advice = try Self.search(Self.flood, [goal]).advice(with: RunCache { _ in true })
         #expect(advice.bestIndex == nil)
-        #expect(advice.trials.allSatisfy { $0.limitRatio > 1 })
+        #expect(advice.trials.allSatisfy { $0.worstRatioToGoalLimit > 1 })
     }
 
     @Test func `it ends when it is no longer wanted`() {

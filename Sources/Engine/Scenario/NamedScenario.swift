@@ -203,7 +203,7 @@ package struct NamedScenario: Hashable, Sendable {
                 .memberlist(fanout: fanout, multiplier: retransmitMultiplier),
                 batching: .every(gossipInterval, sendsEmpty: false),
                 antiEntropy: AntiEntropy(.pushPull, every: pushPullInterval, fanout: 1))
-            scenario.recovery = scenario.recoveryForExchanges
+            scenario.recovery = scenario.defaultRecovery
             changeDetector(&scenario.membership)
         }
     }
@@ -215,7 +215,7 @@ extension Scenario {
     /// Some protocols, such as memberlist, can miss a node even without faults, and only
     /// anti-entropy brings it the value. They get extra time: the interval between anti-entropy
     /// exchanges, or between a node's attempts to rejoin the cluster, whichever is longer.
-    package var recoveryForExchanges: TimeSpan {
+    package var defaultRecovery: TimeSpan {
         let usual = Scenario().recovery
         guard broadcastProtocol.traits.sending.mayMissNodesWithoutFaults else { return usual }
 

@@ -17,7 +17,7 @@ extension Scenario {
         self.nodeCount = nodeCount
         clusterTopology = topology
         broadcastProtocol = `protocol`
-        recovery = recoveryForExchanges
+        recovery = defaultRecovery
     }
 
     /// Returns the scenario of `--preset name`, such as `frontier-3e`; nil for an unknown name.

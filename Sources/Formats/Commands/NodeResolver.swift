@@ -138,7 +138,7 @@ package struct NodeResolver: Sendable {
     /// Returns the links of a reference such as `n1,n2|eu`. The caller checks that positions are in
     /// the cluster.
     func links(_ links: LinkReference) throws -> LinkGroup {
-        if try share(links.sources) != nil, try share(links.destinations) != nil {
+        if try nodeShare(links.sources) != nil, try nodeShare(links.destinations) != nil {
             throw ValidationError("only one end of the links can be a share, as in '20%|*'")
         }
 
@@ -170,7 +170,7 @@ package struct NodeResolver: Sendable {
 
     /// Returns the share that `references` name, such as `20%`; nil if they name nodes in another
     /// way.
-    func share(_ references: [NodeReference]) throws -> NodeShare? {
+    func nodeShare(_ references: [NodeReference]) throws -> NodeShare? {
         let percentage = references.first { $0.text.hasSuffix("%") && lookUp($0) == nil }
         guard let word = percentage?.text, let percent = Double(word.dropLast()) else { return nil }
 
@@ -201,7 +201,7 @@ package struct NodeResolver: Sendable {
 
     /// Resolves a single share, or a list such as `n1,n3-n5,eu`.
     private func list(_ references: [NodeReference]) throws -> NodeList {
-        if let share = try share(references) {
+        if let share = try nodeShare(references) {
             return NodeList(nodes: share.nodes, hasGroup: false)
         }
 

@@ -12,7 +12,7 @@ extension LegacyModel {
     /// guessed for an unmarked line. The other models are only about sweeps.
     static func modelsForLine(from release: ReleaseNumber, in run: PlannedRun) -> [LegacyModel] {
         all.filter { model in
-            let appliesToLines = model.flag != nil || model.isInferredForLines
+            let appliesToLines = model.flag != nil || model.mayBeAssumedWithoutVersion
             let isInRelease = release <= model.lastRelease
             return appliesToLines && isInRelease && model.affects(run)
         }
@@ -21,8 +21,8 @@ extension LegacyModel {
 
 extension PlannedRun {
     /// The models that may be guessed for an unmarked line of this run, and would change the run.
-    var modelsOfUnmarkedLines: [LegacyModel] {
-        LegacyModel.all.filter { $0.isInferredForLines && $0.affects(self) }
+    var modelsAssumedWithoutVersion: [LegacyModel] {
+        LegacyModel.all.filter { $0.mayBeAssumedWithoutVersion && $0.affects(self) }
     }
 }
 
@@ -78,7 +78,7 @@ extension ReleaseNumber {
 
     /// Returns true if this release could print `word`. Releases after the last row of the
     /// vocabulary count as having every word.
-    func hasInVocabulary(_ word: String) -> Bool {
+    func couldPrint(_ word: String) -> Bool {
         let isAfterLastRow = Self.vocabulary.allSatisfy { $0.release < self }
         if isAfterLastRow { return true }
 

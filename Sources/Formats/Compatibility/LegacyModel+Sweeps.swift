@@ -64,7 +64,7 @@ extension [LegacyModel] {
 
             // 2. Set a flag that the release did not know.
             let hadCorrectedFlaw = release > model.lastRelease
-            let lackedFlag = hadCorrectedFlaw && !release.hasInVocabulary(flagName)
+            let lackedFlag = hadCorrectedFlaw && !release.couldPrint(flagName)
             if lackedFlag && !model.isSelected(in: run) {
                 model.apply(to: &scenario)
                 isDifferent = true
@@ -98,7 +98,9 @@ extension GivenSettings {
         // 2. Add the commands. The seed decides which nodes a percentage in them stands for.
         let commonSeed = models.seedOfCommands(firstSeed: seed)
         run.seed = commonSeed ?? seed
-        if let commands { run = try session(commandText: commands, in: run).scriptedScenario() }
+        if let commands {
+            run = try session(commandText: commands, in: run).scenarioWithCommandsAsScript()
+        }
 
         // 3. Adopt the models that make a difference to this run.
         let planned = PlannedRun(run)

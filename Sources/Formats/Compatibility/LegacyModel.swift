@@ -33,7 +33,7 @@ package struct LegacyModel: Sendable, Equatable {
     var lastImplyingRelease = ReleaseNumber(0, 10)
     /// True if a line that names no release may be taken for an old one with this model. To prevent
     /// that, later releases put a mark such as `version=0.8.0` on the lines that it would affect.
-    var isInferredForLines = false
+    var mayBeAssumedWithoutVersion = false
     /// The settings, besides the flag, that rule the model out if the user gives them.
     var overrulingSettingNames: [String] = []
     /// The mistake of which reports warn, as a clause; nil if the run is as sound as today's.
@@ -51,19 +51,19 @@ package struct LegacyModel: Sendable, Equatable {
             affects: \.hasProbes),
         LegacyModel(
             subject: "memberlist", effect: .flag(.legacyMemberlist, true),
-            lastRelease: ReleaseNumber(0, 6), isInferredForLines: true,
+            lastRelease: ReleaseNumber(0, 6), mayBeAssumedWithoutVersion: true,
             overrulingSettingNames: ["rejoin-interval", "dead-gossip-time"],
             flaw: "values reach nodes that were declared dead", affects: \.hasProbes),
         LegacyModel(
             subject: "failed nodes", effect: .flag(.legacyConvergence, true),
-            lastRelease: ReleaseNumber(0, 7), isInferredForLines: true,
+            lastRelease: ReleaseNumber(0, 7), mayBeAssumedWithoutVersion: true,
             flaw: "the value may start at a node that is down, and such nodes count in the verdict",
             affects: { $0.hasFaults && $0.scenario.endsAtConvergence },
             // Faults that only the scenario's script causes do not make a file imply the model.
             affectsStoredRun: { $0.withoutScript.hasFaults && $0.scenario.endsAtConvergence }),
         LegacyModel(
             subject: "the first value", effect: .firstBroadcastInTheMiddle,
-            lastRelease: ReleaseNumber(0, 7), isInferredForLines: true,
+            lastRelease: ReleaseNumber(0, 7), mayBeAssumedWithoutVersion: true,
             affects: { run in
                 // Today, the first broadcast avoids a middle node that is about to crash.
                 let start = run.scenarioWithoutScript
@@ -76,9 +76,9 @@ package struct LegacyModel: Sendable, Equatable {
             affects: { $0.scenario.protocolFile != nil }),
         LegacyModel(
             subject: "restarts", effect: .flag(.legacyRestarts, true),
-            lastRelease: ReleaseNumber(0, 9), isInferredForLines: true,
+            lastRelease: ReleaseNumber(0, 9), mayBeAssumedWithoutVersion: true,
             flaw: "a restarted node of the hub protocol stays idle until a message arrives",
-            affects: \.announcesRestarts),
+            affects: \.needsRestartAnnouncements),
         LegacyModel(
             subject: "a hub without anti-entropy", effect: .noAntiEntropy,
             lastRelease: ReleaseNumber(0, 10),

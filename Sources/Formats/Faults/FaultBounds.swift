@@ -16,7 +16,7 @@ struct FaultBounds {
     var nodeNames = NodeNames()
     /// True if one end of the links is a percentage, as in `cut 4%|n3`. The seed chooses its nodes,
     /// so it is no mistake if that end is empty, or equal to the other end.
-    var hasShare = false
+    var hasPercentageEnd = false
 
     /// Throws a `ValidationError` with advice if the `change` that `line` makes at once is outside
     /// the limits.
@@ -49,7 +49,7 @@ struct FaultBounds {
 
     private func check(_ scheduled: ScheduledFault) throws {
         var bounds = self
-        bounds.hasShare = scheduled.share != nil
+        bounds.hasPercentageEnd = scheduled.share != nil
         try bounds.check(scheduled.fault)
 
         try checkBeforeLimit(scheduled.start, verb: "begins", advice: "let it begin earlier")
@@ -81,7 +81,7 @@ struct FaultBounds {
             }
         case .cut(let links), .loss(let links, _), .duplication(let links, _), .clog(let links, _):
             try check(links)
-            if links.destinations == .nodes(NodeSet()), !hasShare {
+            if links.destinations == .nodes(NodeSet()), !hasPercentageEnd {
                 throw ValidationError("leaves no node on the other side: name fewer nodes.")
             }
         case .kill(let target), .pause(let target):
@@ -105,7 +105,7 @@ struct FaultBounds {
         guard nodeCount > 1 else {
             throw ValidationError("needs links, and one node has none: raise '--node-count'.")
         }
-        if links.isSelfLoop, !hasShare {
+        if links.isSelfLoop, !hasPercentageEnd {
             throw ValidationError(
                 "names no link between two nodes: write '\(links.sources)|*' for "
                     + "those between \(links.sources) and the others.")

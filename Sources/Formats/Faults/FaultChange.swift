@@ -57,18 +57,18 @@ extension FaultCommand {
 
     /// Returns the percentage among the command's nodes, as in `kill 20%` or `cut n3>20%`; nil if
     /// it has none.
-    func share(_ resolver: NodeResolver) throws -> FaultShare? {
+    func faultShare(_ resolver: NodeResolver) throws -> FaultShare? {
         switch self {
         case .kill(let target), .pause(let target), .restart(let target?), .resume(let target?):
-            return try resolver.share(target).map { FaultShare($0, isDestination: false) }
+            return try resolver.nodeShare(target).map { FaultShare($0, isDestination: false) }
         case .cut(let links), .loss(let links, _), .duplicate(let links, _), .clog(let links, _),
             .heal(let links?):
             // `cut 20%>n3`
-            if let sources = try resolver.share(links.sources) {
+            if let sources = try resolver.nodeShare(links.sources) {
                 return FaultShare(sources, isDestination: false)
             }
             // `cut n3>20%`
-            guard let destinations = try resolver.share(links.destinations) else { return nil }
+            guard let destinations = try resolver.nodeShare(links.destinations) else { return nil }
             return FaultShare(destinations, isDestination: true)
         case .partition, .partitionNodes, .heal(nil), .restart(nil), .resume(nil): return nil
         }
@@ -81,14 +81,14 @@ extension FaultCommand {
         -> ScriptCommand
     {
         let change = try resolvedChange(resolver)
-        let nodeShare = try share(resolver)
+        let nodeShare = try faultShare(resolver)
         if let nodeShare, nodeShare.isEmpty, !endsFaults {
             throw ValidationError("\(line) affects no node: give a share above 0%")
         }
 
         var bounds = FaultBounds(
             nodeCount: nodeCount, timeLimit: nil, nodeNames: resolver.nodeNames)
-        bounds.hasShare = nodeShare != nil
+        bounds.hasPercentageEnd = nodeShare != nil
         try bounds.check(change, of: line)
         return try change.scriptCommand(share: nodeShare)
     }

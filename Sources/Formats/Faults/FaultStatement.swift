@@ -34,7 +34,7 @@ extension FaultStatement {
         case .begin(let fault):
             var scheduled = ScheduledFault(fault, from: time.start, to: time.end)
             // The percentage in a fault such as `kill 30%`, whose nodes depend on the seed.
-            scheduled.share = try command.share(nodes)
+            scheduled.share = try command.faultShare(nodes)
             self.init(text: text, meaning: .fault(scheduled))
         case .end(let end): self.init(text: text, meaning: .end(end, at: time.start))
         }

@@ -63,7 +63,7 @@ struct LatencyTable {
     /// are left out, and so are names with only empty cells after them, such as `fra,fra,`.
     private static func topRows(among rows: ArraySlice<LatencyTableRow>) -> [LatencyTableRow] {
         guard let first = rows.first else { return [] }
-        return [first] + rows.dropFirst().filter { !$0.hasOnlyUnits && !$0.isWithoutLatencies }
+        return [first] + rows.dropFirst().filter { !$0.hasOnlyUnits && !$0.hasNamesThenBlanks }
     }
 
     /// Reads `rows` as a list of pairs; nil if they are a matrix. `bodyStart` is the index of the

@@ -17,7 +17,7 @@ struct LatencyTableRow {
     var hasLatency: Bool { cells.contains(where: \.isLatencyCell) }
 
     /// True if the row has one or two names, and only empty cells after them: `fra,fra,`.
-    var isWithoutLatencies: Bool {
+    var hasNamesThenBlanks: Bool {
         let names = leadingNames
         let rest = cells[names.endIndex...]
         return (1...2).contains(names.count) && !rest.isEmpty && rest.allSatisfy(\.isEmptyCell)

@@ -37,7 +37,7 @@ extension BuiltInNames {
     /// Returns the list of the kind that `word` means, or the description of that name; nil for any
     /// other word.
     static func helpText(for word: String) -> String? {
-        if let kind = Kind(word: word) { return wrapped(kind.list) }
+        if let kind = Kind(word: word) { return wrapped(kind.namesSentence) }
         return description(of: word).map(wrapped)
     }
 

@@ -113,7 +113,7 @@ extension Setting {
     /// Returns true if `text` is several values of this setting, such as `10,100` or `grid,heap`.
     fileprivate func isListOfValues(_ text: String) -> Bool {
         let items = text.split(separator: ",").map(String.init)
-        let mayValueContainCommas = hasCommas
+        let mayValueContainCommas = valuesContainCommas
         guard !mayValueContainCommas, items.count > 1 else { return false }
 
         // In '1,000', the comma groups digits.

@@ -27,7 +27,7 @@ package struct HelpEntry: Sendable {
     var takesValue: Bool { label.hasSuffix(">") }
 
     /// Returns true if this is the option `--format`, and its summary names the value `format`.
-    func offers(format: String) -> Bool {
+    func isFormatOption(offering format: String) -> Bool {
         optionNames.contains("--format") && summary.contains(" " + format)
     }
 

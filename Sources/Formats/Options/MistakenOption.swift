@@ -96,7 +96,7 @@ struct MistakenOption {
         let format = file.split(separator: ".").last.map(String.init) ?? word
         let redirection = " > \(file.shellQuoted)"
         if format == "csv", let advice = sweepAdvice(redirection: redirection) { return advice }
-        if entries.contains(where: { $0.offers(format: format) }) {
+        if entries.contains(where: { $0.isFormatOption(offering: format) }) {
             return "To keep the result, add: --format \(format)\(redirection)"
         }
         return "To keep the text, add '> FILE'."

@@ -108,7 +108,9 @@ struct OptionNameGuesser {
     /// Returns true if the command takes a `suggestion` such as `--runs` or `--format csv`.
     private func isAccepted(_ suggestion: String) -> Bool {
         let words = suggestion.split(separator: " ").map(String.init)
-        if words[0] == "--format" { return entries.contains { $0.offers(format: words[1]) } }
+        if words[0] == "--format" {
+            return entries.contains { $0.isFormatOption(offering: words[1]) }
+        }
         return entries.hasOption(words[0])
     }
 
@@ -136,10 +138,10 @@ struct OptionNameGuesser {
     /// The names that an option such as `--list` or `--list-presets` asks for.
     private var requestedList: String {
         let isLessonCommand = shownNames.contains("solution") || shownNames.contains("grade")
-        if isLessonCommand { return BuiltInNames.Kind.courses.list }
+        if isLessonCommand { return BuiltInNames.Kind.courses.namesSentence }
 
         let subject = String(word.dropFirst("list-".count))
-        return BuiltInNames.Kind(word: subject)?.list ?? BuiltInNames.scenarioLists
+        return BuiltInNames.Kind(word: subject)?.namesSentence ?? BuiltInNames.scenarioLists
     }
 
     /// The name that `word` misspells, or else the only name that it abbreviates.

@@ -6,7 +6,7 @@ import Text
 ///
 /// In `gossip-lab race grid heap --loss 0.1`, the *contenders* are `grid` and `heap`, and
 /// `--loss 0.1` is a *common* option, which applies to both. `RaceArguments` tells them apart, and
-/// `ContenderReader` makes a scenario of each contender.
+/// `ParsedContender` makes a scenario of each contender.
 package struct Contenders: Hashable, Sendable {
     /// The settings that decide what clients do and when. They must be equal for all contenders.
     private static let workloadSettingNames = [
@@ -49,7 +49,9 @@ package struct Contenders: Hashable, Sendable {
         scenarios = try Self.scenarios(of: readers, in: arguments, commands: commands)
         names = readers.map(\.name)
         let isTopologyForAll = arguments.commonOptions.contains { $0.name == "--topology" }
-        hasChosenTopology = readers.map { isTopologyForAll || $0.ownOptions.contains("--topology") }
+        hasChosenTopology = readers.map {
+            isTopologyForAll || $0.ownOptionNames.contains("--topology")
+        }
         challenge = arguments.commonSettings.challenge
         ignoredCommandsNote = Self.noteOnIgnoredCommands(of: readers)
 
@@ -76,11 +78,11 @@ package struct Contenders: Hashable, Sendable {
     /// Reads each contender. A graph of a fixed size sets the node count of the contenders that are
     /// given by name.
     private static func readContenders(in arguments: RaceArguments, base: Scenario) throws
-        -> [ContenderReader]
+        -> [ParsedContender]
     {
         let common = arguments.commonOptions
         let readers = try arguments.contenders.map {
-            try ContenderReader.read($0, common: common, base: base)
+            try ParsedContender.read($0, common: common, base: base)
         }
 
         let possibleSizes = readers.filter { $0.name != nil }.map(\.scenario.overlay.nodeCounts)
@@ -93,13 +95,13 @@ package struct Contenders: Hashable, Sendable {
             let scenario = reader.scenario
             let canTakeSize = reader.name != nil && scenario.overlay.nodeCounts.contains(size)
             guard canTakeSize, scenario.nodeCount != size else { return reader }
-            return try ContenderReader.read(reader.word, common: [sizeOption] + common, base: base)
+            return try ParsedContender.read(reader.word, common: [sizeOption] + common, base: base)
         }
     }
 
     /// Throws a `ValidationError` if every contender overrides one of the common options.
     private static func checkCommonOptionsApply(
-        in arguments: RaceArguments, to readers: [ContenderReader]
+        in arguments: RaceArguments, to readers: [ParsedContender]
     ) throws {
         func isOverridden(_ option: String) -> Bool {
             switch option {
@@ -112,7 +114,7 @@ package struct Contenders: Hashable, Sendable {
                     readers.allSatisfy { $0.ownSettings.assignedNames.contains(name) }
                 }
             default:
-                return readers.allSatisfy { $0.ownOptions.contains(option) }
+                return readers.allSatisfy { $0.ownOptionNames.contains(option) }
             }
         }
 
@@ -126,7 +128,7 @@ package struct Contenders: Hashable, Sendable {
     /// Returns the scenario of each contender, with the common seed and with `commands` as its
     /// script.
     private static func scenarios(
-        of readers: [ContenderReader], in arguments: RaceArguments, commands: String?
+        of readers: [ParsedContender], in arguments: RaceArguments, commands: String?
     ) throws -> [Scenario] {
         let seedOptions = arguments.commonOptions.filter { $0.name == "--seed" }.flatMap(\.words)
         let seed = try ScenarioOptions.parse(reading: seedOptions).scenario().seed
@@ -136,13 +138,14 @@ package struct Contenders: Hashable, Sendable {
             guard let commands else { return scenario }
 
             let settings = arguments.commonSettings.adding(reader.ownSettings)
-            return try settings.session(commandText: commands, in: scenario).scriptedScenario()
+            return try settings.session(commandText: commands, in: scenario)
+                .scenarioWithCommandsAsScript()
         }
     }
 
     /// Returns a note such as "a race uses only scenarios, without the 3 commands in 'a.json'"; nil
     /// if no contender has commands.
-    private static func noteOnIgnoredCommands(of readers: [ContenderReader]) -> String? {
+    private static func noteOnIgnoredCommands(of readers: [ParsedContender]) -> String? {
         let omissions = readers.filter { $0.commandCount > 0 }.map { reader in
             let commands = reader.commandCount == 1 ? "command" : "\(reader.commandCount) commands"
             return "the \(commands) in '\(reader.word)'"

@@ -6,7 +6,7 @@ package import JSON
 extension ChallengeResult {
     /// The words after "passed" if these runs cannot show all that the challenge asks for.
     /// Challenge 3d also asks for a second run, with partitions.
-    package var proviso: String? {
+    package var passQualifier: String? {
         guard overallVerdict == .passed, let limits, limits.needsSecondRun else { return nil }
         return "without partitions"
     }
@@ -23,7 +23,7 @@ extension ChallengeResult {
     /// `not passed: 23.51 msgs/op, limit 20`.
     package var verdictText: String {
         var text = overallVerdict.text(with: reasons)
-        if let proviso { text += " \(proviso)" }
+        if let passQualifier { text += " \(passQualifier)" }
 
         // Some protocols get a longer recovery period by default. `--challenge` prevents that.
         if hasWrongRecoveryPeriod { text += " (try --challenge \(name), without --recovery)" }
@@ -61,7 +61,7 @@ extension ChallengeResult {
             "name": .string(name),
             "verdict": .string(overallVerdict.label),
             "reasons": .array(reasons.map { .string($0) }),
-            "proviso": proviso.map { .string($0) } ?? .null,
+            "proviso": passQualifier.map { .string($0) } ?? .null,
             "run-count": JSONValue(verdicts.count),
             "passed-count": JSONValue(passedCount),
         ]

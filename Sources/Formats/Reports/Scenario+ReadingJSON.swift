@@ -88,7 +88,9 @@ extension Scenario {
         var given = try setting.read(json: member.value)
         // The failure detector may be off until a command switches it on. Marked as stored, its
         // settings are accepted although they have no effect yet.
-        if Setting.membership.contains(where: { $0.name == setting.name }) { given.isStored = true }
+        if Setting.membership.contains(where: { $0.name == setting.name }) {
+            given.isFromStoredRun = true
+        }
         return [given]
     }
 

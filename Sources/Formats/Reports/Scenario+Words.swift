@@ -175,7 +175,7 @@ extension Scenario {
             let saysGossip = isForHeader && !broadcastProtocol.rule.sendsNothing
             return ScenarioPhrase(.antiEntropy, phrase(for: antiEntropy, saysGossip: saysGossip))
         }
-        if let ownWords = broadcastProtocol.traits.wording.ownRepair {
+        if let ownWords = broadcastProtocol.traits.wording.builtInRepairPhrase {
             return ScenarioPhrase(.antiEntropy, ownWords)
         }
         if let repair = broadcastProtocol.repair {

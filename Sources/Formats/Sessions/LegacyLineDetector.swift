@@ -41,7 +41,7 @@ struct LegacyLineDetector {
     var printingRelease: ReleaseNumber? {
         // Each old model that would change this run gives one candidate, in ascending order. Of
         // the releases that had the model and print the same line, the latest stands for all.
-        let candidates = session.plannedRun.modelsOfUnmarkedLines.map(\.lastRelease)
+        let candidates = session.plannedRun.modelsAssumedWithoutVersion.map(\.lastRelease)
         guard !candidates.isEmpty else { return nil }
         guard session.end != nil, hasPrintedValues, hasPrintedCommands else { return nil }
 
@@ -49,7 +49,7 @@ struct LegacyLineDetector {
             // An earlier candidate had a further model, which this release had already corrected.
             let differsFromEarlierRelease = candidates.contains { $0 < release }
             return hasPrefixWords(of: release, differsFromEarlierRelease: differsFromEarlierRelease)
-                && neededWords(for: release).allSatisfy(release.hasInVocabulary)
+                && neededWords(for: release).allSatisfy(release.couldPrint)
         }
     }
 
@@ -108,7 +108,7 @@ struct LegacyLineDetector {
     private var hasPrintedCommands: Bool {
         let commands = printedCommands
         let typedCountWithoutEnd = line.timedCommands.count - 1
-        guard commands.count == typedCountWithoutEnd, !line.hasCommas else { return false }
+        guard commands.count == typedCountWithoutEnd, !line.hasCommaAfterTime else { return false }
 
         var moments = commands.map(\.entry.moment)
         if let end = session.end { moments.append(end) }
@@ -167,7 +167,7 @@ struct LegacyLineDetector {
         }
 
         // The early vocabulary lists each topology, such as `grid`. Later releases take any graph.
-        let takesAnyGraph = release.hasInVocabulary(ReleaseNumber.anyGraphFeature)
+        let takesAnyGraph = release.couldPrint(ReleaseNumber.anyGraphFeature)
         if !takesAnyGraph { words += scenarios.map(\.overlay.text) }
         return words
     }

@@ -137,7 +137,8 @@ extension LiveCommand {
     /// Throws a `ValidationError` unless each setting is *live*, which means that it may change
     /// during a run, or sets the clients' pace (`rest`, `value-interval`), as a session may too.
     private static func checkCanChangeWhileRunning(_ settings: [Setting]) throws {
-        guard let fixed = settings.first(where: { !$0.isLive && !$0.isPace }) else { return }
+        guard let fixed = settings.first(where: { !$0.canChangeWhileRunning && !$0.changesPace })
+        else { return }
         throw ValidationError(
             "'\(fixed.name)' cannot change while the cluster runs: give it as the option "
                 + "'--\(fixed.name)'")

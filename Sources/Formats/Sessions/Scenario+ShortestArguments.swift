@@ -105,7 +105,7 @@ extension Scenario {
 
             // A protocol that may miss nodes gets a longer recovery period by default.
             if name == "recovery", broadcastProtocol.traits.sending.mayMissNodesWithoutFaults {
-                implied.recovery = recoveryForExchanges
+                implied.recovery = defaultRecovery
             }
 
             let value = setting.value(self)

@@ -11,7 +11,7 @@ extension Session {
     ///
     /// Throws a `ValidationError` that says what is wrong.
     init(commandText text: String, in scenario: Scenario) throws {
-        self = try SessionLine(text).session(
+        self = try SessionLine(text).sessionChoosingModels(
             in: scenario, given: GivenSettings(), mayBePrinted: false)
     }
 
@@ -70,7 +70,7 @@ extension PlannedRun {
     package func linePrefixWords(hasEnd: Bool, isEndless: Bool) -> [String] {
         // Only a line with an `end` is ever taken for an old one, and that matters only if an old
         // model would change the run.
-        let needsVersion = hasEnd && !modelsOfUnmarkedLines.isEmpty
+        let needsVersion = hasEnd && !modelsAssumedWithoutVersion.isEmpty
 
         var words: [String] = []
         if needsVersion { words.append("\(SessionLine.versionPrefix)\(ReleaseNumber.current)") }

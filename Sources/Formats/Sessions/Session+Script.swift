@@ -11,7 +11,7 @@ extension Session {
     /// Returns the scenario with the session's commands as its script: as they were typed in
     /// `--do`, or else as they were recorded. The script has a text, so a file or a command line
     /// can contain it. Throws a `ValidationError`.
-    package func scriptedScenario() throws -> Scenario {
+    package func scenarioWithCommandsAsScript() throws -> Scenario {
         // A run that finished by itself may take longer with another seed.
         let scriptEnd = isFinished ? nil : end?.instant
         return try makeScenario(with: scriptAsTyped ?? recordedScript(endingAt: scriptEnd))
@@ -26,13 +26,13 @@ extension Session {
     /// Returns the scenario that repeats a stored session up to its last event. Throws a
     /// `ValidationError`.
     ///
-    /// This also works where `scriptedScenario()` cannot write the commands as text. The script
+    /// This also works where `scenarioWithCommandsAsScript()` cannot write the commands as text. The script
     /// then has only its steps, which is enough to run it.
     package func replayScenario() throws -> Scenario {
         try checkEnd()
         guard hasActivity else { return scenario }
 
-        var script = (try? scriptedScenario())?.script ?? scriptWithoutText
+        var script = (try? scenarioWithCommandsAsScript())?.script ?? scriptWithoutText
         script.end = end?.instant
         script.eventCountAtEnd = end?.eventCount
 
@@ -152,7 +152,7 @@ extension Scenario {
 
     /// Returns the scenario with the script in `text`, under `models`. Throws a `ValidationError`.
     func withScript(_ text: String, with models: [LegacyModel] = []) throws -> Scenario {
-        try session(scriptText: text, with: models).scriptedScenario()
+        try session(scriptText: text, with: models).scenarioWithCommandsAsScript()
     }
 
     /// Returns the session with the script in `text`, in place of the scenario's own.

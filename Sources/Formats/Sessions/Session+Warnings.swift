@@ -81,7 +81,7 @@ extension Session {
         if let notice = release.correctionNotice(for: plannedRun) { return notice }
 
         // Some corrections affect only commands that run as the scenario's script.
-        guard let scripted = try? scriptedScenario() else { return nil }
+        guard let scripted = try? scenarioWithCommandsAsScript() else { return nil }
         return release.correctionNotice(for: PlannedRun(scripted))
     }
 }

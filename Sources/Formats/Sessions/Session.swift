@@ -72,7 +72,7 @@ package struct Session: Equatable {
         let end = end ?? entries.last?.moment ?? .start
         // Only a run that follows a script treats faults as permanent, so the commands then become
         // the scenario's script.
-        if hasPermanentFaults, let scripted = try? scriptedScenario() {
+        if hasPermanentFaults, let scripted = try? scenarioWithCommandsAsScript() {
             return RunHistory(scripted, repeating: [], to: end)
         }
         return RunHistory(scenario, repeating: entries, to: end)

@@ -21,7 +21,8 @@ extension SessionLine {
     /// 3. Today's release.
     ///
     /// The `given` settings may overrule a model. Throws a `ValidationError`.
-    func session(in scenario: Scenario, given: GivenSettings, mayBePrinted: Bool) throws -> Session
+    func sessionChoosingModels(in scenario: Scenario, given: GivenSettings, mayBePrinted: Bool)
+        throws -> Session
     {
         let todaysSession = try session(in: scenario, with: [])
 

@@ -25,7 +25,7 @@ struct SessionLine {
     let timedCommands: [TimedCommandText]
     /// True if a comma follows a time, as in `kill n3@2, end@20`. For `LegacyLineDetector`, such
     /// commands lack the form in which a release prints them.
-    let hasCommas: Bool
+    let hasCommaAfterTime: Bool
 
     /// Splits `text`. Throws a `ValidationError` that says what is wrong.
     init(_ text: String) throws {
@@ -47,7 +47,7 @@ struct SessionLine {
         }
 
         timedCommands = try TimedCommandText.parseSeries(words.text)
-        hasCommas = text.contains(/@[\d.]+\s*,/)
+        hasCommaAfterTime = text.contains(/@[\d.]+\s*,/)
     }
 
     /// Parses `version=0.9.0`.

@@ -139,7 +139,7 @@ extension GivenSettings {
         checksMessages: Bool = true
     ) throws -> Session {
         do {
-            let session = try SessionLine(commands).session(
+            let session = try SessionLine(commands).sessionChoosingModels(
                 in: scenario, given: self, mayBePrinted: mayBePrinted)
             if checksMessages { try session.checkMessageCommands() }
             return session

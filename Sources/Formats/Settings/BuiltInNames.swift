@@ -30,7 +30,7 @@ package enum BuiltInNames {
 
         /// The names as a sentence, which begins like "The presets are …". For courses, a second
         /// sentence names the command that plays one, and the key `c`.
-        var list: String {
+        var namesSentence: String {
             let sentence = "The \(rawValue) are \(names.joined(separator: ", "))."
             guard self == .courses else { return sentence }
             return sentence
@@ -62,10 +62,10 @@ package enum BuiltInNames {
     static var allNames: [String] { Kind.allCases.flatMap(\.names) }
 
     /// The lists of all kinds.
-    static var allLists: String { Kind.allCases.map(\.list).joined(separator: "\n") }
+    static var allLists: String { Kind.allCases.map(\.namesSentence).joined(separator: "\n") }
 
     /// The lists of the names that can choose a scenario.
     static var scenarioLists: String {
-        [Kind.topologies, .protocols, .presets].map(\.list).joined(separator: "\n")
+        [Kind.topologies, .protocols, .presets].map(\.namesSentence).joined(separator: "\n")
     }
 }

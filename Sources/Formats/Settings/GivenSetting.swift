@@ -12,7 +12,7 @@ package struct GivenSetting: Sendable {
     /// True if the value does nothing where the setting is inactive.
     var isNeutral = false
     /// True if the value comes from a stored run, and needs no file and no other setting.
-    var isStored = false
+    var isFromStoredRun = false
     /// The mistake in the file that the value names.
     var fileError: GraphFileError?
     /// True if the user has typed the value, on the command line or in the dashboard. Only then
@@ -23,7 +23,7 @@ package struct GivenSetting: Sendable {
     /// The name of the option that the user gave, if that is not `name`.
     var typedOptionName: String?
     /// The files that the value may name.
-    let scope = FileScope.current
+    let fileScope = FileScope.current
     /// Puts the value into a scenario.
     let apply: @Sendable (inout Scenario) -> Void
 

@@ -79,7 +79,7 @@ extension GivenSettings {
         let format = settingsByName[Setting.topologyFormat.name]
         var topology = settingsByName["topology"]
         if topology == nil && format != nil { topology = GivenSetting(base.overlay) }
-        settings["topology"] = try topology?.topology(in: format)
+        settings["topology"] = try topology?.rereadingTopology(as: format)
 
         let file = try protocolFile(
             settingsByName[Setting.protocolFile.name], assignments: assignments,
@@ -127,8 +127,8 @@ extension GivenSettings {
         // period unless a preset has replaced the base, or the exchanges have changed.
         let hasSameExchanges =
             !contains("preset") && base.broadcastProtocol.traits.sending.mayMissNodesWithoutFaults
-            && base.recoveryForExchanges == scenario.recoveryForExchanges
-        if !hasSameExchanges { scenario.recovery = scenario.recoveryForExchanges }
+            && base.defaultRecovery == scenario.defaultRecovery
+        if !hasSameExchanges { scenario.recovery = scenario.defaultRecovery }
     }
 
     /// Clamps fan-outs to the number of other nodes. Throws if the user gave a larger fan-out

@@ -68,7 +68,7 @@ extension GivenSettings {
             return "'\(given.option)' has no effect here: \(reason)"
         }
         // The setting belongs to a feature that is not in use. A stored run may well have it.
-        if !given.isStored, let reason = setting.inactiveReason(in: scenario) {
+        if !given.isFromStoredRun, let reason = setting.inactiveReason(in: scenario) {
             return "'\(given.option)' has no effect here: \(reason)"
         }
 

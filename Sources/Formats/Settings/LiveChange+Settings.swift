@@ -31,7 +31,7 @@ extension LiveChange {
         apply(to: &changedOwn)
 
         var changedOther = other
-        for setting in Setting.all where setting.isLive {
+        for setting in Setting.all where setting.canChangeWhileRunning {
             guard setting.isChanged(from: own, to: changedOwn), !setting.isSuperseded(in: other)
             else { continue }
             let newValue = setting.value(changedOwn)
@@ -46,7 +46,7 @@ extension LiveChange {
     /// Returns the settings that the change covers. It must have been applied to `scenario`.
     private func coveredSettings(in scenario: Scenario) -> [Setting] {
         if case .pace = self {
-            return Setting.all.filter { $0.isPace && $0.value(scenario) != .absent }
+            return Setting.all.filter { $0.changesPace && $0.value(scenario) != .absent }
         }
 
         // `Group.change(to:)` gives a topology the default seed, so ours needs it too to be equal.
@@ -59,7 +59,7 @@ extension LiveChange {
     /// The change must have been applied to `scenario`. A change of the topology covers nothing
     /// unless it has the default seed.
     private func covers(_ setting: Setting, in scenario: Scenario) -> Bool {
-        setting.isLive && setting.group.change(to: scenario) == self
+        setting.canChangeWhileRunning && setting.group.change(to: scenario) == self
     }
 }
 
@@ -68,12 +68,12 @@ extension Setting {
     /// while the cluster runs, although a user who types one gets a new run.
     package static let paceNames = ["rest", "value-interval"]
 
-    var isPace: Bool { Self.paceNames.contains(name) }
+    var changesPace: Bool { Self.paceNames.contains(name) }
 
     /// Returns the change that gives a running cluster this setting's value in `scenario`; nil if
     /// there is none.
     func change(to scenario: Scenario) -> LiveChange? {
-        isPace ? scenario.workload.pace.map(LiveChange.pace) : group.change(to: scenario)
+        changesPace ? scenario.workload.pace.map(LiveChange.pace) : group.change(to: scenario)
     }
 
     /// Returns true if the value differs between the scenarios, or that of the leading setting

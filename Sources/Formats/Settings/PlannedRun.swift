@@ -75,7 +75,7 @@ package struct PlannedRun {
 
     /// True if nodes may be killed, and some protocol of the run relies on a restarted node to
     /// announce itself, because it has no anti-entropy.
-    var announcesRestarts: Bool {
+    var needsRestartAnnouncements: Bool {
         let protocols = scenariosPerProtocol.map(\.broadcastProtocol)
         let reliesOnAnnouncements = protocols.contains {
             $0.announcesRestarts && $0.antiEntropy == nil

@@ -46,7 +46,7 @@ extension Scenario {
 
         // A protocol that may miss nodes without faults has a longer recovery period by default,
         // which leaves time for an anti-entropy exchange.
-        if challenge == nil { defaults.recovery = recoveryForExchanges }
+        if challenge == nil { defaults.recovery = defaultRecovery }
 
         // The rule of a protocol file may bring this flag along, but it is never a default.
         defaults.hasLegacyCopying = false

@@ -43,7 +43,7 @@ extension Setting {
 extension GivenSetting {
     /// Creates the setting `--link-latency` with latencies that were stored.
     init(_ latencies: LinkLatencies) {
-        self.init(name: Setting.linkLatency.name, text: latencies.name, isStored: true) {
+        self.init(name: Setting.linkLatency.name, text: latencies.name, isFromStoredRun: true) {
             $0.network.linkLatencies = latencies
         }
     }

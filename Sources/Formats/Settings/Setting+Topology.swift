@@ -112,7 +112,7 @@ extension GivenSetting {
 
     /// Returns this topology with its file read in the format that `format` names. Throws a
     /// `ValidationError` for a mistake in the file.
-    package func topology(in format: GivenSetting?) throws -> GivenSetting {
+    package func rereadingTopology(as format: GivenSetting?) throws -> GivenSetting {
         guard let format else {
             if let fileError { throw ValidationError("\(fileError)") }
             return self
@@ -120,7 +120,7 @@ extension GivenSetting {
 
         do {
             // Only the files that were allowed where the format was given may be read.
-            return try FileScope.$current.withValue(format.scope) {
+            return try FileScope.$current.withValue(format.fileScope) {
                 GivenSetting(try Overlay.read(text, format: GraphFormat(text: format.text)))
             }
         } catch let error as GraphFileError {

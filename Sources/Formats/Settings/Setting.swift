@@ -40,7 +40,7 @@ package struct Setting: Sendable {
     package let group: Group
     /// True if the setting can change while a cluster runs. Changes of other settings restart the
     /// run.
-    package let isLive: Bool
+    package let canChangeWhileRunning: Bool
     /// The help in a sentence or two.
     private(set) var help: String
     /// Further help; empty if there is none.
@@ -56,7 +56,7 @@ package struct Setting: Sendable {
     /// True if the setting is either on or off, and its option takes no value.
     package let isFlag: Bool
     /// True if values often contain commas, so that lists of values need another separator.
-    package let hasCommas: Bool
+    package let valuesContainCommas: Bool
     /// True if the value may not exceed the number of other nodes.
     let isFanout: Bool
     /// The unit of the value in conditions; nil unless it is a number.
@@ -98,7 +98,7 @@ package struct Setting: Sendable {
     ) {
         self.name = name
         self.group = group
-        self.isLive = isLive
+        self.canChangeWhileRunning = isLive
         self.help = help
         self.discussion = discussion
         self.placeholder = placeholder ?? format.placeholder
@@ -106,7 +106,7 @@ package struct Setting: Sendable {
         self.choices = format.choices
         self.menuSteps = steps ?? format.choices
         self.isFlag = format.isFlag
-        self.hasCommas = hasCommas
+        self.valuesContainCommas = hasCommas
         self.isFanout = isFanout
         self.unit = format.unit
 
@@ -172,7 +172,7 @@ package struct Setting: Sendable {
     /// Returns the advice with which `given` is refused in `scenario`; nil if it is accepted. A
     /// neutral value is always accepted, and so is a value from a stored run.
     func refusalAdvice(of given: GivenSetting, in scenario: Scenario) -> String? {
-        if given.isNeutral || given.isStored { return nil }
+        if given.isNeutral || given.isFromStoredRun { return nil }
         return inactivity(scenario)?.advice
     }
 

@@ -11,9 +11,9 @@ import Search
 extension AdviceQuestion {
     /// The programs that the question may apply to; empty unless the protocol is memberlist.
     var programs: [MemberlistProgram] {
-        guard scenarios[0].usesMemberlist else { return [] }
+        guard conditionScenarios[0].usesMemberlist else { return [] }
         return MemberlistProgram.all(
-            for: scenarios, isAboutFailureDetection: isAboutFailureDetection)
+            for: conditionScenarios, isAboutFailureDetection: isAboutFailureDetection)
     }
 
     /// The names of the settings that the answer may change.
@@ -28,7 +28,7 @@ extension AdviceQuestion {
         guard !isAboutFailureDetection, search.goals.allSatisfy(\.metric.isTime) else {
             return false
         }
-        return scenarios.allSatisfy {
+        return conditionScenarios.allSatisfy {
             $0.network.nodeBandwidth == nil && $0.network.linkBandwidth == nil
         }
     }
@@ -52,7 +52,7 @@ extension AdviceQuestion {
         // The search begins with each setting at its default, or else at the first value to try.
         let baselineSettings = space.axes.map { axis in
             let allowedDefault = axis.values.first { $0 == program.defaults[axis.name] }
-            return axis.at(allowedDefault ?? axis.values[0])
+            return axis.withValue(allowedDefault ?? axis.values[0])
         }
 
         // The closure turns a choice of settings into a scenario for each condition under which the
@@ -60,9 +60,9 @@ extension AdviceQuestion {
         return SettingSearch(
             space, current: baselineSettings, keepsCurrent: true, goals: search.goals,
             cost: search.cost, seedCount: search.seedCount, isBrief: true
-        ) { [conditions, scenarios, base] settings in
+        ) { [conditions, conditionScenarios, base] settings in
             let values = program.values(given: given, chosen: settings)
-            return try? zip(conditions, scenarios).map { condition, baseline in
+            return try? zip(conditions, conditionScenarios).map { condition, baseline in
                 let fitted = MemberlistProgram.clampingFanout(values, nodeCount: baseline.nodeCount)
                 let pairs = fitted.map { (name: $0.key, value: $0.value) }
                 return try condition.scenario(adding: pairs, baseline: baseline, base: base)

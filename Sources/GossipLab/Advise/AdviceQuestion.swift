@@ -21,7 +21,7 @@ struct AdviceQuestion {
     /// The search among all settings of the protocol.
     let search: SettingSearch
     /// The scenario of each of the `conditions`, before the search changes any setting.
-    let scenarios: [Scenario]
+    let conditionScenarios: [Scenario]
     /// The warnings about values that were probably meant differently.
     let warnings: [String]
     /// True if the user gave no request rate.
@@ -85,7 +85,7 @@ struct AdviceQuestion {
         } else {
             conditions = try Self.conditions(from: combinations, alsoUnder: faults)
         }
-        scenarios = try conditions.map { [base] in try $0.scenario(base: base) }
+        conditionScenarios = try conditions.map { [base] in try $0.scenario(base: base) }
 
         // 3. Note what the report says about the options.
         warnings = try Self.ambiguityWarnings(about: axes, in: baseline)
@@ -94,18 +94,22 @@ struct AdviceQuestion {
 
         // 4. Set up the search, which starts from the baseline's value of each setting.
         var space = SearchSpace(
-            for: baseline, given: restrictedAxes, hasFaults: scenarios.contains(where: \.hasFaults),
+            for: baseline, given: restrictedAxes,
+            hasFaults: conditionScenarios.contains(where: \.hasFaults),
             isAboutFailureDetection: isAboutFailureDetection)
         if !isAboutFailureDetection {
-            space.mayAddRejoinInterval = Self.isRejoinIntervalFree(axes: axes, scenarios: scenarios)
+            space.mayAddRejoinInterval = Self.isRejoinIntervalFree(
+                axes: axes, scenarios: conditionScenarios)
         }
-        let baselineSettings = space.axes.map { axis in axis.at(baseline.text(of: axis.name)) }
+        let baselineSettings = space.axes.map { axis in axis.withValue(baseline.text(of: axis.name))
+        }
         let defaultSeedCount = isAboutFailureDetection ? 60 : 10
         search = SettingSearch(
             space, current: baselineSettings, keepsCurrent: baseline.usesMemberlist,
             goals: goals, cost: cost, seedCount: seedCount ?? defaultSeedCount,
-            scenarios: { [conditions, scenarios, base] settings in
-                Self.trialScenarios(with: settings, under: conditions, scenarios, base: base)
+            scenarios: { [conditions, conditionScenarios, base] settings in
+                Self.trialScenarios(
+                    with: settings, under: conditions, conditionScenarios, base: base)
             })
     }
 

@@ -62,7 +62,7 @@ extension AdviceReport {
     /// --cluster.peer options, such as one DNS name`; nil if there is none.
     func caveat(for result: ProgramAdvice) -> String? {
         guard result.isSimulated, let caveat = result.program.defaultsCaveat else { return nil }
-        let applies = question.scenarios.contains { $0.nodeCount >= caveat.nodeCount }
+        let applies = question.conditionScenarios.contains { $0.nodeCount >= caveat.nodeCount }
         return applies ? caveat.words : nil
     }
 

@@ -45,7 +45,7 @@ extension AdviceReport {
             let high = Self.numberText(interval.upperBound, of: quantity)
             text += " (\(low) to \(high))"
         }
-        let hasSeveralSizes = Set(question.scenarios.map(\.nodeCount)).count > 1
+        let hasSeveralSizes = Set(question.conditionScenarios.map(\.nodeCount)).count > 1
         if hasSeveralSizes { text += " with \(trial.scenarios[condition].nodeCount) nodes" }
         return text
     }

@@ -40,11 +40,13 @@ struct AdviceReport {
     var search: SettingSearch { question.search }
 
     /// The baseline under the first condition.
-    var baselineScenario: Scenario { question.scenarios[0] }
+    var baselineScenario: Scenario { question.conditionScenarios[0] }
 
     /// The answer, or else the trial that comes closest to the goals.
     var shownTrial: Trial {
-        advice.bestTrial ?? advice.trials.min { $0.limitRatio < $1.limitRatio } ?? advice.trials[0]
+        advice.bestTrial ?? advice.trials.min {
+            $0.worstRatioToGoalLimit < $1.worstRatioToGoalLimit
+        } ?? advice.trials[0]
     }
 
     func text(isUTF8: Bool = CharacterEncoding.isUTF8) -> String {
@@ -78,14 +80,14 @@ struct AdviceReport {
     /// The cluster with its conditions:
     /// `5 and 9 nodes, links 20 ms, 20 requests/s, also with partition`.
     private var clusterText: String {
-        let nodeCounts = Set(question.scenarios.map(\.nodeCount)).sorted()
+        let nodeCounts = Set(question.conditionScenarios.map(\.nodeCount)).sorted()
         var parts = [nodeCounts.map(String.init).joined(separator: " and ") + " nodes"]
 
         let phrases = baselineScenario.nonProtocolPhrases(
             isBrief: !question.isAboutFailureDetection)
         parts += phrases.compactMap(clusterPhrase(for:))
 
-        let familiesPerCondition = question.scenarios.map(\.nemesis.families)
+        let familiesPerCondition = question.conditionScenarios.map(\.nemesis.families)
         if let families = familiesPerCondition.first(where: { !$0.isEmpty }) {
             parts.append("also with " + families.map(\.rawValue).joined(separator: ","))
         }

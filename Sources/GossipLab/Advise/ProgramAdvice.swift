@@ -42,7 +42,7 @@ struct ProgramAdvice {
         let search = question.search(for: program, near: best, given: given)
         isTunable = search.space.axes.contains { program.exposes($0.name) }
 
-        let gossipsAllValues = question.scenarios.allSatisfy {
+        let gossipsAllValues = question.conditionScenarios.allSatisfy {
             $0.workload.valueSize <= program.maxGossipValueBytes
         }
         isSimulated = question.isAboutFailureDetection || gossipsAllValues
@@ -122,7 +122,9 @@ struct ProgramAdvice {
             return nil
         }
         for interval in axis.values {
-            let settings = search.current.map { $0.name == axis.name ? axis.at(interval) : $0 }
+            let settings = search.current.map {
+                $0.name == axis.name ? axis.withValue(interval) : $0
+            }
             if let trial = try search.trial(of: settings, with: runs), trial.meetsGoals {
                 return trial
             }

@@ -161,7 +161,7 @@ extension Explanation {
     /// value again`.
     private var lackOfRepair: String {
         let finalScenario = PlannedRun(scenario).successiveScenarios.last ?? scenario
-        let limit = finalScenario.broadcastProtocol.repairLimit
+        let limit = finalScenario.broadcastProtocol.repairLimitClause
         return ", and \(limit ?? "no node sends the value again")"
     }
 }

@@ -26,7 +26,7 @@ extension Array where Element == String {
         guard !contentsByName.isEmpty else { return self }
         let option = "--\(setting.name)"
         // If a single value may have commas, semicolons separate the values.
-        let separator: Character = setting.hasCommas ? ";" : ","
+        let separator: Character = setting.valuesContainCommas ? ";" : ","
 
         func inlined(_ list: Substring) -> String {
             let names = list.split(separator: separator).map(String.init)

@@ -128,7 +128,8 @@ struct RunLine {
         do {
             session = isSession ? try Session(json) : nil
             scenario =
-                try session?.scriptedScenario() ?? Self.scenario(in: json, with: scenarioReader)
+                try session?.scenarioWithCommandsAsScript()
+                ?? Self.scenario(in: json, with: scenarioReader)
         } catch {
             throw .invalidScenario("\(error)")
         }

@@ -112,7 +112,7 @@ struct SweepAxis: Equatable {
                     + "'\(option) \(first)..\(last)/\(step)'.")
         }
 
-        let hasCommas = Setting.named(option.dropFirst(2))?.hasCommas ?? false
+        let hasCommas = Setting.named(option.dropFirst(2))?.valuesContainCommas ?? false
         let items = items(inList: text, valuesHaveCommas: hasCommas)
         if items.contains(where: \.isEmpty) {
             throw ValidationError("'\(option) \(text)' lacks a value: a list is such as 'a,b,c'.")

@@ -33,7 +33,8 @@ struct SweepOutline: Hashable {
     /// Returns true if this sweep has the options of `other`, but with longer lists of values, as
     /// `--topology grid,heap` extends `--topology grid`.
     func extends(_ other: SweepOutline) -> Bool {
-        guard combinationCount > other.combinationCount, doArguments == other.doArguments,
+        guard combinationCount > other.combinationCount,
+            argumentsOfDoOption == other.argumentsOfDoOption,
             let axes, let otherAxes = other.axes
         else { return false }
         return axes.elementsEqual(otherAxes) { axis, otherAxis in
@@ -43,12 +44,12 @@ struct SweepOutline: Hashable {
     }
 
     /// The option `--do` with its text, which ends the `arguments`; empty if there is none.
-    var doArguments: ArraySlice<String> { arguments.drop { $0 != "--do" } }
+    var argumentsOfDoOption: ArraySlice<String> { arguments.drop { $0 != "--do" } }
 
     /// The options that make the combinations, sorted by name; nil if they cannot be parsed. The
     /// axis `--topology grid,heap` has the arguments `--topology grid` and `--topology heap`.
     private var axes: [SweepAxis]? {
-        let options = Array(arguments.dropLast(doArguments.count))
+        let options = Array(arguments.dropLast(argumentsOfDoOption.count))
         guard let allAxes = try? SweepAxis.axes(of: options) else { return nil }
         let withoutSeeds = allAxes.filter { !["--seed", "--runs"].contains($0.option) }
         return withoutSeeds.sorted { $0.option < $1.option }

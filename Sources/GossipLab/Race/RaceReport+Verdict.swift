@@ -177,7 +177,7 @@ extension RaceReport {
         // A protocol with a goal is not judged by its values.
         guard repairing.scenario.broadcastProtocol.traits.goal == nil else { return "" }
 
-        if let limit = other.scenario.broadcastProtocol.repairLimit {
+        if let limit = other.scenario.broadcastProtocol.repairLimitClause {
             return " In \(other.name), \(limit); \(repairing.name) recovers all."
         }
         return " Values dropped by a cut are never delivered by \(other.name), which has no "

@@ -27,7 +27,7 @@ extension CombinationNames {
         // An option does not count as varied just because it is inactive in some combinations,
         // unless the other options cannot tell all combinations apart.
         let essential = differing.filter { values[$0].subtracting([.absent]).count > 1 }
-        let essentialTellAllApart = table.distinctCount(of: essential) == combinationCount
+        let essentialTellAllApart = table.distinctRowCount(of: essential) == combinationCount
         let indices = essentialTellAllApart ? essential : differing
 
         return indices.filter { !onlyFollowsLeader(optionAt: $0, in: table) }
@@ -40,7 +40,7 @@ extension CombinationNames {
         guard let leaderName = Setting.named(table.optionNames[index])?.leadingSettingName,
             let leader = table.optionNames.firstIndex(of: leaderName)
         else { return false }
-        return table.distinctCount(of: [leader, index]) <= table.distinctCount(of: [leader])
+        return table.distinctRowCount(of: [leader, index]) <= table.distinctRowCount(of: [leader])
     }
 
     /// Returns the name of each combination's preset; empty unless each combination has one, and at
@@ -122,7 +122,7 @@ extension CombinationNames {
     }
 
     /// Returns the option with the most values among the `lineCandidates`.
-    static func lineOption(among numeric: [VariedOption], on axes: SweepReport.Axes?)
+    static func optionAlongChartLines(among numeric: [VariedOption], on axes: SweepReport.Axes?)
         -> String?
     {
         let candidates = lineCandidates(among: numeric, on: axes)

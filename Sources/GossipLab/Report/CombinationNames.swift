@@ -10,8 +10,8 @@ import Text
 /// draws a line, or *series*, for each topology, and labels the points with the batch interval:
 ///
 ///     tree4, 50ms   name(of:)         the values of all `shownOptions`
-///     tree4         seriesName(of:)   the same without `lineOption`
-///            50ms   pointLabel(of:)   the value of `lineOption`
+///     tree4         seriesName(of:)   the same without `optionAlongChartLines`
+///            50ms   pointLabel(of:)   the value of `optionAlongChartLines`
 ///
 /// Options are spelled without their `--`. A sweep has *chosen axes* if the user has picked the two
 /// quantities of its chart.
@@ -23,7 +23,7 @@ struct CombinationNames {
     /// place of the options that follow from it.
     let shownOptions: [String]
     /// The numeric or duration option along which a chart draws lines; nil if there is none.
-    let lineOption: String?
+    let optionAlongChartLines: String?
     /// True if the sweep shows how a cluster behaves as it grows.
     let isNodeCountSweep: Bool
 
@@ -48,8 +48,8 @@ struct CombinationNames {
         shownOptions = shown
 
         let numeric = varied.filter { shown.contains($0.name) && $0.isNumeric }
-        lineOption = Self.lineOption(among: numeric, on: report.chosenAxes)
-        isNodeCountSweep = lineOption == "node-count" && report.chosenAxes == nil
+        optionAlongChartLines = Self.optionAlongChartLines(among: numeric, on: report.chosenAxes)
+        isNodeCountSweep = optionAlongChartLines == "node-count" && report.chosenAxes == nil
 
         // An option that differs only as a side effect is not varied, but not common either.
         let differing = Set(table.differingIndices.map { table.optionNames[$0] })
@@ -66,20 +66,21 @@ struct CombinationNames {
         return text(of: combination, for: shownOptions)
     }
 
-    /// Returns the name of the chart line through `combination`: its name without `lineOption` and
+    /// Returns the name of the chart line through `combination`: its name without `optionAlongChartLines` and
     /// the `omitted` options.
     func seriesName(of combination: SweepReport.Combination, without omitted: [String] = [])
         -> String
     {
-        let options = shownOptions.filter { $0 != lineOption && !omitted.contains($0) }
+        let options = shownOptions.filter { $0 != optionAlongChartLines && !omitted.contains($0) }
         return text(of: combination, for: options)
     }
 
-    /// Returns the value of `lineOption` for `combination`, such as `50ms`; empty if there are no
+    /// Returns the value of `optionAlongChartLines` for `combination`, such as `50ms`; empty if there are no
     /// lines.
     func pointLabel(of combination: SweepReport.Combination) -> String {
-        guard let lineOption else { return "" }
-        return combination.scenario.reportedValue(of: lineOption)?.text(of: lineOption) ?? "-"
+        guard let optionAlongChartLines else { return "" }
+        return combination.scenario.reportedValue(of: optionAlongChartLines)?.text(
+            of: optionAlongChartLines) ?? "-"
     }
 
     /// Returns the table cell of `option` for `combination`, `-` if the option is inactive there.
@@ -189,9 +190,9 @@ struct CombinationNames {
     /// For example, each value size gets its own plot, because a shared latency scale would flatten
     /// all lines.
     func panelOptions(of report: SweepReport) -> [String] {
-        guard report.chosenAxes != nil, lineOption != nil else { return [] }
+        guard report.chosenAxes != nil, optionAlongChartLines != nil else { return [] }
 
-        let options = conditionOptions.filter { $0 != lineOption }
+        let options = conditionOptions.filter { $0 != optionAlongChartLines }
         let panelNames = Set(report.combinations.map { text(of: $0, for: options) })
         return panelNames.count <= Self.maxPanelCount ? options : []
     }

@@ -80,7 +80,7 @@ struct CommonOptions {
         // A report on the latency and cost per delivery lists the rule in place of them.
         let ruleName = first.broadcastProtocol.rule.name
         let hasOwnDefaults = first.broadcastProtocol.traits.tuning.hasOwnDefaults
-        if report.isAboutDeliveries, hasOwnDefaults,
+        if report.comparesDeliveryLatency, hasOwnDefaults,
             let rule = DisseminationRule.all.first(where: { $0.name == ruleName })
         {
             baseline.scenario.broadcastProtocol.switchRule(rule)

@@ -88,7 +88,7 @@ struct GoalEvaluation {
     /// The metric by which one combination is cheaper than another.
     private var costMetric: Metric {
         guard report.hasClients else { return .messages }
-        return report.isAboutDeliveries ? .bytes : .messagesPerOperation
+        return report.comparesDeliveryLatency ? .bytes : .messagesPerOperation
     }
 
     /// Returns the combinations that may be the answer. If the goals do not say how many nodes a

@@ -181,7 +181,7 @@ struct MissingRuns {
     /// Up to version 0.11.0, the first seed chose these nodes for all runs; today each seed chooses
     /// its own. So running a shard again, without its stored runs, would begin another sweep.
     private func hasNodesOfFirstSeed(_ sweep: StoredSweep) -> Bool {
-        let hasPercentage = sweep.outline.doArguments.contains { $0.contains("%") }
+        let hasPercentage = sweep.outline.argumentsOfDoOption.contains { $0.contains("%") }
         guard hasPercentage else { return false }
 
         return sweep.combinationIndices.contains { index in

@@ -40,7 +40,7 @@ struct OptionColumns {
     var differingIndices: [Int] { columns.indices.filter { !columns[$0].isEmpty } }
 
     /// Returns the number of different rows if they have only the options at `indices`.
-    func distinctCount(of indices: [Int]) -> Int {
+    func distinctRowCount(of indices: [Int]) -> Int {
         let differingColumns = indices.map { columns[$0] }.filter { !$0.isEmpty }
         guard let rowIndices = differingColumns.first?.indices else { return 1 }
 

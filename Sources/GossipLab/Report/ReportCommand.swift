@@ -170,7 +170,7 @@ struct ReportCommand: ParsableCommand {
         let agreed = latestCriteria.count == 1 ? latestCriteria.first : nil
 
         let doSweepsDisagree = latestCriteria.count > 1
-        let hasAnySweepChanged = sweeps.contains(where: \.hasOtherGoals)
+        let hasAnySweepChanged = sweeps.contains(where: \.hasChangedCriteria)
         if given.arguments.isEmpty, doSweepsDisagree || hasAnySweepChanged {
             let used = agreed == nil ? "none" : "those of the last line"
             Scenario.printWarnings([

@@ -25,9 +25,9 @@ extension Scenario {
         for (name, value) in settingValues {
             if name == "seed" || name == setOptionName { continue }
 
-            // `recoveryForExchanges` is the default: the usual period, plus any time that the
+            // `defaultRecovery` is the default: the usual period, plus any time that the
             // protocol needs for anti-entropy.
-            let isDefaultRecovery = name == "recovery" && recovery == recoveryForExchanges
+            let isDefaultRecovery = name == "recovery" && recovery == defaultRecovery
             options.append((name, isDefaultRecovery ? .absent : value))
         }
         for name in extraNames {

@@ -21,7 +21,7 @@ struct StoredSweep {
     /// The outline in the last line, which has the latest goals.
     private(set) var outline: SweepOutline
     /// True if an earlier line has other goals or axes.
-    private(set) var hasOtherGoals = false
+    private(set) var hasChangedCriteria = false
     /// The runs whose lines name the sweep, each with the shard that made it, if any. A *shard* is
     /// a part of a sweep that runs separately, as with `--shard 3/20`.
     private var ownRuns: [RunCollection.RunKey: Shard?] = [:]
@@ -40,7 +40,7 @@ struct StoredSweep {
 
     /// Adds a line that names the sweep.
     mutating func add(_ job: SweepJob, for run: RunCollection.RunKey, from fileIndex: Int) {
-        if job.outline.criteria != outline.criteria { hasOtherGoals = true }
+        if job.outline.criteria != outline.criteria { hasChangedCriteria = true }
         outline = job.outline
         ownRuns.updateValue(job.shard, forKey: run)
         scannedFileIndices.insert(fileIndex)

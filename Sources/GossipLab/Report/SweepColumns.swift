@@ -69,7 +69,7 @@ struct SweepColumns {
         self.names = names
         self.evaluation = evaluation
         plusMinus = isUTF8 ? "±" : "+-"
-        isAboutDeliveries = report.isAboutDeliveries
+        isAboutDeliveries = report.comparesDeliveryLatency
     }
 
     /// The columns from left to right, however wide they are.

@@ -118,7 +118,7 @@ extension SweepReport {
         }
 
         var lines = [Fact(title, description(of: winner, names)).line]
-        if challenges.count == 1, let proviso = winner.result(in: challenges[0]).proviso {
+        if challenges.count == 1, let proviso = winner.result(in: challenges[0]).passQualifier {
             lines.append(Fact("", "passed \(proviso)").line)
         }
         return lines

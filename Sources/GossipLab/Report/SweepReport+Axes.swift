@@ -26,7 +26,7 @@ extension SweepReport {
     // MARK: Kinds of sweeps
 
     /// True if the question is the latency per delivery, and its cost in duplicates and bytes.
-    var isAboutDeliveries: Bool {
+    var comparesDeliveryLatency: Bool {
         guard combinations.contains(where: \.scenario.callsForDeliveryMetrics) else { return false }
         guard !isMeasuredInRounds else { return false }
 
@@ -55,7 +55,7 @@ extension SweepReport {
     ///     a protocol file records a mean      messages        the first such mean
     ///     otherwise                           messages        bytes
     var axesWithoutClients: Axes {
-        let variedNumericOption = CombinationNames(SweepReport(combinations)).lineOption
+        let variedNumericOption = CombinationNames(SweepReport(combinations)).optionAlongChartLines
         if let name = variedNumericOption, let option = try? Quantity(parsing: "--\(name)") {
             return Axes(x: option, y: Quantity(.messages))
         }
@@ -67,7 +67,7 @@ extension SweepReport {
     /// The axes that the runs call for, as in the table at the top of this file.
     private var defaultAxes: Axes {
         if !hasClients { return axesWithoutClients }
-        return isAboutDeliveries ? Self.deliveryAxes : axes
+        return comparesDeliveryLatency ? Self.deliveryAxes : axes
     }
 
     /// Returns the report with the axes that the user has chosen, and default axes for those that
@@ -86,7 +86,7 @@ extension SweepReport {
     /// A sweep over the node count keeps the standard axes even if it is about deliveries, because
     /// only with these does it get its chart of how latency and cost grow.
     private var prefersDeliveryAxes: Bool {
-        isAboutDeliveries && !CombinationNames(self).isNodeCountSweep
+        comparesDeliveryLatency && !CombinationNames(self).isNodeCountSweep
     }
 
     /// Returns the axes `x` and `y`, with a default for each that is nil.

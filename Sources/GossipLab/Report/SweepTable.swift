@@ -94,7 +94,7 @@ struct SweepTable {
     /// Returns the positions in `rows` after which another series begins; none if the table is
     /// shortened, or if the rows of some series are not together.
     private func rowsBeforeBlankLines(among rows: [SweepReport.Combination]) -> [Int] {
-        let hasSeries = names.lineOption != nil
+        let hasSeries = names.optionAlongChartLines != nil
         guard hasSeries, !isShortened else { return [] }
 
         let seriesNames = rows.map { names.seriesName(of: $0) }

@@ -28,7 +28,7 @@ extension TradeOffChart {
         }
 
         // Lines connect the points of a series along the numeric option, if there is one.
-        let numericOption = names.lineOption
+        let numericOption = names.optionAlongChartLines
         self.init(
             series, isChallenge: report.isChallenge, hasLines: numericOption != nil,
             subtitle: Self.subtitle(of: report, names), axes: report.chosenAxes)

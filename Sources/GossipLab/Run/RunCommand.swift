@@ -87,7 +87,8 @@ struct RunCommand: ParsableCommand {
         }
 
         let isOrdinaryRun = seeds == nil && !asSweep && !isJob
-        request = try RunRequest(repetition, options, isExact: isOrdinaryRun, isJob: isJob)
+        request = try RunRequest(
+            repetition, options, replaysToLastEvent: isOrdinaryRun, isJob: isJob)
 
         // This throws if the last seed would overflow.
         if let runCount = seeds { _ = try request.scenario.seed.consecutiveSeeds(runCount) }

@@ -26,7 +26,7 @@ extension RunReport {
             facts.append(
                 Fact("", "until all reads show a value: the latency that Maelstrom limits"))
         }
-        if hasValues { facts += propagationFacts + deliveryFacts }
+        if isAboutValues { facts += propagationFacts + deliveryFacts }
 
         facts.append(Fact("counts", countsText))
         facts.append(Fact("payload", payloadText))
@@ -37,10 +37,10 @@ extension RunReport {
 
     /// True if the run is about values. It is if clients have broadcast some, or if there are
     /// clients and the protocol's only goal is to spread values.
-    var hasValues: Bool { traffic.broadcastCount > 0 || (scenario.hasClients && !hasOwnGoal) }
+    var isAboutValues: Bool { traffic.broadcastCount > 0 || (scenario.hasClients && !hasOwnGoal) }
 
     /// True if the report counts the clients' operations, which a run until convergence does not.
-    private var hasOperations: Bool { hasValues && !scenario.endsAtConvergence }
+    private var hasOperations: Bool { isAboutValues && !scenario.endsAtConvergence }
 
     /// False if clients only send single values, so that figures from reads mean nothing.
     private var hasReads: Bool { hasOperations && scenario.workload.valueInterval == nil }
@@ -82,7 +82,7 @@ extension RunReport {
             return "nothing sent"
         }
 
-        let valuesPart = hasValues ? "\(values.fixed(2)) values and " : ""
+        let valuesPart = isAboutValues ? "\(values.fixed(2)) values and " : ""
         var parts = ["\(valuesPart)\(bytes.fixed(1)) bytes per message"]
         if hasOperations, let perOperation = traffic.bytesPerOperation {
             parts.append("\(perOperation.fixed(0)) bytes/op")
@@ -125,7 +125,8 @@ extension RunReport {
         let completeCount = propagation.completeCount
         let valueCount = completeCount + propagation.incomplete.count
         let when = isPartial ? "so far" : "in the end"
-        let reached = "\(completeCount) of \(valueCount) values at every \(judgedNoun) \(when)"
+        let reached =
+            "\(completeCount) of \(valueCount) values at every \(nounForJudgedNodes) \(when)"
 
         guard let quantiles = propagation.latencies.text({ $0.inMilliseconds.fixed(0) }) else {
             return [Fact("propagation", reached)]

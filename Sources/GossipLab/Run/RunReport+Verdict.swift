@@ -28,7 +28,7 @@ extension RunReport {
 
     /// The word for a node that must have all values: `node`, or `live node` if those that are down
     /// do not count.
-    var judgedNoun: String { scenario.convergesOnLiveNodes ? nodeNoun : "node" }
+    var nounForJudgedNodes: String { scenario.convergesOnLiveNodes ? nodeNoun : "node" }
 
     private var partialText: String {
         let ending =
@@ -41,11 +41,13 @@ extension RunReport {
     }
 
     private var validText: String {
-        if workload.validity == .valid { return "every value is at every \(judgedNoun) in the end" }
+        if workload.validity == .valid {
+            return "every value is at every \(nounForJudgedNodes) in the end"
+        }
 
         // Here the reads have proved nothing. `hasValues` is true if clients could broadcast
         // values, even if they did not.
-        if hasValues { return "there was no value to lose" }
+        if isAboutValues { return "there was no value to lose" }
         return "the run has ended; without clients, nothing is checked"
     }
 
@@ -59,7 +61,8 @@ extension RunReport {
         if !lost.isEmpty { parts.append("\(lost.count) lost: \(lost.listed(atMost: 5))") }
         if !missing.isEmpty {
             parts.append(
-                "\(missing.count) missing at some \(judgedNoun): \(missing.listed(atMost: 5))")
+                "\(missing.count) missing at some \(nounForJudgedNodes): \(missing.listed(atMost: 5))"
+            )
         }
         return parts.joined(separator: "; ")
     }
@@ -166,7 +169,8 @@ extension RunReport {
         }
 
         let hasStoppedValues = missingValues.contains(where: \.state.hasStopped)
-        guard hasStoppedValues, let limitClause = scenario.broadcastProtocol.repairLimit else {
+        guard hasStoppedValues, let limitClause = scenario.broadcastProtocol.repairLimitClause
+        else {
             return nil
         }
 

@@ -32,7 +32,8 @@ struct RunRequest {
     ///   - isJob: True if the run is one job of a sweep. The numbers of messages are then not
     ///     checked, because the sweep has done so with its first seed.
     init(
-        _ sessionOptions: SessionOptions, _ options: ScenarioOptions, isExact: Bool = false,
+        _ sessionOptions: SessionOptions, _ options: ScenarioOptions,
+        replaysToLastEvent isExact: Bool = false,
         isJob: Bool = false
     ) throws {
         // A bare word stands for an option, as `heap` does for `--topology heap`. Such words are
@@ -46,7 +47,7 @@ struct RunRequest {
             if isExact && isStored {
                 scenario = try session.replayScenario()
             } else {
-                scenario = try session.scriptedScenario()
+                scenario = try session.scenarioWithCommandsAsScript()
             }
         } else {
             scenario = try options.scenario()
@@ -148,7 +149,7 @@ struct RunRequest {
             return scenario.command("explain", extraOptions: ["\(value)"], preset: preset)
         }
 
-        let canBeScripted = (try? session?.scriptedScenario()) != nil
+        let canBeScripted = (try? session?.scenarioWithCommandsAsScript()) != nil
         guard canBeScripted else { return nil }
         return (["gossip-lab", "explain", "\(value)"] + sessionFileArguments).shellCommand
     }

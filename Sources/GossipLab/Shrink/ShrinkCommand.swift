@@ -97,7 +97,7 @@ struct ShrinkCommand: ParsableCommand {
         }
         progress.clear()
 
-        if let obstacle = shrinker.obstacle { throw InputFailure("\(obstacle).") }
+        if let obstacle = shrinker.reasonForNoRuns { throw InputFailure("\(obstacle).") }
         if let reason = shrinker.reasonForRealTime {
             StandardError.writeLine("Note: the runs took real time, because \(reason).")
         }

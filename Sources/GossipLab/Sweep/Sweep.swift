@@ -65,7 +65,7 @@ struct Sweep {
     /// This repeats their runs. Returns false, and changes nothing, if `isWanted` returns false.
     mutating func measureQuantities(while isWanted: @Sendable () -> Bool) -> Bool {
         let stored = outcomes.compactMap(\.self)
-        guard let measured = stored.adding(quantities, of: runs, while: isWanted) else {
+        guard let measured = stored.measuring(quantities, in: runs, while: isWanted) else {
             return false
         }
         outcomes = measured

@@ -9,7 +9,7 @@ extension MinimalRun {
     /// The report: a headline, the timeline, the conclusion, and the command that repeats the run.
     var text: String {
         var lines = [headline]
-        if isTimelineUseful { lines += timelineEntries.map(\.lineWithTime) }
+        if showsTimeline { lines += timelineEntries.map(\.lineWithTime) }
         lines += conclusion
         lines.append(Fact("repeat", command).line)
         return lines.joined(separator: "\n")

@@ -129,7 +129,7 @@ extension TestCommand {
     private func retry(_ minimal: inout MinimalRun?, _ failures: inout [TestPool.Outcome]) throws {
         // 1. Repeat the minimal run. The repetition is nil unless it fails again.
         let progress = ProgressLine()
-        let repetition = try minimal?.repeated(plan, storingIn: store) {
+        let repetition = try minimal?.reproduceFailure(plan, storingIn: store) {
             progress.update { "repeating the minimal run" }
         }
         progress.clear()

@@ -64,9 +64,9 @@ struct TestRunFacts {
             facts.append(fact)
         }
 
-        let details = findings.details.compactMap { label, count -> String? in
+        let details = findings.outcomeBreakdown.compactMap { label, count -> String? in
             guard let perOperation = traffic.perOperation(count) else { return nil }
-            return "\(perOperation.fixedOrBound(2)) \(label)".nonBreaking
+            return "\(perOperation.fixedOrLessThan(2)) \(label)".nonBreaking
         }
         // If the nodes are too costly, the report gives these details as the cause.
         let areDetailsInCause = judgement.mistakes.contains { $0.kind == .tooCostly }

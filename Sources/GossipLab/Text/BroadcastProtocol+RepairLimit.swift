@@ -3,7 +3,7 @@ import Engine
 extension BroadcastProtocol {
     /// A clause about the values that the protocol cannot recover, such as `retries do not
     /// recover what a crash erases`. It is nil if the protocol recovers all values or none.
-    var repairLimit: String? {
+    var repairLimitClause: String? {
         guard let repair else { return nil }
         return switch repair.scope {
         case .recentValues: "\(repair.name) recover only recent values"

@@ -18,7 +18,7 @@ extension Fact {
         guard let result else { return nil }
 
         // The verdict is "passed without partitions".
-        let lacksRunWithPartitions = result.proviso != nil
+        let lacksRunWithPartitions = result.passQualifier != nil
         // The run is not judged, only because the limits are for runs without faults.
         let lacksRunWithoutFaults = result.overallVerdict.gaps == [.faults]
         guard lacksRunWithPartitions || lacksRunWithoutFaults else { return nil }

@@ -44,6 +44,6 @@ private struct MeanTraffic {
 
     /// The kind and its traffic: `graft 7,812 (703 kB)`.
     var text: String {
-        "\(kind) \(messageCount.fixedOrBound(0)) (\(byteCount.byteText))".nonBreaking
+        "\(kind) \(messageCount.fixedOrLessThan(0)) (\(byteCount.byteText))".nonBreaking
     }
 }

@@ -35,7 +35,7 @@ extension Fact {
             let sum = runs.map { $0.amount(of: outcome) }.reduce(0, +)
             guard sum > 0 else { continue }
             let decimalCount = isPerOperation ? 2 : 0
-            let mean = (sum / Double(runs.count)).fixedOrBound(decimalCount)
+            let mean = (sum / Double(runs.count)).fixedOrLessThan(decimalCount)
             terms.append("\(mean) \(outcome.rawValue)".nonBreaking)
         }
         guard !terms.isEmpty else { return nil }

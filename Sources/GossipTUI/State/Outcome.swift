@@ -31,7 +31,7 @@ package struct Outcome: Hashable, Sendable {
             reason = excess.text
         } else {
             // A proviso qualifies a pass: "without partitions".
-            reason = verdict.reasons.first ?? result.proviso ?? ""
+            reason = verdict.reasons.first ?? result.passQualifier ?? ""
         }
 
         // A gap is a reason why the run cannot be judged, such as that it is unfinished.

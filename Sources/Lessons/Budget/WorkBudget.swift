@@ -28,7 +28,7 @@ package final class WorkBudget: Sendable {
     private let isCancelled = Atomic(false)
 
     /// Creates the budget of a lesson. `allowance` is the `otherWorkFactor`.
-    package init(chapterLimit: Int = WorkBudget.chapterLimit, allowance: Int = 20) {
+    package init(chapterLimit: Int = WorkBudget.chapterLimit, otherWorkFactor allowance: Int = 20) {
         self.otherWorkFactor = allowance
         limit = chapterLimit * Self.chaptersPerLesson
         lesson = nil

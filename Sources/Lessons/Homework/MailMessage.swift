@@ -106,7 +106,7 @@ struct MailMessage {
 
     /// Decodes UTF-8, and takes each byte that is invalid in it as a character of Windows-1252.
     private static func string(from bytes: [UInt8]) -> String {
-        String(decoding: bytes.decodedFromWindows1252, as: UTF8.self)
+        String(decoding: bytes.utf8WithWindows1252Fallback, as: UTF8.self)
     }
 
     /// Returns a field with its encoded words decoded (RFC 2047): `=?utf-8?q?J=C3=BCrgen?=` becomes

@@ -59,7 +59,7 @@ struct InlineScanner {
     }
 
     /// Skips an escape such as `\*`, a run of backticks, or else one scalar.
-    mutating func skipEscapeOrBackticks() {
+    mutating func skipScalarOrToken() {
         if currentScalar == "`" {
             position = end(ofRunAt: position)
         } else if currentScalar == "\\", self[position + 1].isASCIIPunctuation {
@@ -174,7 +174,7 @@ struct InlineScanner {
                 if depth == 0 { break }
                 depth -= 1
             }
-            skipEscapeOrBackticks()
+            skipScalarOrToken()
         }
         return depth == 0
     }
@@ -184,7 +184,7 @@ struct InlineScanner {
         let closer = opener == "(" ? ")" : opener
         position += 1
         while let scalar = currentScalar, scalar != opener, scalar != closer {
-            skipEscapeOrBackticks()
+            skipScalarOrToken()
         }
 
         guard currentScalar == closer else { return false }

@@ -367,7 +367,7 @@ struct MarkdownDocument {
                 try skipRestOfComment(with: &scanner, in: number)
             } else {
                 // Keep one scalar, or a whole code span or escape, in which no comment begins.
-                if scanner.readCodeSpan() == nil { scanner.skipEscapeOrBackticks() }
+                if scanner.readCodeSpan() == nil { scanner.skipScalarOrToken() }
                 kept += scanner.scalars[start..<scanner.position]
             }
         }

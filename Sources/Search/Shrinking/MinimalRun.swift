@@ -13,7 +13,7 @@ package struct MinimalRun: Hashable, Sendable {
     package let timelineEntries: [TimelineEntry]
     /// False if the report leaves the timeline out: it is abridged, and `verdictReason` and
     /// `evidence` explain more.
-    package var isTimelineUseful = true
+    package var showsTimeline = true
     /// The number of requests before the final reads.
     package var requestCount = 0
     /// The verdict in capitals, such as `INVALID`; nil for a simulated run.
@@ -45,7 +45,7 @@ package struct MinimalRun: Hashable, Sendable {
     package var wasCutShort = false
     /// True if the run fails only under `--must-pass`: its verdict is valid, but the nodes have
     /// shown a defect, such as a deadlock.
-    package var mustPass = false
+    package var failsOnlyUnderMustPass = false
     /// False if the run must be repeated in real time.
     package var usesVirtualTime = true
     /// The *hypotheses* (inferred mistakes), such as `no-retry`, that the run supported before it

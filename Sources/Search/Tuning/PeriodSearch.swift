@@ -61,7 +61,7 @@ struct PeriodSearch {
 
     /// Creates a candidate for each combination of the values of `space.others`.
     init(in space: SearchSpace, maySkipPeriods: Bool) {
-        let choicesPerAxis = space.others.map { axis in axis.values.map(axis.at) }
+        let choicesPerAxis = space.others.map { axis in axis.values.map(axis.withValue) }
         candidates = choicesPerAxis.cartesianProduct().map { others in
             Candidate(others: others, badIndex: space.period.values.count)
         }
@@ -95,7 +95,7 @@ struct PeriodSearch {
         }
 
         let periodIndex = candidates[index].nextIndex
-        let limitRatio = trial.limitRatio
+        let limitRatio = trial.worstRatioToGoalLimit
         if limitRatio < candidates[index].closestLimitRatio {
             candidates[index].closestIndex = periodIndex
             candidates[index].closestLimitRatio = limitRatio

@@ -73,7 +73,7 @@ package final class RunCache {
         }
 
         // An outcome has only some metrics, so this may repeat runs. It gives nil if it is stopped.
-        let measured = outcomes.adding(quantities, of: scenarios) { [shouldContinue] in
+        let measured = outcomes.measuring(quantities, in: scenarios) { [shouldContinue] in
             shouldContinue(countBefore + scenarios.count)
         }
         return (measured ?? []).map(TrialRun.dissemination)

@@ -23,7 +23,9 @@ package struct SearchSpace: Hashable, Sendable {
         }
 
         /// Returns the setting with the value `text`.
-        package func at(_ text: String) -> SettingChoice { SettingChoice(name: name, text: text) }
+        package func withValue(_ text: String) -> SettingChoice {
+            SettingChoice(name: name, text: text)
+        }
     }
 
     /// A setting with one of its values, such as `batch-interval` with the text `200ms`.
@@ -85,7 +87,7 @@ package struct SearchSpace: Hashable, Sendable {
 
     /// Returns the period at `periodIndex`, followed by `others`.
     func settings(periodIndex: Int, others: [SettingChoice]) -> [SettingChoice] {
-        [period.at(period.values[periodIndex])] + others
+        [period.withValue(period.values[periodIndex])] + others
     }
 
     /// Returns the space with new values for each axis. An axis for which `values` returns nil is

@@ -331,14 +331,14 @@ package struct SettingSearch: Sendable {
         let longestFirst = SearchSpace.rejoinAxis.values
         for interval in longestFirst {
             search.space = space.rejoining(every: interval)
-            search.current = current + [SearchSpace.rejoinAxis.at(interval)]
+            search.current = current + [SearchSpace.rejoinAxis.withValue(interval)]
             let trial = try runner.trialUntilDecided(of: search.current, with: runs)
             if let trial, trial.meetsGoals { break }
         }
         var advice = try search.advice(with: runs)
 
         // That search counts the interval among its current settings, but to the user it is new.
-        let withoutRejoining = current + [SearchSpace.rejoinAxis.at("0s")]
+        let withoutRejoining = current + [SearchSpace.rejoinAxis.withValue("0s")]
         advice.baseline = try runner.trialUntilDecided(of: withoutRejoining, with: runs)
         advice.keepsCurrent = false
         return advice

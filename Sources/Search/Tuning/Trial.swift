@@ -31,7 +31,7 @@ package struct Trial: Sendable {
     ///
     /// It uses the worse end of the 95 % confidence interval, so that a few favourable seeds cannot
     /// decide.
-    package var limitRatio: Double { highestLimitRatio(of: goals, under: runs.indices) }
+    package var worstRatioToGoalLimit: Double { highestLimitRatio(of: goals, under: runs.indices) }
 
     /// The same ratio with the better ends of the intervals.
     private var optimisticLimitRatio: Double {
@@ -39,14 +39,15 @@ package struct Trial: Sendable {
     }
 
     /// True if all goals are met under each condition.
-    package var meetsGoals: Bool { limitRatio <= 1 }
+    package var meetsGoals: Bool { worstRatioToGoalLimit <= 1 }
 
     /// True if the goals are missed, but the limits are within the confidence intervals.
     package var isUndecided: Bool { !meetsGoals && optimisticLimitRatio <= 1 }
 
     /// True if a few runs show the verdict, because it is not close.
     var hasClearVerdict: Bool {
-        limitRatio < Self.clearlyMetRatio || optimisticLimitRatio > Self.clearlyMissedRatio
+        worstRatioToGoalLimit < Self.clearlyMetRatio
+            || optimisticLimitRatio > Self.clearlyMissedRatio
     }
 
     private static var clearlyMetRatio: Double { 0.7 }

@@ -3,7 +3,7 @@ extension Array where Element == UInt8 {
     /// The text as UTF-8, with every invalid byte decoded as Windows-1252.
     ///
     /// In `5A FC 72`, the byte `FC` is invalid, and becomes `ü`. Valid UTF-8 stays as it is.
-    package var decodedFromWindows1252: [UInt8] {
+    package var utf8WithWindows1252Fallback: [UInt8] {
         var text: [UInt8] = []
         var parser = Unicode.UTF8.ForwardParser()
         var input = makeIterator()

@@ -145,7 +145,7 @@ struct UTF8Transcoder: ~Copyable {
 
         if preservesBytes { return text }
         let isValid = String(validating: text, as: UTF8.self) != nil
-        return isValid ? text : text.decodedFromWindows1252
+        return isValid ? text : text.utf8WithWindows1252Fallback
     }
 
     /// Does the work of `removeWholeCharacters` for UTF-16, whose code units have two bytes.

@@ -63,7 +63,7 @@ extension Double {
 
     /// Returns a positive number with `digits` decimals, or a bound such as `<0.01` if it would
     /// round to zero.
-    package func fixedOrBound(_ digits: Int) -> String {
+    package func fixedOrLessThan(_ digits: Int) -> String {
         let text = fixed(digits, isGrouped: true)
         let roundsToZero = text == Double.zero.fixed(digits)
         // The bound has a 1 in place of the last zero.

@@ -126,10 +126,10 @@ struct WatchedTest: RealRun {
     var store: String? { status.runFolder }
 
     /// True if the latest poll found that the nodes had just paused at a mistake.
-    var hasStopped: Bool { status.hasPausedAtMistake }
+    var hasJustPausedAtMistake: Bool { status.hasPausedAtMistake }
 
     /// True if the latest step ended at its event, and false if at its time limit; nil until then.
-    var hasReachedStep: Bool? { status.hasReachedStepEvent }
+    var hasReachedStepEvent: Bool? { status.hasReachedStepEvent }
 
     /// The reason why the nodes need real time; nil if their speed can be chosen.
     private var realTimeReason: String? {
@@ -232,7 +232,7 @@ struct WatchedTest: RealRun {
     }
 
     /// Starts the rerun that replaces this run; nil if the result stands.
-    func repeated() -> (run: any RealRun, notice: String)? {
+    func startRerun() -> (run: any RealRun, notice: String)? {
         guard let live, let rerun = status.rerun else { return nil }
         stop()
         var run = WatchedTest(rerun.plan, storingIn: live.root)
@@ -254,7 +254,7 @@ struct WatchedTest: RealRun {
             }
 
             let run = try shrinker.shrink { shouldContinue(shrinker.runCount) }
-            if let obstacle = shrinker.obstacle { throw NoMinimalRun(obstacle) }
+            if let obstacle = shrinker.reasonForNoRuns { throw NoMinimalRun(obstacle) }
             guard let run, let path = run.path else {
                 throw NoMinimalRun("\(shrinker.reasonForNoMinimalRun), so there is none to show")
             }

@@ -90,8 +90,11 @@ struct AdviceTests {
     @Test func `every condition counts`() throws {
         let question = try Self.question(
             ["--node-count", "5,9", "--latency", "1,20"], ["max <= 5s"], under: "pause")
-        #expect(question.scenarios.map(\.nodeCount) == [5, 5, 9, 9, 5, 5, 9, 9])
-        #expect(question.scenarios.map { $0.nemesis.families.count } == [0, 0, 0, 0, 1, 1, 1, 1])
+        #expect(question.conditionScenarios.map(\.nodeCount) == [5, 5, 9, 9, 5, 5, 9, 9])
+        #expect(
+            question.conditionScenarios.map { $0.nemesis.families.count } == [
+                0, 0, 0, 0, 1, 1, 1, 1,
+            ])
     }
 
     @Test func `failure detection is answered in the same format`() throws {
@@ -123,7 +126,7 @@ struct AdviceTests {
     @Test func `for failure detection, lists mean what they mean elsewhere`() throws {
         let question = try Self.question(
             ["--node-count", "5,9", "--probe-interval", "2s,5s"], ["detect <= 9s"])
-        #expect(question.scenarios.map(\.nodeCount) == [5, 9])
+        #expect(question.conditionScenarios.map(\.nodeCount) == [5, 9])
         #expect(question.search.space.period.values == ["2s", "5s"])
     }
 

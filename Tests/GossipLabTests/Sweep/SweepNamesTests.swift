@@ -33,14 +33,14 @@ import Testing
             "--topology", "grid,heap", "--latency", "50,100", "--batch-interval", "0ms,50ms,1s")
         let names = CombinationNames(report)
         #expect(names.variedOptions == ["topology", "latency", "batch-interval"])
-        #expect(names.lineOption == "batch-interval")
+        #expect(names.optionAlongChartLines == "batch-interval")
         #expect(names.seriesName(of: report.combinations[0]) == "grid, latency 50")
         #expect(names.pointLabel(of: report.combinations[1]) == "50ms")
     }
 
     @Test func withoutNumbersThereIsNoLine() throws {
         let report = try report("--topology", "grid,heap")
-        #expect(CombinationNames(report).lineOption == nil)
+        #expect(CombinationNames(report).optionAlongChartLines == nil)
         #expect(CombinationNames(report).pointLabel(of: report.combinations[0]).isEmpty)
         #expect(names(report) == ["grid", "heap"])
     }
@@ -48,7 +48,7 @@ import Testing
     @Test func presetsHaveTheirNames() throws {
         let presets = try report("--preset", "maelstrom-grid,frontier-3d,frontier-3e")
         #expect(names(presets) == ["maelstrom-grid", "frontier-3d", "frontier-3e"])
-        #expect(CombinationNames(presets).lineOption == nil)
+        #expect(CombinationNames(presets).optionAlongChartLines == nil)
         let others = try report("--preset", "maelstrom-grid,frontier-3d", "--rate", "50")
         #expect(!names(others).contains("frontier-3d"))
     }

@@ -43,7 +43,8 @@ struct RandomSettingsTests {
     @Test func `Only live settings change a running cluster`() throws {
         let scenario = try Player(options: "--protocol memberlist").clusters.first.scenario
         var checkedCount = 0
-        for setting in Setting.all.dropFirst() where !setting.isLive && setting.name != "protocol" {
+        for setting in Setting.all.dropFirst()
+        where !setting.canChangeWhileRunning && setting.name != "protocol" {
             for value in Self.values(of: setting) {
                 guard let changed = try? scenario.changed(by: Self.words(setting, value)),
                     changed != scenario

@@ -93,18 +93,18 @@ extension RuleExample {
     init(_ rule: ResultRule) {
         self =
             switch rule {
-            case .sameIdentifiers: .sameIdentifiers
-            case .restartedIdentifiers: .restartedIdentifiers
-            case .roundedIdentifiers: .roundedIdentifiers
-            case .timeIdentifiers: .timeIdentifiers
+            case .sameIDSequences: .sameIdentifiers
+            case .idsReusedAfterRestart: .restartedIdentifiers
+            case .roundedIDs: .roundedIdentifiers
+            case .timestampOnlyIDs: .timeIdentifiers
             case .lostDeltas: .lostDeltas
             case .reorderedSums: .reorderedSums
             case .doubleCounting: .doubleCounting
             case .maxMerge: .maxMerge
             case .lostUpdate: .lostUpdate
-            case .doubleChange: .doubleChange
+            case .casAppliedTwice: .doubleChange
             case .acknowledgedFailedCAS: .acknowledgedFailedCAS
-            case .staleRead: .staleRead
+            case .staleStoreRead: .staleRead
             case .negativeOffset: .negativeOffset
             case .swappedPairs: .swappedPairs
             case .shiftedOffset: .shiftedOffset
@@ -112,15 +112,15 @@ extension RuleExample {
             case .wrongPollOrder: .wrongPollOrder
             case .uncoordinatedOffsets: .uncoordinatedOffsets
             case .racingOffsets: .racingOffsets
-            case .changedValue: .changedValue
+            case .changedValueType: .changedValue
             case .prependedElements: .prependedElements
             case .sharedRegister: .sharedRegister
             case .ignoredComparison: .ignoredComparison
             case .nonAtomicCAS: .nonAtomicCAS
             case .divergentReplicas: .divergentReplicas
-            case .staleCopy: .staleCopy
+            case .staleLocalRead: .staleCopy
             case .echoedTransaction: .echoedTransaction
-            case .missingValue: .missingValue
+            case .keyReportedMissing: .missingValue
             case .spuriousCASFailure: .spuriousCASFailure
             }
     }

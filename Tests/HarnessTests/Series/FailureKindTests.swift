@@ -42,11 +42,11 @@ import Workloads
     @Test func aFailureWithAllAnswersIsNoMatterOfTime() throws {
         let plan = TestPlan.short(CounterWorkload.growOnly, nodeCount: 2)
         let wrong = try ScriptedRun(plan, CounterNodes.countsAlone).record
-        #expect(wrong.exitStatus == 1 && wrong.isProvenInvalid)
+        #expect(wrong.exitStatus == 1 && wrong.rulesOutLateness)
         let silent = try ScriptedRun(plan) { node in
             node.on("read") { node.reply(to: $0, ["value": 0]) }
         }.record
-        #expect(silent.exitStatus != 0 && !silent.isProvenInvalid)
+        #expect(silent.exitStatus != 0 && !silent.rulesOutLateness)
     }
 
     @Test func aCrashIsAKindOfItsOwn() throws {

@@ -9,7 +9,7 @@ extension ProtocolTraits {
         package let summary: String
         /// The words for the rule's built-in recovery of lost values: `compare vectors with the
         /// hub`. Nil if the rule has no such words.
-        package var ownRepair: String?
+        package var builtInRepairPhrase: String?
         /// The reason why nodes with a value did not send it to a neighbour, for an explanation of
         /// a lost value. It follows the words for those nodes: `did not have it in its mesh, …`.
         package var reasonForNotSending: String?

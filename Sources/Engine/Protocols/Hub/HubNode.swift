@@ -209,5 +209,5 @@ extension DisseminationRule {
             reporting: .init(monitor: HubMonitor()),
             wording: .init(
                 summary: "to one node, which tells all others",
-                ownRepair: "compare vectors with the hub")))
+                builtInRepairPhrase: "compare vectors with the hub")))
 }

@@ -103,7 +103,8 @@ extension DisseminationRule {
                 monitor: PushSumMonitor()),
             wording: .init(
                 summary: "half of a sum and a weight per round, to compute a mean",
-                ownRepair: "no repair of lost mass", message: { PushSumShare($0)?.mass.words }))
+                builtInRepairPhrase: "no repair of lost mass",
+                message: { PushSumShare($0)?.mass.words }))
         return DisseminationRule(roundInterval: roundInterval, traits: traits)
     }
 }

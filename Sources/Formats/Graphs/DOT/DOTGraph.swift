@@ -330,7 +330,8 @@ struct DOTGraph {
         guard let labelToken = attributes["label"] else { return }
         let isRecord = ["record", "Mrecord"].contains(attributes["shape"]?.text)
         // The names replace the escapes `\N` and `\G`.
-        let text = labelToken.label(node: builder.nodeNames[node], graph: name, isRecord: isRecord)
+        let text = labelToken.displayedText(
+            node: builder.nodeNames[node], graph: name, isRecord: isRecord)
         builder.setLabel(text, of: node)
     }
 

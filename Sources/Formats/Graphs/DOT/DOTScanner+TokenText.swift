@@ -37,7 +37,7 @@ extension DOTScanner.Token {
     ///
     /// The names `node` and `graph` replace `\N` and `\G`. A record is a node with `shape=record`
     /// or `Mrecord`. Its label has fields and ports: `<p> one|two` shows `one` and `two`.
-    func label(node: String, graph: String, isRecord: Bool) -> String {
+    func displayedText(node: String, graph: String, isRecord: Bool) -> String {
         let bytes =
             kind == .html
             ? withoutTags : expandingEscapes(node: node, graph: graph, isRecord: isRecord)

@@ -89,7 +89,7 @@ extension NeighborListInterpretation {
                 NeighborList(names, line: row.line)
             }
             // This tries the layouts of a row, such as with or without weights.
-            var reading = bestReading(of: lists)
+            var reading = bestLayout(of: lists)
 
             // A header marks the rows as lists. So does a split in the first two columns, as in
             // `a,"b c"`, because an edge list has single nodes there.

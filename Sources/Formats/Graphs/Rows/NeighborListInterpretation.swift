@@ -79,7 +79,7 @@ struct NeighborListInterpretation {
     }
 
     /// Returns the best reading of rows whose first field may be the node, or already a neighbour.
-    static func bestReading(of lists: [NeighborList]) -> Self {
+    static func bestLayout(of lists: [NeighborList]) -> Self {
         // 1. Each row begins with its node. Rows that are all pairs, such as '0 1', are then just
         // an edge list.
         var best = Self(keyed: lists.withAttachedWeights ?? lists)

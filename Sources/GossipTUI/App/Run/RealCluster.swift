@@ -41,7 +41,7 @@ struct RealCluster: Sendable {
 
     /// The progress of the step that the nodes were last asked to take.
     private var stepProgress: StepProgress {
-        switch nodes.hasReachedStep {
+        switch nodes.hasReachedStepEvent {
         case nil: .underWay
         case true?: .foundMilestone
         case false?: .reachedLimit
@@ -90,7 +90,7 @@ extension ClusterRun {
     var isFollowingPacedNodes: Bool { hasPacedNodes && history.isLive }
 
     /// True if the latest fetch of events found that the nodes had just paused at a mistake.
-    var hasJustStoppedAtMistake: Bool { nodes?.hasStopped ?? false }
+    var hasJustStoppedAtMistake: Bool { nodes?.hasJustPausedAtMistake ?? false }
 
     /// True if the nodes are a program that the user can rebuild and restart.
     var canRebuildNodes: Bool { nodes?.canBeRebuilt ?? false }
@@ -108,7 +108,7 @@ extension ClusterRun {
     /// Starts the programs again if the verdict on their finished run cannot be trusted. Returns
     /// the new run and a notice that says why; nil if nothing was started.
     func restartNodesIfVerdictIsInDoubt() -> (run: any RealRun, notice: String)? {
-        nodes?.repeated()
+        nodes?.startRerun()
     }
 
     /// Returns the facts about real nodes for the screen; nil for a simulated cluster.

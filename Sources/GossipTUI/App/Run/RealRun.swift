@@ -47,12 +47,12 @@ package protocol RealRun: Sendable {
     /// true, they also pause when one of them makes a mistake.
     func run(atThousandths speed: Int, stopAtMistake: Bool)
     /// True if the nodes have just paused at a mistake, as of the latest `takeUpdates()`.
-    var hasStopped: Bool { get }
+    var hasJustPausedAtMistake: Bool { get }
 
     // MARK: Stepping
 
     /// Begins a *step*: the nodes run as fast as possible up to an event, and then pause. This
-    /// method returns at once, and the caller polls `hasReachedStep`.
+    /// method returns at once, and the caller polls `hasReachedStepEvent`.
     ///
     /// - Parameters:
     ///   - limit: The time at which the step ends at the latest, even without the event.
@@ -66,7 +66,7 @@ package protocol RealRun: Sendable {
     ///     nil      the step is still under way
     ///     true     it has ended, and the awaited event has occurred
     ///     false    it has ended at its time limit, without that event
-    var hasReachedStep: Bool? { get }
+    var hasReachedStepEvent: Bool? { get }
 
     // MARK: Further runs
 
@@ -79,7 +79,7 @@ package protocol RealRun: Sendable {
     /// The tester controls the programs' clocks through the system call `ptrace`, which can itself
     /// make a correct program fail. The second attempt therefore runs without it, in real time. An
     /// unattended run is also repeated if the machine was too busy for its limits to be judged.
-    func repeated() -> (run: any RealRun, notice: String)?
+    func startRerun() -> (run: any RealRun, notice: String)?
     /// Searches for a minimal run that fails in the same way, while `shouldContinue` returns true.
     /// That closure gets the number of runs tried so far, or nil while the search is being set up.
     func shrunk(while shouldContinue: @escaping @Sendable (_ runCount: Int?) -> Bool)

@@ -135,7 +135,7 @@ extension Parameter {
     init(_ setting: Setting) {
         self.init(
             name: setting.name, group: setting.group.rawValue, steps: setting.menuSteps,
-            restartsRun: !setting.isLive)
+            restartsRun: !setting.canChangeWhileRunning)
     }
 }
 

@@ -55,7 +55,7 @@ extension TradeOffPane {
             let status = Outcome(result).status
             return .label("\(result.name) ") + StyledText(status.glyph, status.style)
         }
-        let provisos: [StyledText] = results.compactMap(\.proviso).map { .faint($0) }
+        let provisos: [StyledText] = results.compactMap(\.passQualifier).map { .faint($0) }
         return .joining([.joining(marks, by: " ")] + provisos)
     }
 

@@ -83,7 +83,7 @@ struct TradeOffPane: Pane {
     /// Returns the run's status in `challenge`, with any proviso, such as "without partitions".
     private func verdict(in challenge: BroadcastChallenge) -> StyledText {
         let status = Outcome(of: snapshot, in: challenge).status
-        let proviso = challenge.result(of: [ChallengeEvidence(snapshot)]).proviso
+        let proviso = challenge.result(of: [ChallengeEvidence(snapshot)]).passQualifier
         let parts: [StyledText] = [
             .label("challenge \(challenge.name)"), StyledText(status.glyph, status.style),
             .faint(proviso ?? ""),

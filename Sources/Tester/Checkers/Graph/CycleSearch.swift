@@ -74,7 +74,7 @@ struct CycleSearch {
                 graph: cyclicGraph, ordering: level, components: components,
                 hasRegisters: graph.hasRegisters, walker: CycleWalker(cyclicGraph),
                 findings: findings)
-            search.findAll(loops: graph.loops)
+            search.findAll(loops: graph.selfLoops)
             findings = search.findings
         }
         return findings

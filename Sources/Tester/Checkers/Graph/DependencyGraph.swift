@@ -47,7 +47,7 @@ struct DependencyGraph {
     private(set) var nodeCount: Int
     private(set) var edges: [Edge] = []
     /// The self-loops of transactions that read their own later writes.
-    private(set) var loops: [Edge] = []
+    private(set) var selfLoops: [Edge] = []
     /// True if any transaction has a data dependency. Self-dependencies count for registers.
     private(set) var hasDataDependencies = false
     /// True for registers, where a transaction is known to have overwritten only what it read.
@@ -80,7 +80,7 @@ struct DependencyGraph {
         if source != target {
             edges.append(edge)
         } else if kind == .writeRead {
-            loops.append(edge)
+            selfLoops.append(edge)
         }
     }
 

@@ -196,7 +196,7 @@ struct Linearization {
         let operation = operations[index]
         if operation.isRead {
             for position in states.indices
-            where operation.state(after: states[position].value) != nil {
+            where operation.resultingValue(from: states[position].value) != nil {
                 states[position].appliedPending.insert(slot)
             }
         }
@@ -241,7 +241,7 @@ struct Linearization {
         for (slot, index) in pendingOperationBySlot.enumerated() {
             guard let index, !state.appliedPending.contains(slot) else { continue }
             guard state.allows(operations[index].action),
-                let value = operations[index].state(after: state.value)
+                let value = operations[index].resultingValue(from: state.value)
             else { continue }
 
             var successor = state
@@ -257,7 +257,7 @@ struct Linearization {
                 !state.appliedOpen.contains($0)
             }
             guard let slot = firstUnapplied,
-                let value = operations[openOperationBySlot[slot]].state(after: state.value),
+                let value = operations[openOperationBySlot[slot]].resultingValue(from: state.value),
                 value != state.value
             else { continue }
 

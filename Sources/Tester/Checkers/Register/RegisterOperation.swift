@@ -32,7 +32,7 @@ struct RegisterOperation: Sendable {
     }
 
     /// Returns the register's value after the operation; nil if it cannot take effect in `state`.
-    func state(after state: Int32) -> Int32? {
+    func resultingValue(from state: Int32) -> Int32? {
         switch action {
         case .read(let value): (value == 0 || value == state) ? state : nil
         case .write(let value): value

@@ -176,14 +176,14 @@ struct ListAnalysis {
     private mutating func replayRead(
         _ step: TransactionLog.Step, by reader: Int32, _ state: inout ListState
     ) {
-        let range = step.elements ?? 0..<0
+        let range = step.listRange ?? 0..<0
         let list = log.elements[range]
         if !state.agrees(with: list) { anomalies.addInternalAnomaly(step, in: reader) }
         if state.isAfterNullRead, !list.isEmpty {
             anomalies.noteNullThenValue(log.text(of: list), of: step, by: reader)
         }
 
-        state.recordRead(of: list, isNull: step.elements == nil)
+        state.recordRead(of: list, isNull: step.listRange == nil)
         reads.append(Read(key: step.key, transaction: reader, elements: range))
     }
 
@@ -211,7 +211,7 @@ struct ListAnalysis {
     private mutating func checkElements(
         of step: TransactionLog.Step, at stepIndex: Int, readBy reader: Int32
     ) {
-        guard let range = step.elements, let last = log.elements[range].last else { return }
+        guard let range = step.listRange, let last = log.elements[range].last else { return }
 
         for element in log.elements[range] {
             guard let writer = appender(of: element) else { continue }

@@ -50,7 +50,7 @@ struct TransactionAnomalies {
     }
 
     /// The anomalies that need no cycle detection, in the order of `adviceByType`, with advice.
-    var ranked: [Anomaly] { found.ranked(by: Self.adviceByType) }
+    var anomaliesWithoutCycles: [Anomaly] { found.ranked(by: Self.adviceByType) }
 
     /// Adds an instance of an anomaly, with the transactions' accesses to `key` as its evidence.
     mutating func add(
@@ -63,7 +63,7 @@ struct TransactionAnomalies {
     mutating func addInternalAnomaly(_ read: TransactionLog.Step, in reader: Int32) {
         found.add(
             "internal", "a transaction did not see its own state: key \(log.name(ofKey: read.key))",
-            [log.internalEvidence(read, in: reader)])
+            [log.contradictionEvidence(read, in: reader)])
     }
 
     /// Adds an aborted read (G1a): a read of a version whose transaction failed.

@@ -69,7 +69,7 @@ package struct TransactionChecker: HistoryChecker {
         log.addTimeEdges(to: &graph, orderings)
         let cycles = CycleSearch.findings(in: graph, upTo: orderings.max() ?? .none)
 
-        let anomaliesWithoutCycles = analysis.ranked
+        let anomaliesWithoutCycles = analysis.anomaliesWithoutCycles
         let anomalies = anomaliesWithoutCycles + cycles.map { log.anomaly(of: $0) }
         let notes = log.notes + analysis.notes
         let defect = analysis.defect ?? (log.readsAreAlwaysNil ? "all reads returned null" : nil)

@@ -34,10 +34,10 @@ extension TransactionLog {
 
     /// Returns a line on a contradiction within one transaction: a read, and the step on its key
     /// that it contradicts, as in `wrote 4, then read 3 in key 1`.
-    func internalEvidence(_ read: Step, in transaction: Int32) -> Evidence {
+    func contradictionEvidence(_ read: Step, in transaction: Int32) -> Evidence {
         /// Returns true if `step` has the same value, or the same list, as `read`.
         func hasValueOfRead(_ step: Step) -> Bool {
-            step.version == read.version && step.elements == read.elements
+            step.version == read.version && step.listRange == read.listRange
         }
 
         let accesses = steps(of: transaction).filter { $0.key == read.key }
@@ -110,7 +110,7 @@ extension TransactionLog {
     /// Returns `wrote 4`, `read 3` or `read [3 4]`.
     private func text(of step: Step) -> String {
         if !step.isRead { return "wrote \(valueText(of: step.version))" }
-        if let range = step.elements { return "read \(text(of: elements[range]))" }
+        if let range = step.listRange { return "read \(text(of: elements[range]))" }
         return "read \(valueText(of: step.version))"
     }
 
@@ -173,7 +173,7 @@ extension TransactionLog {
             for step in steps[transaction.steps] {
                 if !step.isRead {
                     writtenKeys.insert(step.key)
-                } else if step.hasVersion || step.elements != nil {
+                } else if step.hasVersion || step.listRange != nil {
                     // The read returned a value or a list.
                     return false
                 } else if writtenKeys.contains(step.key) {

@@ -17,7 +17,7 @@ struct TransactionLog: Sendable {
         /// The version that was written, or read from a register; `nilVersion` for other reads.
         let version: Int32
         /// The range in `elements` of the list that was read; nil if the step returned no list.
-        let elements: Range<Int>?
+        let listRange: Range<Int>?
 
         /// False for a read of a list, and for a read of a register's initial value.
         var hasVersion: Bool { version != TransactionLog.nilVersion }
@@ -185,14 +185,14 @@ struct TransactionLog: Sendable {
         }
 
         let version = internVersion(of: key, value)
-        steps.append(Step(isRead: false, key: key, version: version, elements: nil))
+        steps.append(Step(isRead: false, key: key, version: version, listRange: nil))
     }
 
     /// Adds `["r", 1, 3]` or `["r", 1, null]`.
     private mutating func addRegisterRead(of value: JSONValue, from key: Int32) {
         let isInitial = value == .null || value == initialValue
         let version = isInitial ? Self.nilVersion : internVersion(of: key, value)
-        steps.append(Step(isRead: true, key: key, version: version, elements: nil))
+        steps.append(Step(isRead: true, key: key, version: version, listRange: nil))
     }
 
     /// Adds `["r", 1, [3, 4]]` or `["r", 1, null]`.
@@ -205,7 +205,7 @@ struct TransactionLog: Sendable {
         } else if value != .null {
             giveUp(because: "a read of key \(keyJSON) returned \(value), not a list")
         }
-        steps.append(Step(isRead: true, key: key, version: Self.nilVersion, elements: range))
+        steps.append(Step(isRead: true, key: key, version: Self.nilVersion, listRange: range))
     }
 
     /// Returns the number of a version, assigning the next number if the version is new.

@@ -148,7 +148,7 @@ extension CostAdvisor {
     }
 
     /// Returns true if a timer with `interval` explains how long values have waited at nodes.
-    func explainsWaits(_ interval: TimeSpan) -> Bool {
+    func timerExplainsWaits(_ interval: TimeSpan) -> Bool {
         let meanWait = audit.deliveries.totalWait / Int64(max(1, audit.deliveries.count))
         return isMachineBusy || meanWait <= interval + hopLatency / 3
     }

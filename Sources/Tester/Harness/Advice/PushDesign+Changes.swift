@@ -185,7 +185,7 @@ extension PushDesign {
         // how long values have waited at nodes.
         let isFastEnough =
             if changes.contains(.star) {
-                advisor.explainsWaits(batchInterval)
+                advisor.timerExplainsWaits(batchInterval)
                     && advisor.isFastEnough(along: .star, every: batchInterval)
             } else {
                 advisor.isFastEnough

@@ -24,7 +24,7 @@ struct RoundDesign {
     /// use services, send other messages too, or let values wait longer than the interval explains.
     init?(_ advisor: CostAdvisor) {
         let countsByLink = advisor.audit.links.values.map(\.requestCount).filter { $0 > 0 }
-        let countInRecovery = advisor.audit.idleRequestCount
+        let countInRecovery = advisor.audit.requestCountInRecovery
         guard countsByLink.areUniform, countInRecovery > 0, !advisor.usesServices else {
             return nil
         }
@@ -45,7 +45,9 @@ struct RoundDesign {
         let roundCount = advisor.tickCount(every: interval)
         let hasOnlyRounds = requestCount < 1.1 * Double(linkCount) * roundCount
         let areExchangesAlike = abs(messagesPerRequest - messagesPerExchange) < 0.1
-        guard hasOnlyRounds, areExchangesAlike, advisor.explainsWaits(interval) else { return nil }
+        guard hasOnlyRounds, areExchangesAlike, advisor.timerExplainsWaits(interval) else {
+            return nil
+        }
     }
 
     /// The changes that would keep the latency limits: the longest interval that is fast enough,

@@ -18,7 +18,7 @@ struct LinkHistory: Sendable {
         let arrivedAt: Instant
         /// The way in which it carries values, such as a push or an empty batch; nil for an error
         /// and for a control message, such as a heartbeat.
-        let habit: Habit?
+        let habit: SendingHabit?
     }
 
     /// The number of requests that are kept. A node seldom falls further behind.

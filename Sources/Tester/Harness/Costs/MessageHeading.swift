@@ -24,7 +24,7 @@ struct MessageHeading: Sendable {
     /// The message's `in_reply_to`; nil if it has none.
     let inReplyTo: Int?
     /// The keys of all members.
-    let keys: [String]
+    let memberKeys: [String]
     /// True if the message has a place for a list of values, even if that list is empty.
     let hasValueList: Bool
     /// True if our own node has marked the message as not being part of dissemination.
@@ -40,7 +40,7 @@ struct MessageHeading: Sendable {
 
         id = body["msg_id"]?.integer
         inReplyTo = body["in_reply_to"]?.integer
-        keys = body.members.map(\.key)
+        memberKeys = body.members.map(\.key)
         isRepair = body["repair"] == .bool(true)
 
         // In the outline, every list is empty.

@@ -12,19 +12,19 @@ struct MessageKindUsage: Sendable {
     let isReply: Bool
 
     /// The JSON keys, such as `type` and `messages`, of the messages that have spread a value.
-    var spreadingKeys: Set<String> = []
+    var keysOfSpreadingMessages: Set<String> = []
 
     /// The number of control messages of this kind that were sent.
     var controlCount = 0
     /// The number of them that have arrived.
     var deliveredControlCount = 0
     /// The number of control messages that came back in reply to them, as `pong` does to `ping`.
-    var replyCount = 0
+    var controlReplyCount = 0
 
     /// The number of *answers*: control messages that were a reaction to values or an empty batch.
     var answerCount = 0
     /// The number of answers, by what they answered: a push, a whole set, and so on.
-    var answerCountsByHabit: [Habit: Int] = [:]
+    var answerCountsByHabit: [SendingHabit: Int] = [:]
 
     init(_ kind: MessageHeading.Kind) {
         name = kind.name
@@ -34,7 +34,7 @@ struct MessageKindUsage: Sendable {
     var isError: Bool { name == "error" }
 
     /// True if some message has spread a value. Listing the values that it confirms is not enough.
-    var spreadsValues: Bool { !spreadingKeys.isEmpty }
+    var spreadsValues: Bool { !keysOfSpreadingMessages.isEmpty }
 
     /// True if the control messages of this kind are acknowledgements. A heartbeat may follow a
     /// value by chance, but not nine times out of ten.
@@ -50,6 +50,6 @@ struct MessageKindUsage: Sendable {
         if heading.hasValueList { return true }
 
         // Some JSON libraries leave an empty list out.
-        return spreadsValues && spreadingKeys.isSuperset(of: heading.keys)
+        return spreadsValues && keysOfSpreadingMessages.isSuperset(of: heading.memberKeys)
     }
 }

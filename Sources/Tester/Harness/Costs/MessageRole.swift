@@ -54,7 +54,7 @@ enum MessageRole: String, CaseIterable, Sendable {
 
 /// The behaviour of a node that has caused a message. The role says what came of the message: a
 /// node that is `pushing` may send both `useful` and `sentBack` messages.
-enum Habit: Sendable {
+enum SendingHabit: Sendable {
     /// Sending single values or batches of them.
     case pushing
     case sendingWholeSets

@@ -51,7 +51,7 @@ struct TrafficAudit: Sendable {
         let kindIndex: Int
         /// The role on arrival, unless the message proves useful.
         let expectedRole: MessageRole
-        let habit: Habit?
+        let habit: SendingHabit?
         /// The role under which the message is counted now.
         var role = MessageRole.undelivered
         /// The number of copies that are still in flight. The network may duplicate a message.
@@ -97,7 +97,7 @@ struct TrafficAudit: Sendable {
     /// The time at which a whole set was last sent; zero if never.
     private(set) var latestWholeSetTime = Instant.zero
     /// The number of messages, other than replies, since the clients stopped.
-    private(set) var idleRequestCount = 0
+    private(set) var requestCountInRecovery = 0
 
     private let endOfOperations: Instant
     private var kindIndices: [MessageHeading.Kind: Int] = [:]
@@ -108,7 +108,7 @@ struct TrafficAudit: Sendable {
     /// them.
     private var roleCounts: [MessageRole: Int] = [:]
     /// The messages by habit. Acknowledgements have no habit.
-    private var habitCounts: [Habit: Int] = [:]
+    private var habitCounts: [SendingHabit: Int] = [:]
 
     init(_ plan: TestPlan) {
         endOfOperations = plan.scenario.workload.timeLimit.map { .zero + $0 } ?? .distantFuture
@@ -129,10 +129,10 @@ struct TrafficAudit: Sendable {
     }
 
     /// Returns the number of messages that are due to `habit`, without their acknowledgements.
-    func directMessageCount(of habit: Habit) -> Int { habitCounts[habit] ?? 0 }
+    func directMessageCount(of habit: SendingHabit) -> Int { habitCounts[habit] ?? 0 }
 
     /// Returns the messages that `habit` causes each time: 2 if all are acknowledged, 1 if none is.
-    func messagesPerExchange(of habit: Habit) -> Double {
+    func messagesPerExchange(of habit: SendingHabit) -> Double {
         var answerCount = 0
         for kind in kinds where kind.isAcknowledgement {
             answerCount += kind.answerCountsByHabit[habit] ?? 0
@@ -146,7 +146,7 @@ struct TrafficAudit: Sendable {
     var otherMessageCount: Int {
         var count = directMessageCount(of: .replyingWithValues) + (roleCounts[.error] ?? 0)
         for kind in kinds where !kind.isAcknowledgement {
-            count += kind.controlCount + kind.replyCount
+            count += kind.controlCount + kind.controlReplyCount
         }
         return count
     }
@@ -196,12 +196,12 @@ struct TrafficAudit: Sendable {
         // lets `classify` recognize an empty batch by its keys.
         let listsOnlyReceivedValues = transfer.values.allSatisfy(history.receivedValues.contains)
         if !listsOnlyReceivedValues {
-            kinds[kindIndex].spreadingKeys.formUnion(transfer.heading.keys)
+            kinds[kindIndex].keysOfSpreadingMessages.formUnion(transfer.heading.memberKeys)
         }
 
         if !kinds[kindIndex].isReply {
             history.requestCount += 1
-            if transfer.sentAt > endOfOperations { idleRequestCount += 1 }
+            if transfer.sentAt > endOfOperations { requestCountInRecovery += 1 }
         }
 
         let (role, habit) = classify(transfer, of: kinds[kindIndex], after: &history)
@@ -240,7 +240,7 @@ struct TrafficAudit: Sendable {
         } else {
             // It answers another control message, as `pong` does `ping`, and counts towards the
             // cost of that message's kind.
-            kinds[request.kindIndex].replyCount += 1
+            kinds[request.kindIndex].controlReplyCount += 1
         }
     }
 
@@ -255,7 +255,7 @@ struct TrafficAudit: Sendable {
     /// 6. A push.
     private mutating func classify(
         _ transfer: Transfer, of kind: MessageKindUsage, after history: inout LinkHistory
-    ) -> (role: MessageRole, habit: Habit?) {
+    ) -> (role: MessageRole, habit: SendingHabit?) {
         if kind.isError { return (.error, nil) }
 
         guard let firstValue = transfer.values.first else {

@@ -31,7 +31,7 @@ package struct TrafficFindings: Hashable, Sendable {
     }
 
     /// The counts that `outcomes` merges: each redundant role, acknowledgements and errors.
-    package var details: [(label: String, count: Int)] {
+    package var outcomeBreakdown: [(label: String, count: Int)] {
         MessageRole.allCases.compactMap { role in
             let isDetail = role.outcome == .redundant || role == .acknowledgement || role == .error
             guard isDetail, let count = countsByRole[role] else { return nil }

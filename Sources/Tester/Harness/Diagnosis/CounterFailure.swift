@@ -31,7 +31,7 @@ struct CounterFailure {
     }
 
     /// The adds of each node, in order.
-    let adds: [String: [Add]]
+    let addsByNode: [String: [Add]]
     /// All answered reads, in the order of their requests.
     let reads: [Read]
     let finalReads: [Read]
@@ -48,7 +48,7 @@ struct CounterFailure {
         let results = run.findings.results
         let checkedValues = results["final-reads"]?.arrayOrEmpty ?? []
         acceptableSums = (results["acceptable"]?.arrayOrEmpty ?? []).compactMap(Self.parseRange)
-        adds = Dictionary(grouping: Self.collectAdds(in: run), by: \.node)
+        addsByNode = Dictionary(grouping: Self.collectAdds(in: run), by: \.node)
         reads = Self.collectReads(in: run)
 
         // The last reads in the log count as the final reads only if the checker saw their values.
@@ -83,10 +83,10 @@ struct CounterFailure {
     var wrongReads: [Read] { finalReads.filter { deviation(of: $0.value) != 0 } }
 
     /// All adds, in order.
-    var allAdds: [Add] { adds.values.joined().sorted { $0.start < $1.start } }
+    var allAdds: [Add] { addsByNode.values.joined().sorted { $0.start < $1.start } }
 
     /// True if no client has added a negative number.
-    var isGrowOnly: Bool { adds.values.joined().allSatisfy { $0.delta >= 0 } }
+    var isGrowOnly: Bool { addsByNode.values.joined().allSatisfy { $0.delta >= 0 } }
 
     /// Returns the distance from the nearest acceptable sum: negative if `sum` is too low.
     func deviation(of sum: Int) -> Int {
@@ -105,12 +105,12 @@ struct CounterFailure {
     }
 
     /// Returns the sum of all adds that clients have sent to a node.
-    func total(at node: String) -> Int { (adds[node] ?? []).reduce(0) { $0 + $1.delta } }
+    func total(at node: String) -> Int { (addsByNode[node] ?? []).reduce(0) { $0 + $1.delta } }
 
     /// Returns the adds, among a node's latest ones, that it has received but not yet answered at
     /// a position in the traffic log.
     func openAdds(of node: String, at position: Int) -> [Add] {
-        let started = (adds[node] ?? []).between(-1, and: position, by: \.start)
+        let started = (addsByNode[node] ?? []).between(-1, and: position, by: \.start)
         return started.suffix(Self.maxSearchedAdds).filter { $0.end > position }
     }
 }

@@ -72,7 +72,7 @@ struct CounterModel {
 
     /// Returns true if the model reproduces every read of a node to which `updates` were sent.
     func explainsReads(of node: String, in counter: CounterFailure, _ updates: [Update]) -> Bool {
-        let inputs = inputs(from: counter.adds[node] ?? [], and: updates)
+        let inputs = inputs(from: counter.addsByNode[node] ?? [], and: updates)
         let states = replay(inputs, at: node)
         let reads = counter.reads.filter { $0.node == node }
         return reads.allSatisfy { Self.isExplained($0, by: states) }

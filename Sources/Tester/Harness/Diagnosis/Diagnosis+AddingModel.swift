@@ -71,7 +71,7 @@ extension Diagnosis {
         for update in counterUpdates[node] ?? [] where update.message.arrivalOrder != nil {
             let message = update.message
             for entry in model.entries(of: update) where entry.number != 0 {
-                let addCount = (counter.adds[entry.owner] ?? []).count {
+                let addCount = (counter.addsByNode[entry.owner] ?? []).count {
                     $0.delta == entry.number && $0.start < message.sendOrder
                 }
                 // No client had added this number, so the field does not hold single deltas.

@@ -138,7 +138,7 @@ extension Diagnosis {
 
         // The message cannot include an add that came after it.
         var line = "\(traceLine(of: lastSent)); \(peer)'s clients added \(counter.total(at: peer))"
-        let lastAdd = counter.adds[peer]?.last { $0.delta != 0 }
+        let lastAdd = counter.addsByNode[peer]?.last { $0.delta != 0 }
         if let lastAdd, lastAdd.request.time > lastSent.sentAt {
             line += ", the last at \(lastAdd.request.time.secondsText)"
         }

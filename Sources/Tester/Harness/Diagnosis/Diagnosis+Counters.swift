@@ -36,7 +36,7 @@ extension Diagnosis {
         guard trafficLog.isComplete else { return generalDetails(of: read) }
 
         // The cells are the keys of a service that look like the counter.
-        let isSumInService = !stored.cells.isEmpty
+        let isSumInService = !stored.storeKeys.isEmpty
         let isCauseKnown = causeOfWrongResult() != nil
         if isCauseKnown {
             return isSumInService ? [observationOfStoredValues(stored, counter)] : []

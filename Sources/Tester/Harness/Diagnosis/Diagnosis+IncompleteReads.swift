@@ -51,7 +51,7 @@ extension Diagnosis {
         for read in finalReads { lostOrShown.formUnion(read.answer.shownValues) }
 
         // The checker also reports values that no client added. Clients count theirs up from 0.
-        let expected = ValueSet(lostOrShown.filter { $0.index < trafficLog.additionCount })
+        let expected = ValueSet(lostOrShown.filter { $0.index < trafficLog.addedValueCount })
 
         return finalReads.compactMap { read in
             let missing = expected.subtracting(read.answer.shownValues)

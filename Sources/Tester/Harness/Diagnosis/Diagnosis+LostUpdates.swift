@@ -143,7 +143,7 @@ extension Diagnosis {
             }
 
         // `difference` is the step from the stored sum, that of `first`, to the written one.
-        let addedToFirst = second.difference ?? 0
+        let addedToFirst = second.attemptedIncrement ?? 0
         let mayFollowFirst = openDeltas.contains(addedToFirst)
         return mayFollowBase && !mayFollowFirst
     }

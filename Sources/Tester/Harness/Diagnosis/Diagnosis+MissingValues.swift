@@ -76,7 +76,7 @@ extension Diagnosis {
         let counts = incompleteReads.map { finalRead in
             let missing = finalRead.missingValues
             var text = "\(missing.count)"
-            if finalRead.node == first.node { text += " of \(trafficLog.additionCount)" }
+            if finalRead.node == first.node { text += " of \(trafficLog.addedValueCount)" }
             text += " at \(finalRead.node)"
             if incompleteReads.count == 1 { text += " (\(Array(missing).listed(atMost: 3)))" }
             return text

@@ -39,7 +39,7 @@ extension Diagnosis {
         var example: BlindWrite?
         for write in accesses where write.isAcceptedChange {
             let previousChange = latestChanges.updateValue(write, forKey: write.storeKey)
-            let isInitialization = write.attemptedValue == 0 && write.difference == 0
+            let isInitialization = write.attemptedValue == 0 && write.attemptedIncrement == 0
             if isInitialization { continue }
 
             // Even after an example is found, one write that fits no read rules the mistake out.
@@ -108,7 +108,9 @@ extension Diagnosis {
         for add in counter.failure.allAdds {
             guard tally.surplus(for: add) > 0, isOnlyOpenRequest(add.request) else { continue }
             let accesses = nodeStoreAccesses(during: add)
-            let changes = accesses.filter { $0.isAcceptedChange && $0.difference == add.delta }
+            let changes = accesses.filter {
+                $0.isAcceptedChange && $0.attemptedIncrement == add.delta
+            }
             guard changes.count > 1, let reply = changes[0].answer else { continue }
             let first = changes[0]
             let second = changes[1]
@@ -150,8 +152,10 @@ extension Diagnosis {
             // If other requests were open, only the delta links a `cas` to this add.
             let isAlone = isOnlyOpenRequest(add.request)
             let tries = nodeStoreAccesses(during: add).filter { access in
-                guard access.request.type == "cas", access.difference != 0 else { return false }
-                return isAlone || access.difference == add.delta
+                guard access.request.type == "cas", access.attemptedIncrement != 0 else {
+                    return false
+                }
+                return isAlone || access.attemptedIncrement == add.delta
             }
             guard let lastTry = tries.last, let acknowledgement = add.answer,
                 !tries.contains(where: \.isAcceptedChange)
@@ -239,7 +243,7 @@ extension Diagnosis {
         guard isTotalWrong else { return nil }
 
         // `lww-kv` loses accepted changes by itself.
-        let storedKeys = stored.cells
+        let storedKeys = stored.storeKeys
         if storedKeys.contains(where: { $0.store == "lww-kv" }) { return nil }
 
         // Without keys the stored total is 0, which explains only reads of 0.
@@ -283,13 +287,15 @@ private struct CASTally {
     init?(_ counter: MiscountedStore) {
         var changeCounts: [String: [Int: Int]] = [:]
         for change in counter.stored.changes {
-            guard change.request.type == "cas", let delta = change.difference else { return nil }
+            guard change.request.type == "cas", let delta = change.attemptedIncrement else {
+                return nil
+            }
             let openAdds = counter.failure.openAdds(of: change.node, at: change.request.sendOrder)
             guard openAdds.contains(where: { $0.delta == delta }) else { return nil }
             changeCounts[change.node, default: [:]][delta, default: 0] += 1
         }
 
-        for (node, addsOfNode) in counter.failure.adds {
+        for (node, addsOfNode) in counter.failure.addsByNode {
             for (delta, adds) in Dictionary(grouping: addsOfNode, by: \.delta) where delta != 0 {
                 // An add that was not acknowledged may or may not have been applied.
                 let fewestAllowed = adds.count(where: \.isAcknowledged)

@@ -13,7 +13,7 @@ import Workloads
 /// The other rules about sets are in `Diagnosis+Forwarding` and `Diagnosis+EndlessMessages`.
 extension Diagnosis {
     /// The rules of set workloads. They look at the final reads, whatever the verdict is.
-    var setRules: [() -> Mistake?] {
+    var setWorkloadRules: [() -> Mistake?] {
         [
             findLossByRestart, findReplacedSet, findMissingRelay, findMissingRetry,
             findMissingRetryTimer, findEndlessRetransmission,

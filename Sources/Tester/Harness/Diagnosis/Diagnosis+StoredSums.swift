@@ -18,12 +18,12 @@ extension Diagnosis {
     func observationOfStoredValues(_ stored: StoredCounter, _ failure: CounterFailure)
         -> Observation
     {
-        let hasOneKey = stored.cells.count == 1
-        let stores = Set(stored.cells.map(\.store)).sorted().joined(separator: " and ")
+        let hasOneKey = stored.storeKeys.count == 1
+        let stores = Set(stored.storeKeys.map(\.store)).sorted().joined(separator: " and ")
         let subject =
             hasOneKey
-            ? "the last value written to \(stored.cells[0].key.abridged) in \(stores) is"
-            : "the last values written to \(stored.cells.count) keys in \(stores) add up to"
+            ? "the last value written to \(stored.storeKeys[0].key.abridged) in \(stores) is"
+            : "the last values written to \(stored.storeKeys.count) keys in \(stores) add up to"
         let deviation = failure.describeDeviation(of: stored.total)
 
         return Observation(
@@ -38,7 +38,7 @@ extension Diagnosis {
         let changesByKey = Dictionary(
             grouping: stored.accesses.filter(\.isAcceptedChange), by: \.storeKey)
 
-        return stored.cells.prefix(5).map { cell in
+        return stored.storeKeys.prefix(5).map { cell in
             var line = "\(cell.key.abridged) is \(stored.values[cell] ?? 0)"
             let writers = Set((changesByKey[cell] ?? []).map(\.node))
             if writers.count == 1, let writer = writers.first {
@@ -72,7 +72,7 @@ extension Diagnosis {
         let lines =
             answeredReads.map(\.line) + unawaitedReads.map { line(ofUnawaitedRead: $0, of: call) }
 
-        let unreadCell = stored.cells.first { cell in
+        let unreadCell = stored.storeKeys.first { cell in
             !answeredReads.contains { $0.storeKey == cell }
                 && !unawaitedReads.contains { $0.body["key"] == cell.key }
         }

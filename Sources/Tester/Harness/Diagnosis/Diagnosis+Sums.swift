@@ -127,7 +127,7 @@ extension Diagnosis {
             if isUpToDate { continue }
 
             // An equal sum from before the last add is not the final one.
-            let lastAddPosition = failure.adds[owner]?.last { $0.delta != 0 }?.start ?? 0
+            let lastAddPosition = failure.addsByNode[owner]?.last { $0.delta != 0 }?.start ?? 0
             let newest = received.last {
                 $0.number == finalSum && $0.message.sendOrder > lastAddPosition
             }
@@ -210,7 +210,7 @@ extension Diagnosis {
 
         // A retried delta is not a sum.
         func cannotBeDelta(_ sum: ReceivedSum) -> Bool {
-            guard sum.number != 0, let adds = failure.adds[sum.owner] else { return false }
+            guard sum.number != 0, let adds = failure.addsByNode[sum.owner] else { return false }
             return !adds.contains { $0.delta == sum.number }
         }
         guard sums.contains(where: cannotBeDelta) else { return nil }
@@ -290,7 +290,7 @@ extension Diagnosis {
         }
         let sums = receivedSums(in: updates, model)
 
-        let possibleSums = failure.adds.mapValues(Self.prefixSums)
+        let possibleSums = failure.addsByNode.mapValues(Self.prefixSums)
         let areAllPossible = sums.allSatisfy { (possibleSums[$0.owner] ?? [0]).contains($0.number) }
         return areAllPossible ? sums : nil
     }

@@ -37,7 +37,8 @@ extension Diagnosis {
 
         // Prefer the last change of a key: a later write may have repaired an earlier one.
         let unrepaired = unusual.last { changes.isLastOfItsKey($0) }
-        guard let change = unrepaired ?? unusual.first, let difference = change.difference else {
+        guard let change = unrepaired ?? unusual.first, let difference = change.attemptedIncrement
+        else {
             return nil
         }
 
@@ -56,13 +57,13 @@ extension Diagnosis {
     {
         let unmatched = changes.filter { change in
             let openAdds = failure.openAdds(of: change.node, at: change.request.sendOrder)
-            return !openAdds.contains { $0.delta == change.difference }
+            return !openAdds.contains { $0.delta == change.attemptedIncrement }
         }
         let isAtMostAFifth = unmatched.count * 5 <= changes.count
         if isAtMostAFifth { return unmatched }
 
         guard failure.isGrowOnly else { return [] }
-        return changes.filter { ($0.difference ?? 0) < 0 }
+        return changes.filter { ($0.attemptedIncrement ?? 0) < 0 }
     }
 
     /// An add, with the number of accepted changes by its delta that its node made meanwhile.
@@ -101,7 +102,7 @@ extension Diagnosis {
         -> CountedAdd?
     {
         let changeCount = nodeStoreAccesses(during: add).count {
-            $0.isAcceptedChange && $0.difference == add.delta
+            $0.isAcceptedChange && $0.attemptedIncrement == add.delta
         }
 
         // Without any change, it is certain that this add had none, whatever else was open.
@@ -112,7 +113,7 @@ extension Diagnosis {
     /// Returns true if another add of the same delta was open at the same node during `add`.
     private func hasConcurrentTwin(_ add: CounterFailure.Add, _ failure: CounterFailure) -> Bool {
         let beforeFirstPosition = -1
-        let addsOfNode = failure.adds[add.node] ?? []
+        let addsOfNode = failure.addsByNode[add.node] ?? []
         let startedBeforeEnd = addsOfNode.between(beforeFirstPosition, and: add.end, by: \.start)
         let countIncludingItself = startedBeforeEnd.suffix(Self.maxRecentAddCount).count {
             $0.delta == add.delta && $0.end > add.start
@@ -129,11 +130,11 @@ extension Diagnosis {
         let changesByNode = Dictionary(grouping: stored.changes, by: \.node)
         for node in nodeNames {
             let changes = changesByNode[node] ?? []
-            let storedTotal = changes.reduce(0) { $0 &+ ($1.difference ?? 0) }
+            let storedTotal = changes.reduce(0) { $0 &+ ($1.attemptedIncrement ?? 0) }
             let addedTotal = failure.total(at: node)
             guard storedTotal != addedTotal else { continue }
 
-            let matching = ChangeMatching(of: changes, to: failure.adds[node] ?? [])
+            let matching = ChangeMatching(of: changes, to: failure.addsByNode[node] ?? [])
             return Observation(
                 .wrongResult, at: matching.firstMismatch?.request.time ?? .zero,
                 "The changes that \(node) made there add up to \(storedTotal), and its clients "
@@ -189,7 +190,7 @@ private struct ChangeMatching {
         var sum = 0
         for (offset, add) in adds.enumerated() {
             sum += add.delta
-            if sum == change.difference { size = offset + 1 }
+            if sum == change.attemptedIncrement { size = offset + 1 }
         }
         return size
     }
@@ -199,7 +200,7 @@ private struct ChangeMatching {
         let adds = unstoredAdds.count.withNoun("add")
         let unstoredSum = unstoredAdds.reduce(0) { $0 + $1.delta }
         guard let firstMismatch else { return "No change followed its last \(adds)" }
-        return "The first that does not match is by \(firstMismatch.difference ?? 0), when "
+        return "The first that does not match is by \(firstMismatch.attemptedIncrement ?? 0), when "
             + "\(adds) with a sum of \(unstoredSum) had not been stored"
     }
 

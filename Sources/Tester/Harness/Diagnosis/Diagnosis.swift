@@ -108,7 +108,7 @@ final class Diagnosis {
             isValid
             ? [causeOfWrongResult, findMissingReplication]
             : [findMissingReplication, causeOfWrongResult]
-        rules += setRules
+        rules += setWorkloadRules
         rules.append(findErrorLoop)
 
         for rule in rules {

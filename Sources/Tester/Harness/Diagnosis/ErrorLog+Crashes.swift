@@ -8,7 +8,7 @@ extension ErrorLog {
     /// none. Any earlier entry was not fatal.
     var finalEntry: Entry? {
         guard let last = entries.last else { return nil }
-        let rolesOfLaterLines = roles[last.range.upperBound...]
+        let rolesOfLaterLines = lineRoles[last.range.upperBound...]
         return rolesOfLaterLines.allSatisfy { $0 == .message || $0 == .trace } ? last : nil
     }
 

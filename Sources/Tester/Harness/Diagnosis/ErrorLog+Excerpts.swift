@@ -60,7 +60,7 @@ extension ErrorLog {
     /// Returns true for a line of a stack trace, such as `    at f (/home/me/node.js:20:7)`, and
     /// false for an indented part of an error's text, such as `  expected: number?`.
     private func isFrame(_ index: Int) -> Bool {
-        guard roles[index] == .trace else { return false }
+        guard lineRoles[index] == .trace else { return false }
         let line = lines[index]
         let isIndentedWithSpaces = line.hasPrefix("  ")
         return !isIndentedWithSpaces || line.drop { $0 == " " }.hasPrefix("at ")
@@ -105,7 +105,7 @@ extension ErrorLog {
         for index in lines.indices.suffix(Self.lastLineReach).reversed() {
             // A line that only logs a message, such as `Received {…}`, counts only if it is the
             // very last: it then shows how far the program got.
-            let isInformative = roles[index] == .other || index == lines.count - 1
+            let isInformative = lineRoles[index] == .other || index == lines.count - 1
             guard isInformative, !inEntries.contains(index) else { continue }
 
             let isNew = seen.insert(Self.deduplicationKey(of: lines[index])).inserted

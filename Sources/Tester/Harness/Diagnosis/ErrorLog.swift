@@ -37,20 +37,20 @@ struct ErrorLog {
 
     let lines: [Substring]
     /// The role of each of the `lines`.
-    private(set) var roles: [Role] = []
+    private(set) var lineRoles: [Role] = []
     /// The errors and warnings, in order. They do not overlap.
     private(set) var entries: [Entry] = []
 
     init(_ lines: [Substring]) {
         self.lines = lines
-        roles = lines.indices.map(role(at:))
+        lineRoles = lines.indices.map(role(at:))
 
         var previousEnd = 0
         for index in lines.indices where index >= previousEnd {
-            guard roles[index] == .error || roles[index] == .warning else { continue }
+            guard lineRoles[index] == .error || lineRoles[index] == .warning else { continue }
             let range = startOfEntry(at: index, notBefore: previousEnd)..<endOfEntry(at: index)
             entries.append(
-                Entry(errorLineIndex: index, range: range, isError: roles[index] == .error))
+                Entry(errorLineIndex: index, range: range, isError: lineRoles[index] == .error))
             previousEnd = range.upperBound
         }
     }
@@ -61,7 +61,7 @@ struct ErrorLog {
 
         // The line after an error may be an unrelated one, which names a location of its own.
         let isRustPanic = lines[entry.errorLineIndex].contains(" panicked at ")
-        for index in entry.indicesAfterError where roles[index] == .trace || isRustPanic {
+        for index in entry.indicesAfterError where lineRoles[index] == .trace || isRustPanic {
             errorLines.append(lines[index])
         }
         return ProgramError(at: entry.errorLineIndex - entry.range.lowerBound, in: errorLines[...])
@@ -84,7 +84,7 @@ struct ErrorLog {
     /// except in Python, which prints the stack trace before the error.
     private func startOfEntry(at index: Int, notBefore limit: Int) -> Int {
         var start = index
-        while start > limit, roles[start - 1] == .trace { start -= 1 }
+        while start > limit, lineRoles[start - 1] == .trace { start -= 1 }
 
         let isPython = (start..<index).contains {
             lines[$0].contains(" File \"") || startsPythonTrace($0)
@@ -100,11 +100,11 @@ struct ErrorLog {
         // `thread 'main' panicked at src/main.rs:14:30:`.
         if end < lines.count {
             let isRustPanic = lines[index].hasSuffix(":") && lines[index].contains(" panicked at ")
-            if isRustPanic || roles[end] == .other { end += 1 }
+            if isRustPanic || lineRoles[end] == .other { end += 1 }
         }
 
         // A Python trace belongs to the next error.
-        while end < lines.count, roles[end] == .trace, !startsPythonTrace(end) { end += 1 }
+        while end < lines.count, lineRoles[end] == .trace, !startsPythonTrace(end) { end += 1 }
         return end
     }
 

@@ -198,7 +198,7 @@ extension Mistake.Kind {
 
     /// The words after the node's name in the sentence that withdraws such a mistake; nil if it
     /// cannot prove false.
-    var withdrawalPredicate: String? {
+    var withdrawalText: String? {
         switch self {
         case .unfinishedLine: "has ended its line after all, so it was only late"
         case .tooMuchInput: "has caught up with its messages, so it was only late"
@@ -221,7 +221,7 @@ extension Mistake: CustomStringConvertible {
     /// The sentence that withdraws the mistake if it proves false, such as
     /// `n0 has ended its line after all, so it was only late.`
     package var withdrawalSentence: String {
-        "\(node) \(kind.withdrawalPredicate ?? "is cleared by the rest of the run")."
+        "\(node) \(kind.withdrawalText ?? "is cleared by the rest of the run")."
     }
 
     /// The first three lines that show the mistake.

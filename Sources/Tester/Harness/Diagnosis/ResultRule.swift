@@ -9,20 +9,20 @@ import Checkers
 /// cause.
 enum ResultRule: CaseIterable {
     // Unique IDs.
-    case sameIdentifiers, restartedIdentifiers, roundedIdentifiers, timeIdentifiers
+    case sameIDSequences, idsReusedAfterRestart, roundedIDs, timestampOnlyIDs
 
     // Counters that nodes replicate themselves, and then those in a key-value service.
     case lostDeltas, reorderedSums, doubleCounting, maxMerge
-    case lostUpdate, doubleChange, acknowledgedFailedCAS, staleRead
+    case lostUpdate, casAppliedTwice, acknowledgedFailedCAS, staleStoreRead
 
     // Kafka-style logs.
     case negativeOffset, swappedPairs, shiftedOffset, wrongPollStart, wrongPollOrder
     case uncoordinatedOffsets, racingOffsets
 
     // Registers and transactions.
-    case changedValue, prependedElements, sharedRegister, ignoredComparison, nonAtomicCAS
-    case divergentReplicas, staleCopy
-    case echoedTransaction, missingValue, spuriousCASFailure
+    case changedValueType, prependedElements, sharedRegister, ignoredComparison, nonAtomicCAS
+    case divergentReplicas, staleLocalRead
+    case echoedTransaction, keyReportedMissing, spuriousCASFailure
 
     /// Returns true if the rule is tried on a run with this verdict of the checker. Most rules
     /// explain why the checker has not accepted a run, so they are not tried on a valid one.
@@ -31,7 +31,7 @@ enum ResultRule: CaseIterable {
         case .echoedTransaction: true
         // These rules are about refused requests. A checker ignores refused requests, so they do
         // not explain why it has rejected a run.
-        case .missingValue, .spuriousCASFailure: isRunValid
+        case .keyReportedMissing, .spuriousCASFailure: isRunValid
         default: !isRunValid
         }
     }
@@ -53,18 +53,18 @@ extension Diagnosis {
         guard rule.isTried(isRunValid: findings.validity == .valid) else { return nil }
 
         switch rule {
-        case .sameIdentifiers: return findSameIDSequences()
-        case .restartedIdentifiers: return findIDsReusedAfterRestart()
-        case .roundedIdentifiers: return findRoundedIDs()
-        case .timeIdentifiers: return findTimestampOnlyIDs()
+        case .sameIDSequences: return findSameIDSequences()
+        case .idsReusedAfterRestart: return findIDsReusedAfterRestart()
+        case .roundedIDs: return findRoundedIDs()
+        case .timestampOnlyIDs: return findTimestampOnlyIDs()
         case .lostDeltas: return findLostDeltas()
         case .reorderedSums: return findReorderedSums()
         case .doubleCounting: return findDoubleCounting()
         case .maxMerge: return findMergeByMaximum()
         case .lostUpdate: return findLostUpdate()
-        case .doubleChange: return findCASAppliedTwice()
+        case .casAppliedTwice: return findCASAppliedTwice()
         case .acknowledgedFailedCAS: return findAcknowledgedFailedCAS()
-        case .staleRead: return findStaleStoreRead()
+        case .staleStoreRead: return findStaleStoreRead()
         case .negativeOffset: return findNegativeOffset()
         case .swappedPairs: return findSwappedPollPairs()
         case .shiftedOffset: return findShiftedOffsets()
@@ -72,15 +72,15 @@ extension Diagnosis {
         case .wrongPollOrder: return findWrongPollOrder()
         case .uncoordinatedOffsets: return findUncoordinatedOffsets()
         case .racingOffsets: return findRacingOffsets()
-        case .changedValue: return findChangedValueType()
+        case .changedValueType: return findChangedValueType()
         case .prependedElements: return findPrependedElements()
         case .sharedRegister: return findRegisterSharedByKeys()
         case .ignoredComparison: return findIgnoredCASComparison()
         case .nonAtomicCAS: return findNonAtomicCAS()
         case .divergentReplicas: return findDivergentReplicas()
-        case .staleCopy: return findStaleLocalRead()
+        case .staleLocalRead: return findStaleLocalRead()
         case .echoedTransaction: return findEchoedTransaction()
-        case .missingValue: return findKeyReportedMissing()
+        case .keyReportedMissing: return findKeyReportedMissing()
         case .spuriousCASFailure: return findSpuriousCASFailure()
         }
     }

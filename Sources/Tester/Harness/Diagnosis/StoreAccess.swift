@@ -58,7 +58,7 @@ struct StoreAccess {
 
     /// The number that a `cas` tries to add, or that a `write` adds to the newest value; nil if the
     /// values are not numbers.
-    var difference: Int? {
+    var attemptedIncrement: Int? {
         guard let new = attemptedValue?.integer else { return nil }
         if request.type == "cas", let old = requestBody["from"]?.integer { return new &- old }
         return new &- (latestStoredValue?.integer ?? 0)

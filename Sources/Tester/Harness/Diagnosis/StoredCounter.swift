@@ -9,7 +9,7 @@ import Maelstrom
 /// ever hold integers of a plausible size.
 struct StoredCounter {
     /// The keys, in the order of their first use. A *cell* is a key together with its service.
-    let cells: [StoreAccess.StoreKey]
+    let storeKeys: [StoreAccess.StoreKey]
     /// The requests for these keys, in the order in which the services got them.
     let accesses: [StoreAccess]
     /// The last value of each key.
@@ -27,7 +27,7 @@ struct StoredCounter {
         accesses = allAccesses.filter { values[$0.storeKey] != nil }
 
         var seen: Set<StoreAccess.StoreKey> = []
-        cells = accesses.map(\.storeKey).filter { seen.insert($0).inserted }
+        storeKeys = accesses.map(\.storeKey).filter { seen.insert($0).inserted }
     }
 
     /// Returns the last value of each key that has only held integers of a plausible size: up to
@@ -35,7 +35,7 @@ struct StoredCounter {
     private static func lastValuesOfPlausibleKeys(
         in accesses: [StoreAccess], for counter: CounterFailure
     ) -> [StoreAccess.StoreKey: Int] {
-        let magnitudeOfAllDeltas = counter.adds.values.joined().reduce(0) {
+        let magnitudeOfAllDeltas = counter.addsByNode.values.joined().reduce(0) {
             $0 + $1.delta.magnitude
         }
         let maxPlausibleMagnitude = 3 * (magnitudeOfAllDeltas + 10)
@@ -63,7 +63,9 @@ struct StoredCounter {
     var total: Int { values.values.reduce(0, +) }
 
     /// The accepted requests, except those that have added 0 to their key.
-    var changes: [StoreAccess] { accesses.filter { $0.isAcceptedChange && $0.difference != 0 } }
+    var changes: [StoreAccess] {
+        accesses.filter { $0.isAcceptedChange && $0.attemptedIncrement != 0 }
+    }
 
     /// Returns the service reads that a node made for a client's read, in one list per key. For a
     /// key that it did not read then, the list contains the node's previous read.
@@ -75,7 +77,7 @@ struct StoredCounter {
         }
         let readsByCell = Dictionary(grouping: answeredReads, by: \.storeKey)
 
-        return cells.compactMap { cell -> [StoreAccess]? in
+        return storeKeys.compactMap { cell -> [StoreAccess]? in
             guard let reads = readsByCell[cell] else { return nil }
             let duringCall = reads.filter { $0.request.sendOrder > call.start }
             return duringCall.isEmpty ? Array(reads.suffix(1)) : duringCall

@@ -113,7 +113,7 @@ struct TrafficLog: Sendable {
     var clients: Set<String> = []
     var timing = Timing()
     /// The number of values that clients have added to a set.
-    var additionCount = 0
+    var addedValueCount = 0
     /// The latest message of each program, however old it is.
     private(set) var latestMessages: [String: Message] = [:]
 

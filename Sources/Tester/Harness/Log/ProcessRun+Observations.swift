@@ -112,7 +112,7 @@ extension ProcessRun {
     private var runningNodes: [String] {
         let indices = plan.nodeNames.indices.filter { nodeIndex in
             guard let program = programs[nodeIndex] else { return false }
-            return program.termination == nil && program.isOutputRead
+            return program.termination == nil && program.wantsOutput
                 && !pausedNodes.contains(NodeID(nodeIndex))
         }
         return indices.map { plan.nodeNames[$0] }

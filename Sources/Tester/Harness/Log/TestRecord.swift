@@ -162,7 +162,7 @@ package struct TestRecord: Sendable {
 
     /// True if a busy machine cannot be blamed should the run have failed: no request timed out, or
     /// an anomaly is proven.
-    var isProvenInvalid: Bool {
+    var rulesOutLateness: Bool {
         isJudged && (measurements.traffic.timeOutCount == 0 || hasProvenAnomaly)
     }
 

@@ -132,7 +132,7 @@ extension TestRun {
 
         let hasSkippedIdleTime = record.skippedTime > .zero
         let wasStarved = hasSkippedIdleTime && longestCPUWait > toleratedCPUWait
-        let mayHaveBeenLate = wasStarved && !record.isProvenInvalid
+        let mayHaveBeenLate = wasStarved && !record.rulesOutLateness
         guard mayHaveBeenLate || hasBacklog else { return false }
 
         let unrelatedToLoad: [Mistake.Kind] = [
@@ -147,7 +147,7 @@ extension TestRun {
     private var hasBacklog: Bool {
         let stayedInVirtualTime = record.virtualTimeObstacle == nil
         let wasStoppedAsInvalid = provenInvalidAt != nil
-        guard let skippedBeforeRecovery = processRun.skippedUnderStress,
+        guard let skippedBeforeRecovery = processRun.idleTimeSkippedUnderStress,
             record.plan.workload.hasFinalReads, stayedInVirtualTime, !wasStoppedAsInvalid
         else { return false }
 

@@ -22,7 +22,7 @@ extension TestOptions {
         let challenge = try chosenChallenge()
 
         // The cluster. A graph in a file dictates the number of nodes.
-        let graphNodeCount = try topology?.topology(in: topologyFormat).requiredNodeCount
+        let graphNodeCount = try topology?.rereadingTopology(as: topologyFormat).requiredNodeCount
         let names = try nodeNames(defaultCount: graphNodeCount ?? challenge?.nodeCount)
         try checkNodesFitNetwork(names, graphNodeCount: graphNodeCount)
         try checkRequiredFilesAreGiven(hasGraphFile: graphNodeCount != nil)

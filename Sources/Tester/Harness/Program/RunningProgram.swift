@@ -26,7 +26,7 @@ final class RunningProgram {
     /// The program's termination; nil while it runs.
     private(set) var termination: Termination?
     /// False once the program's output is ignored.
-    var isOutputRead = true
+    var wantsOutput = true
     /// True if the program has closed its standard output.
     private(set) var hasClosedOutput = false
     /// True if the program was killed, perhaps in the middle of a line.
@@ -144,5 +144,5 @@ final class RunningProgram {
     var unfinishedLength: Int { printed.unfinishedLength }
 
     /// True if the output is open and not ignored.
-    var isReadable: Bool { isOutputRead && !hasClosedOutput }
+    var isReadable: Bool { wantsOutput && !hasClosedOutput }
 }

@@ -46,7 +46,7 @@ struct SourceTree: Sendable {
     private var namedFiles: [String] = []
 
     /// Creates the tree of sources below `root` and in the paths that `command` names.
-    init(of command: String, in root: String = ".") {
+    init(buildCommand command: String, in root: String = ".") {
         folders = [root]
         for name in Self.possibleInputs(in: command) {
             let path = name.hasPrefix("/") ? String(name) : "\(root)/\(name)"

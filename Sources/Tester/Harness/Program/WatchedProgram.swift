@@ -47,7 +47,9 @@ package final class WatchedProgram: Sendable {
     package init(path: String, arguments: [String], build: Build?, in root: String = ".") {
         program = path
         programFiles = [path] + arguments.filter { FileVersion(path: $0) != nil }
-        recipe = build.map { Recipe(build: $0, sources: SourceTree(of: $0.command, in: root)) }
+        recipe = build.map {
+            Recipe(build: $0, sources: SourceTree(buildCommand: $0.command, in: root))
+        }
 
         let versions = scan().versions
         state.withLock { $0.versions = versions }
@@ -55,7 +57,7 @@ package final class WatchedProgram: Sendable {
 
     /// Returns true if there are source files below `folder`.
     package static func hasSources(in folder: String) -> Bool {
-        !SourceTree(of: "", in: folder).paths.isEmpty
+        !SourceTree(buildCommand: "", in: folder).paths.isEmpty
     }
 
     /// Returns the current versions and the time of the next scan. Scans run ten times a second,

@@ -23,26 +23,26 @@ struct ClientTracker {
         let type: String
         /// The index of the workload's client; nil for an extra broadcast, which
         /// `LiveCommand.broadcast` makes.
-        let client: Int?
+        let clientIndex: Int?
     }
 
     /// A request that waits for its reply.
     struct PendingCall {
         /// The client's name, such as `c3`.
-        let client: String
+        let clientName: String
         let messageID: Int
         /// The request's type and fields, without its `msg_id`.
-        let call: ClientRequest
+        let request: ClientRequest
         let node: NodeID
         /// The request's operation; nil for setup requests such as `init`.
         let job: Job?
 
         /// The client's slot. Setup requests and extra broadcasts use the node's index.
-        var slot: Int { job?.client ?? node.index }
+        var slot: Int { job?.clientIndex ?? node.index }
 
         /// The body of the message.
         var body: JSONObject {
-            var body = call.body
+            var body = request.body
             body.append("msg_id", JSONValue(messageID))
             return body
         }
@@ -95,14 +95,14 @@ struct ClientTracker {
     mutating func begin(_ request: ClientRequest, at node: NodeID, for job: Job? = nil)
         -> PendingCall
     {
-        let slot = job?.client ?? node.index
+        let slot = job?.clientIndex ?? node.index
         let name = takeIdleClient(in: slot) ?? makeClientName()
         return begin(request, by: name, at: node, for: job)
     }
 
     /// Begins the operation's next request, after `call` has received its reply.
     mutating func beginFollowUp(_ call: PendingCall, with next: ClientRequest) -> PendingCall {
-        begin(next, by: call.client, at: call.node, for: call.job)
+        begin(next, by: call.clientName, at: call.node, for: call.job)
     }
 
     private mutating func begin(
@@ -111,7 +111,8 @@ struct ClientTracker {
         var client = clients[name] ?? Client()
         client.lastMessageID += 1
         let call = PendingCall(
-            client: name, messageID: client.lastMessageID, call: request, node: node, job: job)
+            clientName: name, messageID: client.lastMessageID, request: request, node: node,
+            job: job)
         client.pending = call
         clients[name] = client
         return call
@@ -119,16 +120,16 @@ struct ClientTracker {
 
     /// Ends a request. If `isReplaced` is true, a new client makes the next request.
     mutating func end(_ call: PendingCall, isReplaced: Bool = false, hasTimedOut: Bool = false) {
-        clients[call.client]?.pending = nil
-        if hasTimedOut { clients[call.client]?.timedOutIDs.insert(call.messageID) }
-        clients[call.client]?.isLeaving = isReplaced
+        clients[call.clientName]?.pending = nil
+        if hasTimedOut { clients[call.clientName]?.timedOutIDs.insert(call.messageID) }
+        clients[call.clientName]?.isLeaving = isReplaced
 
         // After a setup request, the client goes to the front, so that the client that sent `init`
         // is retired before any other request begins.
         if call.job == nil {
-            idleClients[call.slot, default: []].insert(call.client, at: 0)
+            idleClients[call.slot, default: []].insert(call.clientName, at: 0)
         } else {
-            idleClients[call.slot, default: []].append(call.client)
+            idleClients[call.slot, default: []].append(call.clientName)
         }
     }
 
@@ -168,7 +169,7 @@ struct ClientTracker {
 
     /// Classifies a message to the client called `name`, such as
     /// `{"type":"echo_ok","in_reply_to":2}`.
-    func disposition(of body: JSONObject, by name: String) -> Disposition {
+    func disposition(of body: JSONObject, sentTo name: String) -> Disposition {
         let requestID = body["in_reply_to"]?.integer
         guard let client = clients[name] else {
             guard let timedOutIDs = retiredClients[name] else { return .unknown }
@@ -198,7 +199,7 @@ struct ClientTracker {
         while let deadline = deadlines.first, deadline.instant <= instant {
             deadlines.removeFirst()
             let call = deadline.call
-            let isStillPending = clients[call.client]?.pending?.messageID == call.messageID
+            let isStillPending = clients[call.clientName]?.pending?.messageID == call.messageID
             if isStillPending { return call }
         }
         return nil

@@ -48,7 +48,7 @@ extension ProcessRun {
 
     /// Returns the node or service to which a request was forwarded; nil if it was not forwarded.
     func forwardingTarget(of call: ClientTracker.PendingCall) -> String? {
-        guard let message = latestForwards[call.client],
+        guard let message = latestForwards[call.clientName],
             message.body["msg_id"]?.integer == call.messageID
         else { return nil }
         return message.receiver
@@ -75,7 +75,7 @@ extension ProcessRun {
         if let remark { report(.wrongCall, nodeIndex, remark) }
 
         // A reply that the client no longer waits for is dropped silently.
-        guard let reply, case .reply = clientTracker.disposition(of: reply, by: message.client)
+        guard let reply, case .reply = clientTracker.disposition(of: reply, sentTo: message.client)
         else { return }
         handleReply(
             NodeReply(

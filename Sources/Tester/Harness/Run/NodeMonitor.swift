@@ -56,7 +56,7 @@ struct NodeMonitor {
     var recentLineCounts: [Int: Lines] = [:]
     /// The first line of each node that had more than one message. A later empty line shows that
     /// two threads printed concurrently.
-    var mergedLines: [Int: ArraySlice<UInt8>] = [:]
+    var firstMultiMessageLines: [Int: ArraySlice<UInt8>] = [:]
     /// The number of requests that each node has not answered in time.
     var timeoutCounts: [Int: Int] = [:]
 
@@ -83,7 +83,7 @@ struct NodeMonitor {
     mutating func restart() {
         var fresh = NodeMonitor()
         fresh.exitsByNode = exitsByNode
-        fresh.mergedLines = mergedLines
+        fresh.firstMultiMessageLines = firstMultiMessageLines
         fresh.reportedKinds = reportedKinds
         fresh.provisionalMistakes = provisionalMistakes
         self = fresh

@@ -20,7 +20,7 @@ extension ProcessRun {
         log.timing.timeout = clients.timeout
         log.timing.lastFault = timeOfLastFault(until: end)
         // Each value that clients have broadcast is one addition to the nodes' set.
-        log.additionCount = valueCount
+        log.addedValueCount = valueCount
 
         return Diagnosis(
             plan.nodeNames, plan.workload, log, neighbors: neighbors, findings: findings,

@@ -66,13 +66,14 @@ extension ProcessRun {
             at: entry.instant)
         let (invocation, step) = clients.begin(turn)
         clientMessages[operation.number] = .request(invocation, client: client)
-        let job = ClientTracker.Job(operation: operation, type: invocation.type, client: client)
+        let job = ClientTracker.Job(
+            operation: operation, type: invocation.type, clientIndex: client)
         guard case .send(let request) = step else { return ImmediateEnd(job: job, step: step) }
 
         let call = clientTracker.begin(request, at: operation.node, for: job)
         // If the event loop is late, the time-out starts now.
         clientTracker.setDeadline(for: call, to: max(entry.instant, now) + clients.timeout)
-        let line = makeInputLine(call.body.bytes, from: call.client, to: operation.node)
+        let line = makeInputLine(call.body.bytes, from: call.clientName, to: operation.node)
         requestsInFlight[operation.number] = (call, line)
         return nil
     }
@@ -88,7 +89,7 @@ extension ProcessRun {
     func handleReply(_ reply: NodeReply) {
         record(reply)
 
-        switch clientTracker.disposition(of: reply.body, by: reply.client) {
+        switch clientTracker.disposition(of: reply.body, sentTo: reply.client) {
         case .reply(let call):
             if let job = call.job {
                 receive(reply, to: call, of: job)
@@ -120,7 +121,7 @@ extension ProcessRun {
     private func receive(
         _ reply: NodeReply, to call: ClientTracker.PendingCall, of job: ClientTracker.Job
     ) {
-        let request = call.call
+        let request = call.request
         clientMessages[job.operation.number] = .reply(reply.body)
 
         switch plan.workload.check(reply.body, to: request.type) {
@@ -144,7 +145,7 @@ extension ProcessRun {
     private func takeNextStep(
         after reply: NodeReply, to call: ClientTracker.PendingCall, of job: ClientTracker.Job
     ) {
-        let answeredRequest = call.call
+        let answeredRequest = call.request
         let clientNumber = call.slot
         let step = clients.receive(reply.body, to: answeredRequest, by: clientNumber)
         if case .send(let request) = step {
@@ -161,7 +162,7 @@ extension ProcessRun {
     /// Ends a request that belongs to no operation: `init` or `topology`, as sent before the
     /// first operation and after a restart.
     private func receive(_ reply: NodeReply, toSetupCall call: ClientTracker.PendingCall) {
-        let request = call.call
+        let request = call.request
         let isInitialization = request.type == "init"
         // Maelstrom uses a separate client for `init`.
         clientTracker.end(call, isReplaced: isInitialization)
@@ -241,7 +242,7 @@ extension ProcessRun {
     /// and with another final read if needed. Must be called before the operation ends, because the
     /// run ends with its last operation.
     func continueClient(after job: ClientTracker.Job, isIndeterminate: Bool) {
-        guard let client = job.client else { return }
+        guard let client = job.clientIndex else { return }
         if isIndeterminate { clients.replaceProcess(client) }
 
         if isInFinalReads, let delay = clients.delay(afterFinalOperationOf: client, at: now) {

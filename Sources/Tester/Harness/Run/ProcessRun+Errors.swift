@@ -60,7 +60,7 @@ extension ProcessRun {
         }
 
         let log = ErrorLog(errorLines(of: nodeIndex, length: Self.exitErrorSearchLength).lines)
-        if state == .starting, let flaw = programSource.flaw {
+        if state == .starting, let flaw = programFileCheck.flaw {
             let lastLines = log.lines.suffix(2).joined(separator: "\n")
             report(.ended, nodeIndex, end, evidence: [lastLines], advice: flaw)
             return

@@ -10,7 +10,7 @@ import Workloads
 /// node's output at its first invalid line. So does the tester, unless it is `--forgiving`.
 ///
 /// A *merged line* has more text after a valid message, as in `{…}{…}`. The first such line of a
-/// node is not reported at once, but kept in `monitor.mergedLines`, because a later empty line may
+/// node is not reported at once, but kept in `monitor.firstMultiMessageLines`, because a later empty line may
 /// show its cause.
 extension ProcessRun {
     /// Reports a mistake, and reads nothing more from the node, as Maelstrom does. With
@@ -32,14 +32,14 @@ extension ProcessRun {
         // must be reported, even after a harmless mistake of its kind.
         monitor.reportedKinds[node]?.remove(kind)
         report(kind, nodeIndex, ReplyMistake(finding, advice: "\(advice)\n\(consequence)"), line)
-        programs[nodeIndex]?.isOutputRead = false
+        programs[nodeIndex]?.wantsOutput = false
     }
 
     /// Rejects a line that could not be parsed as a message, with the finding that fits `error`.
     func reject(_ nodeIndex: Int, _ error: PrintedLineError, _ line: ArraySlice<UInt8>) {
         // `{…}{…}` and later an empty line: two threads have printed their messages first, and
         // their newlines afterwards.
-        let earlierMergedLine = monitor.mergedLines.removeValue(forKey: nodeIndex)
+        let earlierMergedLine = monitor.firstMultiMessageLines.removeValue(forKey: nodeIndex)
         if error == .blank, let earlierMergedLine, earlierMergedLine.hasTwoEnvelopes {
             reject(
                 nodeIndex, .mixedLines, "printed two messages on one line, and later an empty line",
@@ -127,13 +127,15 @@ extension ProcessRun {
     /// True if the node at `nodeIndex` has not answered `init` yet.
     func awaitsInitialization(_ nodeIndex: Int) -> Bool {
         clientTracker.pendingSetupCalls.contains {
-            $0.node.index == nodeIndex && $0.call.type == "init"
+            $0.node.index == nodeIndex && $0.request.type == "init"
         }
     }
 
     /// Reports the node's merged line, if it has one that no empty line has explained.
     func reportTrailingText(from nodeIndex: Int) {
-        guard let line = monitor.mergedLines.removeValue(forKey: nodeIndex) else { return }
+        guard let line = monitor.firstMultiMessageLines.removeValue(forKey: nodeIndex) else {
+            return
+        }
         let finding =
             line.hasTwoEnvelopes
             ? "printed more than one message on a line" : "printed text after a message on its line"

@@ -26,10 +26,11 @@ extension ProcessRun {
 
         // 2. It is a well-formed reply to that client's pending read.
         let body = message.body
-        guard case .reply(let call) = clientTracker.disposition(of: body, by: message.destination),
+        guard
+            case .reply(let call) = clientTracker.disposition(of: body, sentTo: message.destination),
             let job = call.job, job.operation.action == .read
         else { return false }
-        let request = call.call
+        let request = call.request
         guard case .ok = plan.workload.check(body, to: request.type) else { return false }
 
         // 3. The list is the result of the read, and has only distinct values that were broadcast.

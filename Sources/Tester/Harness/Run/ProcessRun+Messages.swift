@@ -90,7 +90,7 @@ extension ProcessRun {
         // busy the nodes were in the recovery period.
         let wasOn = stressDelays != nil
         let endsAtRecovery = wasOn && simulation?.phase == .recovering
-        if endsAtRecovery { skippedUnderStress = machine.skippedTime }
+        if endsAtRecovery { idleTimeSkippedUnderStress = machine.skippedTime }
 
         simulation?.hasBursts = isOn
         stressDelays =
@@ -105,9 +105,9 @@ extension ProcessRun {
         guard simulation != nil else { return }
         let now = now
 
-        // A reply that is printed but not yet read is not late, so time-outs stop at `readUntil`,
+        // A reply that is printed but not yet read is not late, so time-outs stop at `outputReadUntil`,
         // the time up to which all output has been read.
-        while let deadline = clientTracker.nextDeadline, deadline <= min(now, readUntil) {
+        while let deadline = clientTracker.nextDeadline, deadline <= min(now, outputReadUntil) {
             deliver(until: deadline)
             timeOutRequests(dueBy: deadline)
         }

@@ -34,7 +34,7 @@ extension ProcessRun {
         pendingNotifications.append(.mistake(mistake))
         if firstMistakes[mistake.kind] == nil { firstMistakes[mistake.kind] = mistake }
 
-        let mayProveFalse = mistake.kind.withdrawalPredicate != nil
+        let mayProveFalse = mistake.kind.withdrawalText != nil
         if mayProveFalse { monitor.provisionalMistakes.append(mistake) }
     }
 

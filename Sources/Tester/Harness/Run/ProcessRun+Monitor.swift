@@ -74,7 +74,7 @@ extension ProcessRun {
 
     /// Returns true if the run itself blocks the program: by a pause, or by not reading its output.
     func isBlockedByTester(_ program: RunningProgram, at nodeIndex: Int) -> Bool {
-        !program.isOutputRead || messageBodies.isBackpressured(nodeIndex) || isPaused(nodeIndex)
+        !program.wantsOutput || messageBodies.isBackpressured(nodeIndex) || isPaused(nodeIndex)
     }
 
     /// Reports a node that does not end its line, and rejects a line that is already too long.

@@ -21,7 +21,7 @@ import Workloads
 extension ProcessRun {
     /// Handles all whole lines that the node at `nodeIndex` has printed.
     func receiveLines(from nodeIndex: Int) {
-        while let program = programs[nodeIndex], program.isOutputRead,
+        while let program = programs[nodeIndex], program.wantsOutput,
             let (line, outline) = program.nextLine()
         {
             monitor.recentLineCounts[nodeIndex, default: NodeMonitor.Lines(since: machine.time)]
@@ -75,8 +75,8 @@ extension ProcessRun {
     private func route(_ message: PrintedMessage, from nodeIndex: Int, _ line: ArraySlice<UInt8>) {
         // Text after the message, as in `{…}{…}`, is reported later: if an empty line follows, two
         // threads have printed at the same time. Until then, keep a copy of the first such line.
-        if message.hasTrailingText && monitor.mergedLines[nodeIndex] == nil {
-            monitor.mergedLines[nodeIndex] = Array(line)[...]
+        if message.hasTrailingText && monitor.firstMultiMessageLines[nodeIndex] == nil {
+            monitor.firstMultiMessageLines[nodeIndex] = Array(line)[...]
         }
         guard checkSender(of: message, from: nodeIndex, line) else { return }
 

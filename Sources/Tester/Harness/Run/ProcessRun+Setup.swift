@@ -78,7 +78,7 @@ extension ProcessRun {
         }
 
         start = Self.nextTenthOfSecond(after: machine.time)
-        readUntil = .zero
+        outputReadUntil = .zero
 
         // Forget the times, the counts and the longest wait of the setup.
         monitor.restart()
@@ -114,7 +114,7 @@ extension ProcessRun {
     /// Returns true if the node's program is running, and its output is still read.
     private func canAnswer(_ node: NodeID) -> Bool {
         guard let program = programs[node.index] else { return false }
-        return program.isOutputRead && program.termination == nil
+        return program.wantsOutput && program.termination == nil
     }
 
     /// Abandons the run because `call` got no reply. The reason is one of:
@@ -132,7 +132,7 @@ extension ProcessRun {
         let hasDroppedReply = kinds.contains(.unexpectedReply) || kinds.contains(.misdirectedReply)
         let mayHaveAnswered = !canAnswer(call.node) || hasDroppedReply
 
-        let type = call.call.type
+        let type = call.request.type
         if let termination = programs[call.node.index]?.termination {
             state = .abandoned("\(name) \(termination) before it answered \(type)")
         } else if mayHaveAnswered {

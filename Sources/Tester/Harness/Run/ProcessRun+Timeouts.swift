@@ -22,10 +22,10 @@ extension ProcessRun {
         let nodeIndex = pending.node.index
         guard let program = programs[nodeIndex], program.termination == nil else { return }
         // If a node's output is ignored, its mistake was already reported.
-        guard !hasRecentFault(at: nodeIndex), program.isOutputRead else { return }
+        guard !hasRecentFault(at: nodeIndex), program.wantsOutput else { return }
 
         let name = plan.nodeNames[nodeIndex]
-        let request = trafficLog.recordTimeout(pending.messageID, of: pending.client, at: name)
+        let request = trafficLog.recordTimeout(pending.messageID, of: pending.clientName, at: name)
         let timeoutCount = monitor.timeoutCounts[nodeIndex, default: 0] + 1
         monitor.timeoutCounts[nodeIndex] = timeoutCount
 
@@ -37,7 +37,8 @@ extension ProcessRun {
             report(errors.mistake(.threadEnded, of: name, at: request?.sentAt ?? .zero))
             return
         }
-        if let request, let reply = misdirectedReply(to: request, ofType: pending.call.replyType) {
+        if let request, let reply = misdirectedReply(to: request, ofType: pending.request.replyType)
+        {
             reportMisdirected(reply, from: nodeIndex)
             return
         }
@@ -110,7 +111,7 @@ extension ProcessRun {
         _ pending: ClientTracker.PendingCall, forwardedTo receiver: String
     ) {
         let nodeIndex = pending.node.index
-        let request = pending.call
+        let request = pending.request
         let evidence = [request.body.bytes[...].excerpt()]
 
         if receiver == plan.nodeNames[nodeIndex] {
@@ -132,7 +133,7 @@ extension ProcessRun {
 
     private func reportSilence(of program: RunningProgram, to pending: ClientTracker.PendingCall) {
         let nodeIndex = pending.node.index
-        let request = pending.call
+        let request = pending.request
         let kind: Mistake.Kind =
             switch request.type {
             case "init": .notInitialized

@@ -44,7 +44,8 @@ extension ProcessRun {
         let found =
             reply.body["in_reply_to"].map { "with in_reply_to \($0.summary)" }
             ?? "without in_reply_to"
-        let expected = "its open request, \(pending.call.type), has the msg_id \(pending.messageID)"
+        let expected =
+            "its open request, \(pending.request.type), has the msg_id \(pending.messageID)"
         var advice = "The client drops it: \(expected). 'in_reply_to' must be the request's msg_id."
 
         let startOfLine = String(decoding: reply.line.prefix(1_000), as: UTF8.self)
@@ -52,7 +53,7 @@ extension ProcessRun {
             advice += " The line has it twice, and the last one counts."
         }
         report(
-            .unexpectedReply, reply.nodeIndex, "answered \(pending.client) \(found)",
+            .unexpectedReply, reply.nodeIndex, "answered \(pending.clientName) \(found)",
             evidence: [reply.line.excerpt()], advice: advice)
     }
 
@@ -68,7 +69,7 @@ extension ProcessRun {
     func rejectRepeatedReply(_ reply: NodeReply) {
         if reportIfMisrouted(reply) {
             // That is the better explanation, but the consequence is that of a rejection.
-            if !plan.isForgiving { programs[reply.nodeIndex]?.isOutputRead = false }
+            if !plan.isForgiving { programs[reply.nodeIndex]?.wantsOutput = false }
             return
         }
 
@@ -128,7 +129,7 @@ extension ProcessRun {
     /// Reports a well-formed reply that does not match its request: as another client's result if
     /// it has an owner, and otherwise as malformed.
     func reportIfMismatched(_ reply: NodeReply, with call: ClientTracker.PendingCall) {
-        let request: ClientRequest = call.call
+        let request: ClientRequest = call.request
         guard let mismatch = plan.workload.mismatch(between: reply.body, and: request.body) else {
             return
         }
@@ -136,7 +137,7 @@ extension ProcessRun {
         if let owner = owner(ofMismatched: reply, to: call) {
             report(
                 .foreignReply, reply.nodeIndex,
-                "answered \(call.client) with the transaction of another client, \(owner.source)",
+                "answered \(call.clientName) with the transaction of another client, \(owner.source)",
                 evidence: [reply.line.excerpt()], advice: "Keep the result of each request apart.")
         } else {
             report(.malformedReply, reply.nodeIndex, mismatch, reply.line)
@@ -151,7 +152,7 @@ extension ProcessRun {
         // The start of `["w",1,6]` or `["append",1,6]`.
         let write = /\["(w|append)"/
         return latestRequests(toNodeAt: reply.nodeIndex).last { request in
-            request.source != call.client && request.type == call.call.type
+            request.source != call.clientName && request.type == call.request.type
                 && String(decoding: request.bodyBytes, as: UTF8.self).contains(write)
                 && plan.workload.mismatch(between: reply.body, and: request.body) == nil
         }

@@ -60,7 +60,7 @@ package final class ProcessRun {
 
     let machine: any Machine
     /// The program's file, which may explain why a node does not get ready.
-    let programSource: ProgramFileCheck
+    let programFileCheck: ProgramFileCheck
     /// The folder for the nodes' standard error logs.
     let errorFolder: String
     /// The program of each node; nil if it could not be restarted.
@@ -82,7 +82,7 @@ package final class ProcessRun {
     var stressDelays: MessageDelays?
     /// The idle time that the machine's virtual clock had skipped when the recovery period began;
     /// nil before that, and without stress.
-    var skippedUnderStress: TimeSpan?
+    var idleTimeSkippedUnderStress: TimeSpan?
     /// The messages in flight that nodes have *forwarded* in a client's name, by number. The
     /// numbers are negative, so that they do not collide with operation numbers.
     var forwardsInFlight: [Int: ForwardedMessage] = [:]
@@ -119,7 +119,7 @@ package final class ProcessRun {
     /// The time that each node waited for a CPU while it started; empty unless latencies count.
     var initialCPUWaits: [TimeSpan] = []
     /// The time of the run up to which all output of the nodes has been read.
-    var readUntil = Instant.zero
+    var outputReadUntil = Instant.zero
     /// The deadline for replies to setup requests, on the machine's clock. If a node misses it, the
     /// run is abandoned.
     var setupDeadline: Instant
@@ -142,7 +142,7 @@ package final class ProcessRun {
     init(_ plan: TestPlan, on machine: any Machine, errorFolder: String) throws(ProgramFailure) {
         self.plan = plan
         self.machine = machine
-        programSource = ProgramFileCheck(path: plan.program)
+        programFileCheck = ProgramFileCheck(path: plan.program)
         self.errorFolder = errorFolder
         addresses = plan.addresses
         idsByAddress = Dictionary(
@@ -215,7 +215,7 @@ package final class ProcessRun {
             _ = programs[nodeIndex]?.read(into: &readBuffer)
             receiveLines(from: nodeIndex)
         }
-        readUntil = endOfWait
+        outputReadUntil = endOfWait
 
         // 4. Give the nodes what has become due meanwhile, and check on them.
         deliverDueMessages()
@@ -326,11 +326,11 @@ package final class ProcessRun {
     func sendRequest(_ call: ClientTracker.PendingCall, _ line: [UInt8]? = nil) {
         let body = call.body
         let text = body.bytes
-        let line = line ?? makeInputLine(text, from: call.client, to: call.node)
+        let line = line ?? makeInputLine(text, from: call.clientName, to: call.node)
 
-        trafficLog.clients.insert(call.client)
+        trafficLog.clients.insert(call.clientName)
         trafficLog.recordSend(
-            body, text, from: call.client, to: addresses[call.node.index], at: timeOfRun)
+            body, text, from: call.clientName, to: addresses[call.node.index], at: timeOfRun)
         programs[call.node.index]?.write(line)
     }
 

@@ -46,7 +46,7 @@ extension MinimalRun {
         // An abridged timeline explains less than the verdict and the evidence do, except for sets
         // and counters.
         let isSetOrCounter = plan.workload.canRepeatFinalReads
-        isTimelineUseful = timeline.fitsUnabridged || isSetOrCounter
+        showsTimeline = timeline.fitsUnabridged || isSetOrCounter
 
         requestCount = timeline.requestCount
         verdictWord = judgement.verdictWord
@@ -55,7 +55,7 @@ extension MinimalRun {
         failureKind = shown.failure ?? ""
         runCount = count
         failureCount = failed.count
-        self.mustPass = mustPass
+        self.failsOnlyUnderMustPass = mustPass
         self.usesVirtualTime = usesVirtualTime
         setEvidenceAndAdvice(from: judgement, of: record)
     }
@@ -101,14 +101,14 @@ extension MinimalRun {
     ///
     /// `isProof` is true if the failure proves the program wrong. Otherwise the small size of the
     /// run may have caused it, and the program may still pass the full `plan`.
-    package func repeated(
+    package func reproduceFailure(
         _ plan: TestPlan, storingIn store: String,
         while shouldContinue: @escaping @Sendable () -> Bool
     ) throws -> (run: MinimalRun, isProof: Bool)? {
         let plan = planOfThisRun(shrunkFrom: plan)
         let isIntermittent = failureCount < runCount
         let plans = Array(repeating: plan, count: isIntermittent ? Self.validRunsForFix : 1)
-        let pool = TestPool(storingIn: store, mustPass: mustPass)
+        let pool = TestPool(storingIn: store, mustPass: failsOnlyUnderMustPass)
         let outcomes = pool.run(plans, while: shouldContinue).outcomes.compactMap(\.self)
         if let obstacle = pool.obstacle { throw InputFailure("\(obstacle).") }
 

@@ -51,14 +51,14 @@ package struct TestShrinker: Sendable {
     package var runCount: Int { pool.counts.finished }
 
     /// The reason why nothing can be run; nil if it can.
-    package var obstacle: String? { pool.obstacle }
+    package var reasonForNoRuns: String? { pool.obstacle }
 
     /// The reason why the nodes are no longer traced; nil while they are.
     package var reasonForRealTime: String? { pool.reasonForRealTime }
 
     /// The reason why a search that was not stopped has found no minimal run, as a clause.
     package var reasonForNoMinimalRun: String {
-        if let obstacle { return obstacle }
+        if let reasonForNoRuns { return reasonForNoRuns }
         return pool.wasBusy ? "the machine was too busy" : "no new run failed in the same way"
     }
 

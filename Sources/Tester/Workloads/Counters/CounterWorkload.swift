@@ -28,7 +28,7 @@ package struct CounterWorkload: MaelstromWorkload {
 
     /// Returns true if a history with `operation` may be of this workload.
     package func recognizes(_ operation: HistoryOperation) -> Bool {
-        guard hasRequest(of: operation) else { return false }
+        guard supportsRequest(of: operation) else { return false }
 
         // Sets have the same requests, but reads return lists.
         if case .array = operation.result { return false }

@@ -63,7 +63,7 @@ struct KafkaClients: WorkloadClients {
 
     // MARK: Requests
 
-    mutating func begin(_ turn: ClientTurn) -> Invocation {
+    mutating func begin(_ turn: ClientTurn) -> OperationStart {
         if turn.isFinal { return beginFinalPhase(turn) }
 
         if turn.startTime >= nextCrash {
@@ -86,16 +86,16 @@ struct KafkaClients: WorkloadClients {
     }
 
     /// A client crash: the client takes a new identity, and sends nothing.
-    private static let crash: Invocation = (request: ["type": "crash"], step: .endIndeterminate)
+    private static let crash: OperationStart = (request: ["type": "crash"], step: .endIndeterminate)
 
-    private mutating func send(to slot: Int, by client: Int) -> Invocation {
+    private mutating func send(to slot: Int, by client: Int) -> OperationStart {
         let key = String(keys[slot])
         clients[client].sendKey = key
         let message = JSONValue(keys.takeNextValue(at: slot))
         return ClientRequest("send", [("key", .string(key)), ("msg", message)]).invocation
     }
 
-    private func poll(by client: Int) -> Invocation {
+    private func poll(by client: Int) -> OperationStart {
         let call = ClientRequest(
             "poll", [("offsets", Self.json(offsets: clients[client].positions))])
         // `request` is for the test's log. It leaves out the positions, which follow from earlier
@@ -104,7 +104,7 @@ struct KafkaClients: WorkloadClients {
     }
 
     /// Assigns `key` and, one time in three, also the keys that have unpolled messages.
-    private mutating func assign(_ key: Int, to client: Int) -> Invocation {
+    private mutating func assign(_ key: Int, to client: Int) -> OperationStart {
         var assigned = Set([String(key)])
         if random.integer(below: 3) == 0 { assigned.formUnion(progress.keysWithUnpolledMessages) }
 
@@ -190,7 +190,7 @@ struct KafkaClients: WorkloadClients {
     /// The upper bound of the uniformly distributed time between polls.
     private static let maxPollInterval = TimeSpan.milliseconds(400)
 
-    private mutating func beginFinalPhase(_ turn: ClientTurn) -> Invocation {
+    private mutating func beginFinalPhase(_ turn: ClientTurn) -> OperationStart {
         if finalPhaseEnd == nil { finalPhaseEnd = turn.startTime + Self.finalPhaseTimeout }
 
         switch finalSteps[turn.client] {

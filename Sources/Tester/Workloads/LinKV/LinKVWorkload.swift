@@ -112,7 +112,7 @@ private struct LinKVClients: WorkloadClients {
         random = setup.random
     }
 
-    mutating func begin(_ turn: ClientTurn) -> Invocation {
+    mutating func begin(_ turn: ClientTurn) -> OperationStart {
         let key = claimKey(for: turn.client)
         return drawRequest(of: turn.client, key: JSONValue(key)).invocation
     }

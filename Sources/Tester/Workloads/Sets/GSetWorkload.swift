@@ -18,7 +18,7 @@ package struct GSetWorkload: MaelstromWorkload {
     package init() {}
 
     package func recognizes(_ operation: HistoryOperation) -> Bool {
-        guard hasRequest(of: operation) else { return false }
+        guard supportsRequest(of: operation) else { return false }
         // Counters have the same requests, but reads return sums.
         return operation.function == "add" || !operation.result.isWholeNumber
     }

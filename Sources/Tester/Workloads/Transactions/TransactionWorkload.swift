@@ -138,7 +138,7 @@ private struct TransactionClients: WorkloadClients {
         random = setup.random
     }
 
-    mutating func begin(_ turn: ClientTurn) -> Invocation {
+    mutating func begin(_ turn: ClientTurn) -> OperationStart {
         let stepCount = 1 + random.integer(below: maxStepCount)
         let steps = (0..<stepCount).map { _ in drawStep() }
         return ClientRequest("txn", [("txn", .array(steps))]).invocation

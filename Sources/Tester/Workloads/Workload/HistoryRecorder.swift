@@ -25,7 +25,7 @@ struct HistoryRecorder: Sendable {
     /// True from the recovery period on, if the workload has final reads.
     private var isInFinalPhase = false
     /// True if the run ended before the final reads.
-    private(set) var lacksFinalReads = false
+    private(set) var hasEndedBeforeFinalReads = false
     /// The number of entries of the history so far.
     private(set) var entryCount = 0
 
@@ -60,7 +60,7 @@ struct HistoryRecorder: Sendable {
             isInFinalPhase = workload.hasFinalReads
             return []
         case .entered(.finished):
-            lacksFinalReads = workload.hasFinalReads && !isInFinalPhase
+            hasEndedBeforeFinalReads = workload.hasFinalReads && !isInFinalPhase
             // Only operations that no client waited for are still open.
             return pending.keys.sorted().flatMap { end($0, as: .indeterminate, at: instant) }
         default:

@@ -131,7 +131,7 @@ package struct Judge: Sendable {
 
         // The run has finished, but without its final reads. It keeps its validity, and the worst
         // anomaly that is certain becomes the reason.
-        if recorder.lacksFinalReads {
+        if recorder.hasEndedBeforeFinalReads {
             findings.anomalies.removeAll { !$0.isCertain }
             findings.reason = findings.worstForbiddenAnomaly?.summary ?? findings.reason
         }

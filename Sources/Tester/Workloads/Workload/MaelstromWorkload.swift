@@ -89,10 +89,12 @@ extension MaelstromWorkload {
     /// True if nodes are told their neighbours.
     package var hasTopology: Bool { setupRequest(neighbors: []) != nil }
 
-    package func recognizes(_ operation: HistoryOperation) -> Bool { hasRequest(of: operation) }
+    package func recognizes(_ operation: HistoryOperation) -> Bool {
+        supportsRequest(of: operation)
+    }
 
     /// Returns true if the workload has such a request, whatever its outcome.
-    func hasRequest(of operation: HistoryOperation) -> Bool {
+    func supportsRequest(of operation: HistoryOperation) -> Bool {
         guard operationNames.contains(operation.function) else { return false }
         guard operation.function == "txn" else { return true }
 

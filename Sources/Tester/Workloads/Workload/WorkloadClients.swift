@@ -18,7 +18,7 @@ package protocol WorkloadClients: Sendable {
     var keepsClientNames: Bool { get }
 
     /// Begins an operation.
-    mutating func begin(_ turn: ClientTurn) -> Invocation
+    mutating func begin(_ turn: ClientTurn) -> OperationStart
 
     /// Returns the next step of an operation after a well-formed reply to `call`.
     mutating func receive(_ reply: JSONObject, to call: ClientRequest, by client: Int) -> ClientStep
@@ -52,7 +52,7 @@ struct StatelessClients: WorkloadClients {
     var keepsClientNames = false
     let makeRequest: @Sendable (ClientOperation.Action) -> ClientRequest
 
-    mutating func begin(_ turn: ClientTurn) -> Invocation {
+    mutating func begin(_ turn: ClientTurn) -> OperationStart {
         makeRequest(turn.action).invocation
     }
 }
@@ -80,7 +80,7 @@ package struct ClientTurn: Sendable {
 
 /// The beginning of an operation. `request` describes the whole operation for the log, such as
 /// `{"type": "add", "element": 2}`, and `step` is the first thing that the client does.
-package typealias Invocation = (request: JSONObject, step: ClientStep)
+package typealias OperationStart = (request: JSONObject, step: ClientStep)
 
 /// A step of an operation.
 package enum ClientStep: Sendable {
@@ -133,5 +133,5 @@ package struct ClientRequest: Sendable {
     package var body: JSONObject { JSONObject([("type", .string(type))] + fields) }
 
     /// The invocation of an operation that consists of this request alone.
-    var invocation: Invocation { (body, .send(self)) }
+    var invocation: OperationStart { (body, .send(self)) }
 }

@@ -8,7 +8,7 @@ import JSON
 ///
 /// The contender's own options override the *common* ones, which the command line gives for all
 /// contenders. Those override the settings of a preset or a file, or else of a base scenario.
-struct ContenderReader {
+struct ParsedContender {
     /// The contender as the user wrote it.
     let word: String
     /// The name of the preset, protocol or topology; nil for options or a file with a scenario.
@@ -16,7 +16,7 @@ struct ContenderReader {
     let scenario: Scenario
     /// The options that the word gives or stands for, such as `--topology` for `heap`. They show
     /// if a common option has no effect, because every contender overrides it.
-    private(set) var ownOptions: Set<String> = []
+    private(set) var ownOptionNames: Set<String> = []
     /// The settings in its quotes, or its named topology, with their values. They are checked for
     /// ambiguous values, and join the common settings when the commands of `--do` are parsed.
     private(set) var ownSettings = GivenSettings()
@@ -25,10 +25,10 @@ struct ContenderReader {
 
     /// Returns the contender that `word` stands for. Throws a `ValidationError` if there is none.
     static func read(_ word: String, common: [RaceArguments.Option], base: Scenario) throws
-        -> ContenderReader
+        -> ParsedContender
     {
         do {
-            return try ContenderReader(word, common: common, base: base)
+            return try ParsedContender(word, common: common, base: base)
         } catch {
             throw ValidationError("\(error)\nThis is about the contender '\(word)'.")
         }
@@ -42,7 +42,7 @@ struct ContenderReader {
         case .arguments:
             let ownWords = try BareWord.insertingOptions(word.shellWords())
             // The set also gets the values, but only names of options are looked up in it.
-            ownOptions = Set(ownWords.map { RaceArguments.Option(words: [$0]).name })
+            ownOptionNames = Set(ownWords.map { RaceArguments.Option(words: [$0]).name })
             ownSettings = try Self.settings(inQuotes: ownWords)
             scenario = try base.applying(commonWords + ownWords)
         case .preset:
@@ -50,21 +50,21 @@ struct ContenderReader {
             scenario = try base.applying(commonWords + ["--preset", word])
         case .textbookGossip(let defaults):
             name = word
-            ownOptions = ["--gossip-mode"]
+            ownOptionNames = ["--gossip-mode"]
             // Options for all contenders override the fan-out and the timing.
             let sharedWords = defaults + commonWords
             scenario = try base.applying(sharedWords + ["--gossip-mode", word])
         case .builtInProtocol:
             name = word
             // Either option can name a built-in protocol.
-            ownOptions = ["--dissemination", "--protocol"]
+            ownOptionNames = ["--dissemination", "--protocol"]
             scenario = try base.applying(commonWords + ["--dissemination", word])
         case .protocolFile:
-            ownOptions = ["--protocol"]
+            ownOptionNames = ["--protocol"]
             scenario = try base.applying(commonWords + ["--protocol", word])
             name = scenario.protocolFile?.name
         case .topology:
-            ownOptions = ["--topology"]
+            ownOptionNames = ["--topology"]
             scenario = try base.applying(commonWords + ["--topology", word])
             let isNamed = Overlay.named(word) != nil
             name = isNamed ? word : scenario.overlay.title
